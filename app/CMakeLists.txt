@@ -49,6 +49,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/publish.cpp
         cli/commands/record_text.cpp
         cli/commands/relay.cpp
+        cli/commands/reprocess_plan_output.cpp
         cli/commands/serve.cpp
         cli/commands/storage.cpp
         cli/commands/table_layouts.cpp

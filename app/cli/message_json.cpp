@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
+#include "engine/model/message_jobs.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -118,6 +119,8 @@ QJsonArray earlierAttemptsToJson(const Message &message)
                              {u"reason"_s, errorReason(attempt.reason)}};
             if (attempt.metaDataId != sourceMetaDataId)
                 json.insert(u"sendResult"_s, sendResultName(attempt.sendResult));
+            if (attempt.way)
+                json.insert(u"way"_s, reprocessWayName(*attempt.way));
             attempts.append(json);
         }
     }

@@ -74,23 +74,29 @@ public:
     virtual QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) = 0;
 
-    /// Returns what reprocess() would do for each request.
-    /// Changes nothing, and can be canceled.
+    /// Returns what reprocess() would do for each request, followed by a plan for each other
+    /// channel in which it would repair a failure. Changes nothing, and can be canceled.
     virtual QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) = 0;
     /// A job that resolves or reopens failures, and returns how many messages it has changed. Fails
     /// with Invalid if the note is missing.
     virtual QFuture<Result<qint64>> resolve(const ResolveRequest &request) = 0;
+    /// A job that takes messages out of their destinations' queues, after any send that is under
+    /// way has ended. The result has an entry for each queue that had one of them.
+    virtual QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(
+        const TakeOutRequest &request) = 0;
     /// A job that reprocesses messages in the order of their originals, and is stored as a
-    /// ReprocessJob. Fails with Stopped like send().
+    /// ReprocessJob. Fails with Stopped like send(), and with Invalid if a way must be chosen.
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
-    /// Like reprocess(), with one request for each channel. The messages of different channels go
+    /// Like reprocess(), with several requests. The messages of different channels go
     /// in the order in which their originals were received. One stopped channel ends the job.
     virtual QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) = 0;
     /// Like reprocess(), for the rest of a stored job. Fails with NotFound, with Busy if the job is
-    /// running, and with Invalid if it has finished.
-    virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) = 0;
+    /// running, and with Invalid if it has finished, if it has another way than `way`, or if it
+    /// needs one and `way` is unset.
+    virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
+                                                           std::optional<ReprocessWay> way) = 0;
     /// Makes a running job end after its current message, whoever has started it. Does not wait for
     /// that. Fails with Invalid if the job is not running.
     virtual QFuture<Result<void>> cancelReprocessing(qint64 jobId) = 0;

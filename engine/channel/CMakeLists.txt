@@ -57,6 +57,9 @@ millrace_add_module(millrace_channel
         queue/source_queue.cpp
         queue/thread_assignment.cpp
         recovery.cpp
+        reprocessing/stored_content.cpp
+        reprocessing/stored_content_sender.cpp
+        reprocessing/takeover.cpp
         response_selector.cpp
         script_clock.cpp
         script_contexts.cpp

@@ -10,13 +10,13 @@
 #include "engine/channel/batch.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel/destination.h"
-#include "engine/channel/destination_restart.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/channel/recovery.h"
+#include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
@@ -919,20 +919,20 @@ Result<void> Channel::runWithoutQueueThreads(MessageProcessor &processor, Route 
     return done;
 }
 
-Result<void> Channel::restart(const DestinationRestart &repair)
+Result<void> Channel::sendStoredContent(const Message &message, const QString &inputId)
 {
     const ThreadName name(dispatchThreadName(m_compiled));
     ASSIGN_OR_RETURN(const auto visit, enterBatch(Admission::Forced));
     ASSIGN_OR_RETURN(const Turn turn, waitForTurn(nullptr, Deadline::max()));
     // The queue thread that has stored the failure may not have released the message yet.
-    Withdrawal withdrawal(m_compiled, repair.message.messageId,
-                          runOf(repair.message.connectorMessages.front()).restarted, haltToken());
+    Withdrawal withdrawal(m_compiled, message.messageId,
+                          runOf(message.connectorMessages.front()).storedSends, haltToken());
     if (!withdrawal.isComplete()) {
         return Error{ErrorCode::Stopped,
                      u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     }
     RETURN_IF_ERROR(unlessOutOfMemory(
-        [&] { return MessageProcessor(m_compiled, *m_pool, haltToken()).restart(repair); }));
+        [&] { return StoredContentSender(m_compiled, message, haltToken()).send(inputId); }));
     withdrawal.setOverwritten();
     return {};
 }

@@ -22,7 +22,6 @@ namespace millrace {
 
 class Attempt;
 class MessageProcessor;
-struct DestinationRestart;
 
 /// A deployed channel. Admits messages according to its state and Max Processing Threads, and
 /// starts and stops its connectors and queues. MessageProcessor does the processing.
@@ -105,9 +104,9 @@ public:
     /// Like dispatchPayload(), but reads the content from `payload`.
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options);
-    /// Runs MessageProcessor::restart() in turn with the new messages, even if the channel is
+    /// Runs StoredContentSender::send() in turn with the new messages, even if the channel is
     /// paused. Also fails with Stopped if it is stopped.
-    Result<void> restart(const DestinationRestart &repair);
+    Result<void> sendStoredContent(const Message &message, const QString &inputId);
     /// Implements ConnectorContext::dispatchAll().
     Result<void> dispatchAll(const ConnectorContext::Fetch &fetch);
     /// Implements ConnectorContext::dispatchSeries().

@@ -2,6 +2,7 @@
 #include "engine/channel/channel_inputs.h"
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/model/message_jobs.h"
 #include "engine/model/retry_settings.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/step_generator.h"
@@ -27,17 +28,15 @@ bool isSchedulingSetting(const PropertyTree &group, const PropertyTree &setting)
         && std::ranges::count(names, QByteArrayView(setting.name)) > 0;
 }
 
-// Computes one digest of ChannelInputs.
+constexpr qsizetype bytesPerInput = 6;
+
+// Computes one part of the digest of ChannelInputs.
 class InputHash
 {
 public:
     explicit InputHash(const QByteArray &key) : m_code(QCryptographicHash::Sha256, key) {}
 
-    QByteArray result() const
-    {
-        constexpr qsizetype keptBytes = 8;
-        return m_code.result().first(keptBytes);
-    }
+    QByteArray result() const { return m_code.result().first(bytesPerInput); }
 
     // The size keeps "ab", "c" apart from "a", "bc".
     void add(const QByteArray &part)
@@ -118,7 +117,7 @@ QByteArray digestOfSharedCode(const ChannelServices &services)
     return hash.result();
 }
 
-QByteArray digestOfSource(const ChannelConfig &config, const ChannelServices &services)
+QByteArray digestOfChannel(const ChannelConfig &config, const ChannelServices &services)
 {
     InputHash hash(services.digestKey);
     hash.add(config.name);
@@ -137,47 +136,76 @@ QByteArray digestOfSource(const ChannelConfig &config, const ChannelServices &se
         hash.add(setting.key());
         hash.add(setting.value());
     }
+
+    for (const auto &chain : destinationChains(config)) {
+        hash.add(qint64(chain.size()));
+        for (const ChainPosition &position : chain) {
+            hash.add(qint64(position.metaDataId));
+            hash.add(*config.connector(position.metaDataId), services.scriptLimits.access);
+        }
+    }
     return hash.result();
 }
 
 } // namespace
 
+// Each message asks for the digest, which rarely changes.
+struct ChannelInputs::Cache
+{
+    std::mutex mutex;
+    std::array<QByteArray, 2> unkeyed; // Of the configuration map and the lookup tables.
+    QByteArray digest;
+};
+
 ChannelInputs::ChannelInputs(const ChannelConfig &config, const ChannelServices &services)
-    : m_key(services.digestKey), m_sharedCode(digestOfSharedCode(services)),
-      m_configuration(&services.configurationMap), m_lookups(services.scriptServices.lookups)
-{
-    m_connectors[sourceMetaDataId] = digestOfSource(config, services);
+    : m_key(services.digestKey),
+      m_deployed(InputHash(m_key).result() + digestOfChannel(config, services)
+                 + digestOfSharedCode(services)),
+      m_configuration(&services.configurationMap), m_lookups(services.scriptServices.lookups),
+      m_cache(std::make_shared<Cache>())
+{}
 
-    for (const auto &chain : destinationChains(config)) {
-        // A destination gets the maps of those before it, and can ask for a response by name.
-        QString preceding;
-        for (const ChainPosition &position : chain) {
-            const ConnectorConfig &destination = *config.connector(position.metaDataId);
-            InputHash hash(m_key);
-            hash.add(destination, services.scriptLimits.access);
-            hash.add(preceding);
-            m_connectors[position.metaDataId] = hash.result();
-            preceding += u"%1 %2\n"_s.arg(position.metaDataId).arg(destination.name);
-        }
-    }
-}
-
-QByteArray ChannelInputs::shared() const
+QByteArray ChannelInputs::digest() const
 {
-    if (!m_configuration)
+    if (!m_cache)
         return {};
-    InputHash hash(m_key);
-    hash.add(m_sharedCode);
-    hash.add(m_configuration->digest());
-    hash.add(m_lookups ? m_lookups->digest() : QByteArray());
-    // The first half tells a rotated key from a change.
-    return InputHash(m_key).result().append(hash.result());
+
+    const std::array unkeyed{m_configuration->digest(),
+                             m_lookups ? m_lookups->digest() : QByteArray()};
+    const std::lock_guard lock(m_cache->mutex);
+    if (!m_cache->digest.isEmpty() && m_cache->unkeyed == unkeyed)
+        return m_cache->digest;
+
+    QByteArray whole = m_deployed;
+    for (const QByteArray &part : unkeyed) {
+        InputHash hash(m_key);
+        hash.add(part);
+        whole += hash.result();
+    }
+    m_cache->unkeyed = unkeyed;
+    m_cache->digest = whole;
+    return whole;
 }
 
-QByteArray ChannelInputs::connector(MetaDataId id) const
+std::set<StoredContentConcern> ChannelInputs::editsSince(const QByteArray &recorded) const
 {
-    const auto found = m_connectors.find(id);
-    return found == m_connectors.end() ? QByteArray() : found->second;
+    using enum StoredContentConcern;
+    const QByteArray current = digest();
+    const auto differsAt = [&](int part) {
+        return recorded.mid(part * bytesPerInput, bytesPerInput)
+            != current.mid(part * bytesPerInput, bytesPerInput);
+    };
+    // The first part depends on the key alone, and so tells a rotated key from an edit.
+    if (recorded.size() != current.size() || differsAt(0))
+        return {EditsUnknown};
+
+    std::set<StoredContentConcern> edits;
+    int part = 0;
+    for (const auto edit : {ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited}) {
+        if (differsAt(++part))
+            edits.insert(edit);
+    }
+    return edits;
 }
 
 } // namespace millrace

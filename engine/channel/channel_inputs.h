@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/ids.h"
+#include <QByteArray>
 
-#include <map>
+#include <memory>
+#include <set>
 
 namespace millrace {
 
@@ -11,39 +12,32 @@ class ConfigurationValues;
 class ScriptLookups;
 struct ChannelConfig;
 struct ChannelServices;
+enum class StoredContentConcern;
 
-/// The digests of ChannelInputs at one moment.
-struct InputDigests
-{
-    QByteArray shared = {};
-    std::map<MetaDataId, QByteArray> connectors = {}; ///< The source and the enabled destinations.
-
-    bool operator==(const InputDigests &) const = default;
-};
-
-/// Identifies what each stage of a channel makes its content with. A run records these digests, and
-/// a repair restarts at the first stage whose digest has changed. They are keyed, so they reveal
-/// nothing, and they stay the same across restarts and deployments. Thread-safe.
+/// Identifies what a channel makes its content with, so that a plan can say what has been edited
+/// since a message failed. Thread-safe.
 class ChannelInputs
 {
 public:
-    ChannelInputs() = default; ///< All digests are empty.
+    ChannelInputs() = default; ///< The digest is empty.
     /// Reads the files of External Scripts. What `services` refers to must outlive this object.
     ChannelInputs(const ChannelConfig &config, const ChannelServices &services);
 
-    /// Covers the code templates, the global scripts, the lookup tables and the configuration map.
-    QByteArray shared() const;
-    /// Covers the settings, rules and steps of a connector, but not when and how often it retries.
-    /// That of the source also covers the channel's scripts and its attachment handler.
-    QByteArray connector(MetaDataId id) const;
-    InputDigests current() const { return {shared(), m_connectors}; }
+    /// Covers the channel, apart from when and how often it retries, its code templates, the global
+    /// scripts, the configuration map and the lookup tables. The digest is keyed, so it reveals
+    /// nothing, and it stays the same across restarts and deployments.
+    QByteArray digest() const;
+    /// Returns what has been edited since digest() returned `recorded`.
+    std::set<StoredContentConcern> editsSince(const QByteArray &recorded) const;
 
 private:
+    struct Cache;
+
     QByteArray m_key;
-    QByteArray m_sharedCode; ///< The part of shared() that only a deployment changes.
-    std::map<MetaDataId, QByteArray> m_connectors;
+    QByteArray m_deployed; ///< The start of digest(), which only a deployment changes.
     const ConfigurationValues *m_configuration = nullptr;
     const ScriptLookups *m_lookups = nullptr;
+    std::shared_ptr<Cache> m_cache;
 };
 
 } // namespace millrace

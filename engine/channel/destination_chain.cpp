@@ -11,6 +11,57 @@
 
 namespace millrace {
 
+Destination *enabledDestination(const CompiledChannel &compiled, MetaDataId id)
+{
+    for (const auto &destination : compiled.destinations) {
+        if (destination->position().metaDataId == id)
+            return destination.get();
+    }
+    return nullptr;
+}
+
+std::vector<MetaDataId> enabledDestinationIds(const CompiledChannel &compiled,
+                                              const std::optional<std::vector<MetaDataId>> &wanted)
+{
+    std::vector<MetaDataId> ids;
+    for (const auto &destination : compiled.destinations) {
+        const MetaDataId id = destination->position().metaDataId;
+        if (!wanted || std::ranges::count(*wanted, id) > 0)
+            ids.push_back(id);
+    }
+    return ids;
+}
+
+void storeTransformed(WriteBatch &batch, const ConnectorMessage &row)
+{
+    const std::pair<ContentType, const std::optional<Content> &> contents[] = {
+        {ContentType::ProcessedRaw, row.processedRaw},
+        {ContentType::Transformed, row.transformed},
+        {ContentType::Encoded, row.encoded}};
+    for (const auto &[type, content] : contents) {
+        if (content)
+            batch.storeContent(row, type, content->data, content->dataType);
+    }
+    batch.storeMetaData(row);
+    if (row.doubt != Doubt::None || row.routes > 0)
+        batch.updateDoubt(row);
+}
+
+ConnectorMessage failUnreached(const ConnectorMessage &source, const Destination &destination,
+                               const QString &reason, WriteBatch &batch)
+{
+    ConnectorMessage row = nextConnectorMessage(source, source, destination);
+    batch.insertConnectorMessage(row);
+
+    row.status = MessageStatus::Error;
+    row.setError(ErrorKind::Processing, reason);
+    if (runOf(source).mayHaveArrivedAt.contains(row.metaDataId))
+        row.sendResult = SendResult::MayHaveArrived;
+    batch.storeErrors(row, ErrorKind::Processing);
+    batch.updateStatus(row, MessageStatus::Received);
+    return row;
+}
+
 ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
                                       const ConnectorMessage &source,
                                       const Destination &destination)

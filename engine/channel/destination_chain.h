@@ -17,6 +17,18 @@ struct ChainRun
     bool complete = true; ///< False if a halt or a failed commit left the message unfinished.
 };
 
+/// Returns the destination `id`, or null if it is disabled or does not exist.
+Destination *enabledDestination(const CompiledChannel &compiled, MetaDataId id);
+/// Returns those of `wanted` that are enabled, or all enabled ones, in their order.
+std::vector<MetaDataId> enabledDestinationIds(
+    const CompiledChannel &compiled, const std::optional<std::vector<MetaDataId>> &wanted = {});
+
+/// Stores the results of a filter and transformer, as far as `row` has them.
+void storeTransformed(WriteBatch &batch, const ConnectorMessage &row);
+/// Stores and returns a failed connector message for a destination that has not run.
+ConnectorMessage failUnreached(const ConnectorMessage &source, const Destination &destination,
+                               const QString &reason, WriteBatch &batch);
+
 /// Creates the connector message for `destination`, with copies of the maps of `before` and of the
 /// destinations between the two that reprocessing skips.
 ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,

@@ -14,6 +14,8 @@
 #include "engine/channel/hl7_send_checks.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
+#include "engine/channel/reprocessing/stored_content.h"
+#include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/spi/file_warning.h"
 #include "engine/channel/spi/template_series.h"
@@ -54,7 +56,7 @@ bool mayRepeat(const Response &response)
 
 bool isBeingRepaired(const ConnectorMessage &message)
 {
-    return !runOf(message).takenOver.empty() || !runOf(message).restarted.empty();
+    return !runOf(message).takenOver.empty();
 }
 
 // Returns whether the attempt that has just ended may have given the receiver a second copy, which
@@ -251,7 +253,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     return m_destination.sendsDirectly() ? sendDirectly(*properties) : queueUnsent();
 }
 
-// A RECEIVED message has Sent content only if a repair has restarted it at the send.
+// A RECEIVED message has Sent content only if it is from StoredContentSender.
 DestinationProcessor::Processed DestinationProcessor::repeatSend()
 {
     if (!m_destination.sendsDirectly())
@@ -292,7 +294,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         m_message.doubt = Doubt::None;
     if (transformsInQueue())
         m_message.warnings.removeIf(std::not_fn(outlastsAttempt));
-    else if (m_settings.regenerateTemplate)
+    else if (regenerates())
         m_message.warnings.removeIf(
             [](const QString &each) { return !isScriptWarning(each) && !outlastsAttempt(each); });
     const qsizetype earlierWarnings = m_message.warnings.size();
@@ -311,17 +313,26 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
         if (verdict != FilterTransformer::Verdict::Accepted)
             return endWithoutSend(verdict);
     } else if (!m_message.sent) {
+        if (!runOf(m_message).storedSends.empty()) // Version 1.3 has queued it.
+            return endUnsendable(u"A repair was interrupted before it sent the message."_s);
         if (m_message.encoded || !m_message.raw)
             return endUnsendable(missingContentError(u"Sent"_s));
         return endUnsendable(u"Queued message has not yet been transformed, and "
                              "\"Include Filter/Transformer\" is off."_s);
-    } else if (m_settings.regenerateTemplate && !m_message.encoded) {
+    } else if (regenerates() && !m_message.encoded) {
         return endUnsendable(missingContentError(u"Encoded"_s));
     }
 
-    const Result<Properties> properties = m_settings.regenerateTemplate
-        ? build()
-        : restore(m_message.sent->data);
+    // The other messages of such a queue follow an edited address, so stored content does too.
+    if (m_settings.regenerateTemplate && !regenerates()) {
+        const Result<bool> isChanged = updateAddress(m_message, m_destination.properties(),
+                                                     sharedMaps(m_compiled));
+        if (!isChanged)
+            return endRefused(isChanged.error().message);
+        m_isBuilt = *isChanged;
+    }
+
+    const Result<Properties> properties = regenerates() ? build() : restore(m_message.sent->data);
     if (!properties && properties.error().code == ErrorCode::Busy)
         return keepQueued(properties.error().message);
     if (!properties)
@@ -329,7 +340,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
 
     // Only regenerated content is checked, because stored content was checked before it was queued.
     // Earlier warnings are skipped, so that a warning about a response does not end the retries.
-    if (m_settings.regenerateTemplate) {
+    if (regenerates()) {
         const QStringList fresh = m_message.warnings.mid(earlierWarnings);
         if (const auto allowed = checkWarnings(fresh, m_compiled.warningPolicy); !allowed)
             return endRefused(allowed.error().message);
@@ -397,7 +408,7 @@ FilterTransformer::Verdict DestinationProcessor::transform()
     return verdict;
 }
 
-// Records what the Sent content is made from, so that a repair can tell whether it is still good.
+// Records what the Sent content is made from, so that a plan can say what has changed since.
 void DestinationProcessor::recordInputs()
 {
     if (!m_processing.storage.storeSent)
@@ -406,13 +417,12 @@ void DestinationProcessor::recordInputs()
     RunRecord &run = editRun(m_message);
     run.hasInexactMapsAtSend |= !survivesStorage(m_message.connectorMap)
         || !survivesStorage(m_message.channelMap) || !survivesStorage(m_message.responseMap);
+    run.addressDigest = m_destination.properties().addressDigest();
 
     // With Regenerate Template, a queue can apply today's template to what yesterday's transformer
     // has made. No version of the channel would make that content.
-    const QByteArray current = m_compiled.inputs.connector(m_message.metaDataId);
-    const bool mixesVersions = !m_isTransformed
-        && (run.destinationInputs != current || run.sharedInputs != m_compiled.inputs.shared());
-    run.destinationInputs = mixesVersions ? QByteArray() : current;
+    if (run.inputs != m_compiled.inputs.digest())
+        run.inputs.clear();
 }
 
 // A repair that repeats the send starts from this state, and not from what the failed send has
@@ -757,10 +767,7 @@ DestinationProcessor::Processed DestinationProcessor::endWithoutSend(
     m_message.responseMap.insert(responseMapKey(m_message.metaDataId),
                                  Response{m_message.status, {}, reason, u""_s});
 
-    if (rejected && runOf(m_message).takenOver.contains(m_message.metaDataId)) {
-        m_message.status = MessageStatus::Error;
-        m_message.setError(ErrorKind::Processing, filteredRepairError);
-    }
+    keepFailureIfFiltered(m_message);
     if (m_message.status == MessageStatus::Error)
         logFailure(m_compiled, m_message, m_message.processingError);
 
@@ -1006,9 +1013,8 @@ void DestinationProcessor::storeStatus(WriteBatch &batch)
         const bool hasSendFailed = m_beforeSend
             && (m_message.status == MessageStatus::Error
                 || m_message.status == MessageStatus::Queued);
-        const bool sendRunsScripts = runOf(m_message).sendsByScript
-            || m_destination.responseTransformer().isActive();
-        if (hasSendFailed && sendRunsScripts && !runOf(m_message).beforeSend)
+        if (hasSendFailed && m_destination.responseTransformer().isActive()
+            && !runOf(m_message).beforeSend)
             editRun(m_message).beforeSend = m_beforeSend;
 
         const bool endsChain = std::ranges::any_of(m_compiled.chains, [this](const Chain &chain) {

@@ -18,8 +18,7 @@ namespace millrace {
 /// 1. The chain calls process() with a RECEIVED message. It is transformed, its Sent content is
 ///    built, and the receiver answers 503. The message is stored as PENDING with that response.
 /// 2. The response transformer runs. The returned batch makes the message QUEUED, and adds it to
-/// the
-///    queue once it is committed. The chain goes on to the next destination.
+///    the queue once it is committed. The chain goes on to the next destination.
 /// 3. A queue thread calls retry() on a new instance, which sends the stored Sent content. The
 ///    receiver answers 200, and the message goes through PENDING to SENT.
 ///
@@ -98,10 +97,14 @@ private:
     void storeWarnings(WriteBatch &batch); ///< Also reports the new ones.
     void storeDoubt(WriteBatch &batch);
     void enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin);
+    /// Stored content that a user has chosen to send is never regenerated.
+    bool regenerates() const
+    {
+        return m_settings.regenerateTemplate && runOf(m_message).storedSends.empty();
+    }
     bool transformsInQueue() const
     {
-        return m_settings.queueEnabled && m_settings.regenerateTemplate
-            && m_settings.includeFilterTransformer;
+        return m_settings.queueEnabled && regenerates() && m_settings.includeFilterTransformer;
     }
     bool halted() const { return m_processing.stop.stop_requested(); }
     /// Returns whether a failure is to be left for recovery instead of being stored.

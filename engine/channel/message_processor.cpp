@@ -10,16 +10,14 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attempt_counts.h"
 #include "engine/channel/content_removal.h"
-#include "engine/channel/destination_restart.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
-#include "engine/channel/predecessors.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/queue/queue_buffer.h"
+#include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
-#include "engine/model/as4_summary.h"
 #include "engine/model/run_record.h"
 
 #include <QDateTime>
@@ -56,94 +54,11 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
     });
 }
 
-// Records the destinations that this run leaves out, so that a later repair leaves them out too.
-void recordSkippedDestinations(const CompiledChannel &compiled,
-                               const std::vector<MetaDataId> &chosen, RunRecord &run)
-{
-    for (const auto &destination : compiled.destinations) {
-        const auto [id, chainId, orderId] = destination->position();
-        if (std::ranges::count(chosen, id) == 0 && !run.skips(id))
-            run.skipped.push_back({id, chainId, orderId});
-    }
-}
-
-// Returns those of `wanted` that are enabled, or all enabled ones, in their order.
-std::vector<MetaDataId> enabledDestinationIds(
-    const CompiledChannel &compiled, const std::optional<std::vector<MetaDataId>> &wanted = {})
-{
-    std::vector<MetaDataId> ids;
-    for (const auto &destination : compiled.destinations) {
-        const MetaDataId id = destination->position().metaDataId;
-        if (!wanted || std::ranges::count(*wanted, id) > 0)
-            ids.push_back(id);
-    }
-    return ids;
-}
-
-// Gives the new connector message `row` all that `failed` had when its first send began.
-void prepareRepeatedSend(ConnectorMessage &row, const ConnectorMessage &failed)
-{
-    MILLRACE_CHECK(isOpenFailure(failed) && failed.sent);
-    row.transformed = failed.transformed;
-    row.encoded = failed.encoded;
-    row.sent = failed.sent;
-    row.metaData = failed.metaData;
-    row.warnings = failed.warnings;
-    row.revision = failed.revision;
-    if (failed.sendResult >= SendResult::MayHaveArrived)
-        row.sendResult = failed.sendResult;
-
-    const RunRecord &failedRun = runOf(failed);
-    const StateBeforeSend state = failedRun.beforeSend.value_or(
-        StateBeforeSend{failed.connectorMap, failed.channelMap, failed.responseMap,
-                        failedRun.addedAttachments, failed.doubt, failed.routes});
-    row.connectorMap = state.connectorMap;
-    row.channelMap = state.channelMap;
-    row.responseMap = state.responseMap;
-    row.responseMap.remove(responseMapKey(row.metaDataId));
-    row.doubt = state.doubt == Doubt::IgnoredNack ? Doubt::None : state.doubt;
-    row.routes = state.routes;
-    // Keep the old date. Otherwise the messages that the transformer has routed would be older than
-    // the row, and would be attributed to an earlier run.
-    if (row.routes > 0)
-        row.receivedDate = failed.receivedDate;
-
-    RunRecord &run = editRun(row);
-    run.destinationInputs = failedRun.destinationInputs;
-    run.inexactMaps = failedRun.inexactMaps;
-    run.inexactKeys = failedRun.inexactKeys;
-    run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
-    run.addedAttachments = state.addedAttachments;
-}
-
-// Stores the results of a filter and transformer, as far as `row` has them.
-void storeTransformed(WriteBatch &batch, const ConnectorMessage &row)
-{
-    const std::pair<ContentType, const std::optional<Content> &> contents[] = {
-        {ContentType::ProcessedRaw, row.processedRaw},
-        {ContentType::Transformed, row.transformed},
-        {ContentType::Encoded, row.encoded}};
-    for (const auto &[type, content] : contents) {
-        if (content)
-            batch.storeContent(row, type, content->data, content->dataType);
-    }
-    batch.storeMetaData(row);
-    if (row.doubt != Doubt::None || row.routes > 0)
-        batch.updateDoubt(row);
-}
-
 // Stores the first connector message of a chain.
 void storeStartOfChain(WriteBatch &batch, const ConnectorMessage &row)
 {
     batch.insertConnectorMessage(row);
     batch.storeMaps(row);
-    if (!row.sent)
-        return;
-
-    storeTransformed(batch, row);
-    batch.storeContent(row, ContentType::Sent, row.sent->data);
-    batch.storeWarnings(row);
-    batch.updateSend(row);
 }
 
 } // namespace
@@ -242,104 +157,19 @@ Result<void> MessageProcessor::resume(const Message &unfinished)
     if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
         failSource(m_source.damage);
 
-    const std::vector<MetaDataId> set = destinationsOfRun();
+    const std::vector<MetaDataId> set = destinationSet();
     resumeChains(unfinished, set);
     failBehindDeletedRows(unfinished, set);
     RETURN_IF_ERROR(m_pending.waitForAll());
 
     runChains();
-    if (isRestart()) {
-        finishRestart();
-    } else {
-        finish();
-        if (!answersSender(m_compiled.sourceSettings, m_source))
-            storeUnsentResponse();
-        else if (m_finished && !m_source.response && m_source.damage.isEmpty())
-            reply();
-    }
+    finish();
+    if (!answersSender(m_compiled.sourceSettings, m_source))
+        storeUnsentResponse();
+    else if (m_finished && !m_source.response && m_source.damage.isEmpty())
+        reply();
     RETURN_IF_ERROR(m_pending.waitForAll());
     return checkFinished();
-}
-
-Result<void> MessageProcessor::restart(const DestinationRestart &repair)
-{
-    if (repair.inputs != m_compiled.inputs.current()) {
-        return Error{ErrorCode::Stopped,
-                     u"Channel \"%1\" or what it uses has changed since the plan was made"_s.arg(
-                         m_compiled.config.name)};
-    }
-
-    takeStored(repair.message);
-    m_ended.clear();
-
-    MessageTrail trail = *m_processing.trail;
-    trail.permitLimit = m_compiled.sourceSettings.processingThreads;
-    m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
-
-    storeRestart(repair);
-    RETURN_IF_ERROR(m_pending.waitUntilWritten());
-
-    runChains();
-    finishRestart();
-    RETURN_IF_ERROR(m_pending.waitForAll());
-    return checkFinished();
-}
-
-// Stores the start of a repair at its destinations, instead of the commits T1 and T2. The rows end
-// up as after T2, so that ordinary recovery can finish the message.
-void MessageProcessor::storeRestart(const DestinationRestart &repair)
-{
-    const std::vector<MetaDataId> set = runOf(m_source).restarted;
-    MILLRACE_CHECK(!set.empty() && m_source.status == MessageStatus::Transformed);
-
-    QStringList unneeded = runOf(m_source).replacedAttachments;
-    unneeded.removeIf(
-        [&](const QString &id) { return isAttachmentNeeded(repair.message, set, id); });
-    for (const MetaDataId id : set)
-        m_source.responseMap.remove(responseMapKey(id));
-
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
-    batch.reopenDestinations(m_source.messageId, set, unneeded);
-    batch.storeRun(m_source);
-    batch.storeEarlierAttempts(m_source);
-    batch.storeMaps(m_source);
-    if (!repair.inputId.isEmpty())
-        batch.storeBatchPosition({.firstId = m_source.messageId, .inputId = repair.inputId});
-
-    ConnectorMessage asSourceLeftIt = m_source;
-    asSourceLeftIt.responseMap = runOf(m_source).sourceResponses;
-    beginChains(set, asSourceLeftIt);
-    for (ChainRun &run : m_runs) {
-        ConnectorMessage &first = run.messages.front();
-        if (repair.repeatedSends.contains(first.metaDataId))
-            prepareRepeatedSend(first, *connectorAt(repair.message, first.metaDataId));
-        storeStartOfChain(batch, first);
-    }
-    keepFailuresOpen(set, batch);
-    m_pending.submit(std::move(batch), m_processing.durability, DuringOutage::Refuse);
-}
-
-// Ends a repair at its destinations, instead of the commit T4. The postprocessor and the reply to
-// the sender belong to the original run, and are not repeated.
-void MessageProcessor::finishRestart()
-{
-    if (!areChainsComplete())
-        return;
-
-    for (const ConnectorMessage *row : destinationMessages()) {
-        const QString key = responseMapKey(row->metaDataId);
-        if (row->responseMap.contains(key) && !m_source.responseMap.contains(key))
-            m_source.responseMap.insert(key, row->responseMap.value(key));
-    }
-
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
-    if (m_source.damage.isEmpty())
-        batch.storeMaps(m_source);
-    failBehindEndedChains(batch);
-    batch.markProcessed(m_source.messageId);
-    removeOnCompletion(m_compiled.config, m_source.messageId, batch);
-    m_pending.submit(std::move(batch), m_processing.durability);
-    m_finished = true;
 }
 
 Result<void> MessageProcessor::finishPending(const Message &processed)
@@ -385,7 +215,7 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (!m_compiled.storage.enabled)
         return {};
     if (raw.earlierRoutes && m_origin)
-        findPredecessors(*raw.earlierRoutes);
+        recordPredecessors(m_compiled, *raw.earlierRoutes, *m_origin, m_attachments, m_source);
     if (overwrites())
         return keepAttachmentIds(m_compiled, id, raw.destinationIds, m_attachments,
                                  m_source.raw->data);
@@ -434,8 +264,6 @@ void MessageProcessor::createSource(MessageId id, RawMessage &raw)
         m_source.addDoubt(Doubt::FailedRouting);
     m_source.sourceMap = std::move(raw.sourceMap);
     m_source.run = raw.run;
-    if (raw.reprocessing)
-        m_source.earlierAttempts = raw.reprocessing->earlierAttempts;
 
     if (raw.batch) {
         m_source.sourceMap.insert(MapKey::batchId, raw.batch->firstId.value_or(id));
@@ -453,11 +281,8 @@ void MessageProcessor::createSource(MessageId id, RawMessage &raw)
     // Stored with the message, so that a destination added later never receives it.
     const std::vector<MetaDataId> set = enabledDestinationIds(m_compiled, raw.destinationIds);
     m_source.sourceMap.insert(MapKey::destinationSet, connectorList(set));
-    if (raw.reprocessing) {
-        RunRecord &run = editRun(m_source);
-        run.replaces.insert(raw.reprocessing->messageId);
-        recordSkippedDestinations(m_compiled, set, run);
-    }
+    if (raw.reprocessing)
+        recordReprocessing(m_compiled, *raw.reprocessing, m_source);
 }
 
 // Gathers the attachments that exist before the handler runs: those of the source connector, and
@@ -468,14 +293,7 @@ Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
         ASSIGN_OR_RETURN(m_attachments,
                          restoreAttachments(m_compiled, raw.reprocessing->messageId,
                                             m_source.sourceMap, raw.content));
-        const RunRecord &run = runOf(m_source);
-        std::erase_if(m_attachments, [&run](const Attachment &attachment) {
-            const auto passesItOn = [&attachment](const SkippedDestination &skipped) {
-                return mapToStored(skipped.channelMap).contains(attachment.id.toUtf8());
-            };
-            return run.replacedAttachments.contains(attachment.id)
-                && std::ranges::none_of(run.skipped, passesItOn);
-        });
+        removeReplacedAttachments(runOf(m_source), m_attachments);
     }
     m_attachments.insert(m_attachments.end(), raw.attachments.begin(), raw.attachments.end());
 
@@ -490,26 +308,6 @@ Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
     return {};
 }
 
-// The upstream message is being reprocessed. Finds the messages that its earlier run routed here,
-// whose failures this message may take over.
-void MessageProcessor::findPredecessors(EarlierRoutes &routes)
-{
-    const auto predecessors = claimPredecessors(*m_compiled.store->openReader(), routes, *m_origin,
-                                                m_source, m_attachments);
-    if (!predecessors) {
-        Log::warning("channel",
-                     u"The failures of an earlier run could not be read, and stay open"_s,
-                     {{"channel", m_compiled.config.name}, Log::reason(predecessors.error())});
-        return;
-    }
-
-    for (const Message &predecessor : *predecessors) {
-        RunRecord &run = editRun(m_source);
-        recordSuccession(run, predecessor, destinationSet(), enabledDestinationIds(m_compiled));
-        recordSkippedDestinations(m_compiled, destinationSet(), run);
-    }
-}
-
 // T1: message row, source connector message, source map, raw.
 void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
 {
@@ -520,7 +318,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
         batch.insertMessage(
             m_source.messageId, m_source.receivedDate,
             m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
-    takeOverFailures(batch);
+    takeOverFailures(m_compiled, m_source, m_reprocessing, batch);
 
     batch.insertConnectorMessage(m_source);
     batch.storeQueuePlace(m_source);
@@ -549,38 +347,11 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
                      m_duringOutage, sync);
 }
 
-// This is part of T1, so that after any crash exactly one message is responsible for a delivery.
-void MessageProcessor::takeOverFailures(WriteBatch &batch) const
-{
-    const RunRecord &run = runOf(m_source);
-    const std::vector<MetaDataId> takenOver(run.takenOver.begin(), run.takenOver.end());
-    if (!m_reprocessing) {
-        if (!takenOver.empty()) {
-            batch.resolveFailures(
-                {m_source.messageId, {run.replaces.begin(), run.replaces.end()}, takenOver, false});
-        }
-        return;
-    }
-
-    WriteBatch::ResolveFailures failures{m_source.messageId, m_reprocessing->copies,
-                                         destinationSet(), false};
-    failures.earlier.push_back(m_reprocessing->messageId);
-    failures.includesTransfers = as4::coversUnknownTransfers(m_compiled.config,
-                                                             failures.connectors);
-    if (failures.connectors.size() == m_compiled.destinations.size())
-        failures.connectors.push_back(sourceMetaDataId);
-    std::ranges::copy(takenOver, std::back_inserter(failures.connectors));
-    batch.resolveFailures(std::move(failures));
-}
-
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
-    if (m_processing.storage.storeMaps) {
-        RunRecord &run = editRun(m_source);
-        run.sharedInputs = m_compiled.inputs.shared();
-        run.sourceInputs = m_compiled.inputs.connector(sourceMetaDataId);
-    }
+    if (m_processing.storage.storeMaps)
+        editRun(m_source).inputs = m_compiled.inputs.digest();
 
     if (!m_source.damage.isEmpty())
         failSource(m_source.damage);
@@ -780,11 +551,7 @@ void MessageProcessor::processSource(const QStringList &knownWarnings, const Val
         }
     }
 
-    if (m_source.status == MessageStatus::Filtered
-        && runOf(m_source).takenOver.contains(sourceMetaDataId)) {
-        m_source.status = MessageStatus::Error;
-        m_source.setError(ErrorKind::Processing, filteredRepairError);
-    }
+    keepFailureIfFiltered(m_source);
     if (m_source.status == MessageStatus::Error) {
         logFailure(m_compiled, m_source, m_source.processingError);
         // Undo the failed script's changes to the destination set, so that a repair starts from the
@@ -809,11 +576,8 @@ void MessageProcessor::storeSourceResult(const QStringList &knownWarnings)
         m_source.sourceMap.insert(MapKey::destinationSet, connectorList(set));
     }
 
-    if (m_processing.storage.storeMaps) {
-        recordInexactMaps(m_source);
-        if (!m_source.responseMap.isEmpty())
-            editRun(m_source).sourceResponses = m_source.responseMap;
-    }
+    if (m_processing.storage.storeMaps && !m_source.responseMap.isEmpty())
+        editRun(m_source).sourceResponses = m_source.responseMap;
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
     batch.updateStatus(m_source, MessageStatus::Received);
@@ -825,19 +589,18 @@ void MessageProcessor::storeSourceResult(const QStringList &knownWarnings)
     batch.storeErrors(m_source, ErrorKind::Processing);
 
     if (m_source.status == MessageStatus::Transformed) {
-        beginChains(set, m_source);
+        beginChains(set);
         for (const ChainRun &run : m_runs)
             storeStartOfChain(batch, run.messages.front());
-        keepFailuresOpen(set, batch);
+        m_ended = keepFailuresOpen(m_compiled, m_source, set, batch);
     } else if (m_source.status == MessageStatus::Filtered) {
-        keepFailuresOpen({}, batch);
+        m_ended = keepFailuresOpen(m_compiled, m_source, {}, batch);
     }
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
 // Adds a run, with its first connector message, for each chain that has a destination in `set`.
-void MessageProcessor::beginChains(const std::vector<MetaDataId> &set,
-                                   const ConnectorMessage &source)
+void MessageProcessor::beginChains(const std::vector<MetaDataId> &set)
 {
     for (const Chain &chain : m_compiled.chains) {
         ChainRun run;
@@ -847,49 +610,8 @@ void MessageProcessor::beginChains(const std::vector<MetaDataId> &set,
         }
         if (run.destinations.empty())
             continue;
-        run.messages.push_back(nextConnectorMessage(source, source, *run.destinations.front()));
+        run.messages.push_back(nextConnectorMessage(m_source, m_source, *run.destinations.front()));
         m_runs.push_back(std::move(run));
-    }
-}
-
-// Taking over a failure closes it. If its destination is not among `running`, that destination
-// still lacks the message, so it gets a new failure here.
-void MessageProcessor::keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch)
-{
-    const RunRecord &run = runOf(m_source);
-    for (const auto &destination : m_compiled.destinations) {
-        const MetaDataId id = destination->position().metaDataId;
-        if (!run.takenOver.contains(id) || std::ranges::count(running, id) > 0)
-            continue;
-
-        const bool wasLeftOut = isRestart() || run.skips(id);
-        failUnreached(*destination,
-                      wasLeftOut
-                          ? u"An earlier failure has kept the message from this destination, "
-                            "and it was left out when the message was sent again."_s
-                          : filteredRepairError,
-                      batch);
-    }
-}
-
-// Suppose that destinations 1 and 2 of a chain had both failed, and the repair ends the chain at
-// destination 1. Destination 2 then needs a new failure of its own. Otherwise a user who resolves
-// the first failure would unknowingly close both.
-void MessageProcessor::failBehindEndedChains(WriteBatch &batch)
-{
-    if (m_source.status != MessageStatus::Transformed)
-        return;
-
-    for (const MetaDataId id : runOf(m_source).takenOver) {
-        const bool hasBegun =
-            std::ranges::count(destinationMessages(), id, &ConnectorMessage::metaDataId) > 0
-            || std::ranges::count(m_deleted, id) > 0;
-        if (const Destination *destination = enabledDestination(id); destination && !hasBegun) {
-            failUnreached(
-                *destination,
-                u"The message was sent again, but an earlier destination has ended its chain."_s,
-                batch);
-        }
     }
 }
 
@@ -906,36 +628,15 @@ void MessageProcessor::failBehindDeletedRows(const Message &stored,
             m_deleted.push_back(id);
         if (wasDeleted || connectorAt(stored, id)) {
             isBehindDeleted = wasDeleted;
-        } else if (const Destination *destination = enabledDestination(id);
+        } else if (const Destination *destination = enabledDestination(m_compiled, id);
                    destination && isBehindDeleted) {
-            failUnreached(*destination,
-                          u"The message was interrupted at an earlier destination of this chain, "
-                          "and has been deleted there."_s,
-                          batch);
+            const QString reason = u"The message was interrupted at an earlier destination of this "
+                                   "chain, and has been deleted there."_s;
+            m_ended.push_back(failUnreached(m_source, *destination, reason, batch));
         }
     }
     if (!batch.isEmpty())
         m_pending.submit(std::move(batch), m_processing.durability);
-}
-
-// Adds a failed connector message for a destination that has not run.
-void MessageProcessor::failUnreached(const Destination &destination, const QString &reason,
-                                     WriteBatch &batch)
-{
-    ConnectorMessage &row = m_ended.emplace_back(
-        nextConnectorMessage(m_source, m_source, destination));
-    // The source has not passed the message to this destination, so a repair must restart at the
-    // source. Dropping the RunRecord ensures that.
-    if (!isRestart() && std::ranges::count(destinationSet(), row.metaDataId) == 0)
-        row.run.reset();
-    batch.insertConnectorMessage(row);
-
-    row.status = MessageStatus::Error;
-    row.setError(ErrorKind::Processing, reason);
-    if (runOf(m_source).mayHaveArrivedAt.contains(row.metaDataId))
-        row.sendResult = SendResult::MayHaveArrived;
-    batch.storeErrors(row, ErrorKind::Processing);
-    batch.updateStatus(row, MessageStatus::Received);
 }
 
 void MessageProcessor::takeStored(const Message &stored)
@@ -973,24 +674,15 @@ void MessageProcessor::resumeChains(const Message &stored, const std::vector<Met
             continue;
         }
 
-        // No commit precedes a send to say that it has begun, so it may have been interrupted.
-        Destination *const destination = enabledDestination(message.metaDataId);
-        const bool onlyQueues = destination && destination->queue()
-            && !destination->settings().sendFirst;
-        const bool mayHaveBeenSent = message.status == MessageStatus::Received && !onlyQueues;
-        if (mayHaveBeenSent)
-            message.sendResult = std::max(message.sendResult, SendResult::MayHaveArrived);
-        if (mayHaveBeenSent && message.sent && destination && !destination->queue()) {
-            failInterruptedRepair(std::move(message));
-            continue;
-        }
+        Destination *const destination = enabledDestination(m_compiled, message.metaDataId);
+        recordInterruptedSend(message, destination);
 
         ChainRun run;
         if (destination)
             run.destinations.push_back(destination);
         if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
             while (++next != set.end() && !hasBegun(*next)) {
-                if (Destination *later = enabledDestination(*next))
+                if (Destination *later = enabledDestination(m_compiled, *next))
                     run.destinations.push_back(later);
             }
         }
@@ -1002,22 +694,6 @@ void MessageProcessor::resumeChains(const Message &stored, const std::vector<Met
         if (!run.messages.empty())
             m_runs.push_back(std::move(run));
     }
-}
-
-// A repair had begun to send stored content. The user decides whether to risk a duplicate.
-void MessageProcessor::failInterruptedRepair(ConnectorMessage message)
-{
-    message.status = MessageStatus::Error;
-    message.sendAttempts = 1;
-    message.setError(
-        ErrorKind::Processing,
-        u"A repair has begun to send the message again, and its result is not known."_s);
-
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
-    batch.storeErrors(message, ErrorKind::Processing);
-    batch.updateStatus(message, MessageStatus::Received);
-    m_pending.submit(std::move(batch), m_processing.durability);
-    m_ended.push_back(std::move(message));
 }
 
 // Fails `message` and begins `rest` in one transaction, so that a crash cannot end the chain here.
@@ -1101,7 +777,9 @@ void MessageProcessor::finish()
         batch.storeErrors(m_source, ErrorKind::Postprocessor);
     if (isIntact)
         batch.storeMaps(m_source);
-    failBehindEndedChains(batch);
+    std::ranges::move(
+        failBehindEndedChains(m_compiled, m_source, destinationMessages(), m_deleted, batch),
+        std::back_inserter(m_ended));
     batch.markProcessed(m_source.messageId);
 
     // Disabled mode never writes a batch, but the position has to be stored in that mode too.
@@ -1282,9 +960,7 @@ Result<void> MessageProcessor::checkFinished() const
 {
     if (m_finished)
         return {};
-    if (halted())
-        return Error{ErrorCode::Stopped, u"the channel was halted"_s};
-    return Error{ErrorCode::Io, u"a destination chain could not store its results"_s};
+    return unfinishedError(m_processing);
 }
 
 std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() const
@@ -1348,28 +1024,9 @@ std::vector<MetaDataId> MessageProcessor::destinationSet() const
     return destinationSetOf(m_source.sourceMap);
 }
 
-std::vector<MetaDataId> MessageProcessor::destinationsOfRun() const
-{
-    return isRestart() ? runOf(m_source).restarted : destinationSet();
-}
-
-Destination *MessageProcessor::enabledDestination(MetaDataId id) const
-{
-    for (const auto &destination : m_compiled.destinations) {
-        if (destination->position().metaDataId == id)
-            return destination.get();
-    }
-    return nullptr;
-}
-
 bool MessageProcessor::overwrites() const
 {
     return m_reprocessing && m_reprocessing->target == Reprocessing::Target::Overwrite;
-}
-
-bool MessageProcessor::isRestart() const
-{
-    return !runOf(m_source).restarted.empty();
 }
 
 bool MessageProcessor::areChainsComplete() const

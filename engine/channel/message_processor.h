@@ -15,7 +15,6 @@
 namespace millrace {
 
 class QueueBuffer;
-struct DestinationRestart;
 
 /// Takes one message through its channel, from storing it to selecting the response. Progress is
 /// committed in these transactions (see docs/reference/message_processing.md):
@@ -29,8 +28,7 @@ struct DestinationRestart;
 /// For example, take destinations 1 and 2 in one chain, and 3 in another. T2 inserts the connector
 /// messages of 1 and 3 as RECEIVED. The T3 of 1 stores its result and inserts that of 2. So an
 /// unfinished chain always has exactly one row that is RECEIVED or PENDING, and after a crash
-/// resume() goes on from those rows. If 2 fails and is repaired, restart() makes its row RECEIVED
-/// again, and the same code takes it from there.
+/// resume() goes on from those rows.
 ///
 /// An interrupted message can be resumed after any of them. Script and send failures are recorded
 /// in the message. A returned error means that the message could not be stored (Io) or was halted
@@ -68,11 +66,6 @@ public:
     /// Resumes the chains of a message whose source has finished. Selects a response unless one is
     /// stored.
     Result<void> resume(const Message &unfinished);
-    /// Runs some destinations of a processed message again, without the source and the
-    /// postprocessor. The caller must hold a processing permit. Also fails with Stopped if the
-    /// channel's inputs are not those of the plan, and with NotFound if the message has been
-    /// deleted or resolved.
-    Result<void> restart(const DestinationRestart &repair);
     /// Runs the response transformers of the PENDING destinations of a processed message.
     Result<void> finishPending(const Message &processed);
 
@@ -92,10 +85,8 @@ private:
     void createContext(MessageId id, const RawMessage &raw);
     void createSource(MessageId id, RawMessage &raw);
     Result<void> collectAttachments(RawMessage &raw);
-    void findPredecessors(EarlierRoutes &routes);
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored = {});
-    void takeOverFailures(WriteBatch &batch) const;
 
     Result<void> processToTheEnd();
     void runSourceStage();
@@ -104,18 +95,12 @@ private:
     void addSourceFailure(WriteBatch &batch, const QString &error, const SourceLocation &location);
     void processSource(const QStringList &knownWarnings, const Value &receivedSet);
     void storeSourceResult(const QStringList &knownWarnings);
-    void beginChains(const std::vector<MetaDataId> &set, const ConnectorMessage &source);
-    void failUnreached(const Destination &destination, const QString &reason, WriteBatch &batch);
-    void failBehindEndedChains(WriteBatch &batch);
-    void keepFailuresOpen(const std::vector<MetaDataId> &running, WriteBatch &batch);
+    void beginChains(const std::vector<MetaDataId> &set);
     void storeNewWarnings(WriteBatch &batch, const QStringList &known) const;
 
     void takeStored(const Message &stored);
-    void storeRestart(const DestinationRestart &repair);
-    void finishRestart();
     void resumeChains(const Message &stored, const std::vector<MetaDataId> &set);
     void failBehindDeletedRows(const Message &stored, const std::vector<MetaDataId> &set);
-    void failInterruptedRepair(ConnectorMessage message);
     void skipGoneDestination(ConnectorMessage message, ChainRun &rest);
 
     void runChains();
@@ -125,10 +110,7 @@ private:
     void reply();
     void storeUnsentResponse();
 
-    Destination *enabledDestination(MetaDataId id) const; ///< May return null.
-    std::vector<MetaDataId> destinationsOfRun() const;
     bool overwrites() const;
-    bool isRestart() const;
     bool areChainsComplete() const;
     bool needsSourceCommitted() const;
     bool isSyncLeftToSender() const;

@@ -10,9 +10,11 @@
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/credentials.h"
+#include "engine/model/run_record.h"
 #include "engine/settings/property_values.h"
 #include "engine/settings/setting_schema.h"
 
+#include <QCryptographicHash>
 #include <QRegularExpression>
 #include <QVarLengthArray>
 
@@ -55,6 +57,34 @@ bool isServerTarget(TemplateTarget target)
 {
     return target == TemplateTarget::Url || target == TemplateTarget::Host
         || target == TemplateTarget::Port || target == TemplateTarget::RemoteFolder;
+}
+
+bool isPartOfAddress(const PropertySpec &spec)
+{
+    const TemplateTarget target = targetOf(spec);
+    return isServerTarget(target) || isPathTarget(target) || target == TemplateTarget::Channel
+        || spec.namesReceiver;
+}
+
+QByteArray digestOfAddress(QByteArray key, const TemplateText &text)
+{
+    constexpr qsizetype keptBytes = 6;
+    return QCryptographicHash::hash(key.append(maskedUrl(text.source())),
+                                    QCryptographicHash::Sha256)
+        .first(keptBytes);
+}
+
+// Returns the variables of `text` that can only come from a global map, each with a dummy value.
+ValueMap globalVariablesOf(const TemplateText &text, const TemplateScope &scope)
+{
+    ValueMap variables;
+    for (const QByteArray &name : text.variables()) {
+        if (const QString key = QString::fromUtf8(name); needsGlobalMap(key, scope))
+            variables.insert(key, u"?"_s);
+    }
+    if (text.source().contains("maps.get(")) // That prefers the global maps.
+        variables.insert(u"maps"_s, u"?"_s);
+    return variables;
 }
 
 // A table entry has two children: its name, and a value or a list of values.
@@ -311,6 +341,8 @@ OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInf
             setting.formatsMilliseconds = hasMillisecondPattern(element->text);
             m_nameClock = std::make_shared<NameClock>();
         }
+        if (isPartOfAddress(setting.spec) && !setting.templates.empty())
+            m_addressDigest += digestOfAddress(spec.key, setting.templates.front().text);
         m_settings.push_back(std::move(setting));
     }
 
@@ -611,6 +643,31 @@ bool OutgoingProperties::isOutdated(const Setting &setting, const PropertyTree &
                                                                   : text);
 }
 
+// The stored text alone does not show an edit from "/${visit}" to "/${mrn}", so the template is
+// compared too. An unchanged template can still have new values from the configuration map.
+bool OutgoingProperties::isEdited(const Setting &setting, const PropertyTree &stored,
+                                  TemplateScope scope) const
+{
+    if (setting.templates.empty() || !scope.message || !isInUse(setting.spec, m_type, stored))
+        return isOutdated(setting, stored, scope);
+
+    const TemplateText &text = setting.templates.front().text;
+    const ValueMap globals = globalVariablesOf(text, scope);
+    if (const std::optional<QByteArray> &recorded = runOf(*scope.message).addressDigest) {
+        const auto isConfigured =
+            [&configuration = scope.maps.configuration](const QByteArray &name) {
+                return configuration && configuration->contains(QString::fromUtf8(name));
+            };
+        if (!recorded->contains(digestOfAddress(setting.spec.key, text)))
+            return true;
+        if (std::ranges::none_of(text.variables(), isConfigured) && !globals.contains(u"maps"_s))
+            return false;
+    }
+
+    scope.variables = &globals; // They match any value, also after a restart has emptied the maps.
+    return isOutdated(setting, stored, scope);
+}
+
 bool OutgoingProperties::usesOtherProtocol(const PropertyTree &stored) const
 {
     return std::ranges::any_of(m_settings, [&](const Setting &setting) {
@@ -659,11 +716,20 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         }
     }
 
+    bool readsGlobalMap = false;
     for (const Setting &setting : m_settings) {
-        const bool isAddress = isServerTarget(setting.target) || isPathTarget(setting.target)
-            || setting.target == TemplateTarget::Channel;
-        if (!isAddress || !isOutdated(setting, stored, scope))
+        if (!isPartOfAddress(setting.spec))
             continue;
+        const bool isReplaced = updated.value(setting.spec.key) != stored.value(setting.spec.key);
+        if (!isReplaced && !isEdited(setting, stored, scope))
+            continue;
+        if (!setting.templates.empty()
+            && !globalVariablesOf(setting.templates.front().text, scope).isEmpty()) {
+            readsGlobalMap = true;
+            updated.set(setting.spec.key, m_configured.value(setting.spec.key));
+            continue;
+        }
+
         ASSIGN_OR_RETURN(const PropertyTree current, renderSetting(setting, scope));
         updated.set(setting.spec.key, current.text);
         updated.find(setting.spec.key)->attributes = current.attributes; // See SerialName.
@@ -671,7 +737,8 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
 
     if (updated == stored)
         return std::optional<Readdressed>();
-    return std::optional(Readdressed{toSent(updated), addressOf(stored), addressOf(updated)});
+    return std::optional(
+        Readdressed{toSent(updated), addressOf(stored), addressOf(updated), readsGlobalMap});
 }
 
 } // namespace millrace

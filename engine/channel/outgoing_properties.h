@@ -48,9 +48,15 @@ public:
         QByteArray sent;
         QString oldAddress;
         QString newAddress;
+        /// Whether a new part needs a variable that neither the message nor the configuration map
+        /// has. A global map may hold another patient's value by now, so do not send the result.
+        bool needsGlobalMap = false;
     };
-    /// Replaces the parts of the address in `sent` that the current settings could not have
-    /// produced. Returns nothing if there are none. Fails with Invalid, like fromSent().
+    /// Identifies the templates of the address. A message records this with its Sent content.
+    const QByteArray &addressDigest() const { return m_addressDigest; }
+    /// Replaces the parts of the address in `sent` that have been edited since the message of
+    /// `scope` was rendered. Returns nothing if there are none. Fails with Invalid, like
+    /// fromSent().
     Result<std::optional<Readdressed>> readdress(const QByteArray &sent,
                                                  const TemplateScope &scope) const;
 
@@ -86,6 +92,7 @@ private:
     Result<PropertyTree> parse(const QByteArray &sent) const;
     bool isOutdated(const Setting &setting, const PropertyTree &stored,
                     const TemplateScope &scope) const;
+    bool isEdited(const Setting &setting, const PropertyTree &stored, TemplateScope scope) const;
     bool usesOtherProtocol(const PropertyTree &stored) const;
     bool namesOtherServer(const PropertyTree &stored, const TemplateScope &scope) const;
     QString addressOf(const PropertyTree &properties) const;
@@ -95,6 +102,7 @@ private:
     const QByteArrayList m_literalWords;
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
+    QByteArray m_addressDigest;
     std::shared_ptr<SpareTrees> m_spareTrees;
     std::shared_ptr<NameClock> m_nameClock; ///< Null unless a path is a template.
 };

@@ -6,6 +6,7 @@
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/store_outage.h"
 #include "engine/channel/unfinished_message.h"
 #include "engine/model/duplicate_warning.h"
@@ -186,10 +187,7 @@ private:
                 passCountToSource(message->connectorMessages.front());
                 warnings = warnOfUnconfirmedInput(message->connectorMessages.front());
             }
-            done = attempt(message->connectorMessages.front(), [&](MessageProcessor &path) {
-                return id == m_unfinished.id() ? path.resume(*message)
-                                               : path.finishPending(*message);
-            });
+            done = finish(*message);
         }
 
         ++m_attempted;
@@ -199,12 +197,28 @@ private:
             logUnrecovered(id, done.error());
     }
 
+    Result<void> finish(const Message &message)
+    {
+        const ConnectorMessage &source = message.connectorMessages.front();
+        if (message.messageId != m_unfinished.id())
+            return attempt(source,
+                           [&](MessageProcessor &path) { return path.finishPending(message); });
+        if (runOf(source).storedSends.empty())
+            return attempt(source, [&](MessageProcessor &path) { return path.resume(message); });
+
+        return runCountedAttempt(
+            m_compiled, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
+                return StoredContentSender(m_compiled, message, m_halted, std::move(counted))
+                    .recover();
+            });
+    }
+
     // Without a source queue, the reply or the removal of the input comes last. So the sender or
     // the reader will offer the message again.
     bool mayBeOfferedAgain(const ConnectorMessage &source) const
     {
         return m_compiled.sourceSettings.respondAfterProcessing
-            && !source.sourceMap.contains(MapKey::reprocessed) && runOf(source).restarted.empty();
+            && !source.sourceMap.contains(MapKey::reprocessed) && runOf(source).storedSends.empty();
     }
 
     // Setting a message aside does not end the crashes if its input comes back as a new one. This

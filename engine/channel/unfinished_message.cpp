@@ -36,6 +36,21 @@ StorageSettings storageToFinish(const CompiledChannel &compiled, const Connector
     return storage;
 }
 
+Error unfinishedError(const ProcessingContext &processing)
+{
+    if (processing.stop.stop_requested())
+        return Error{ErrorCode::Stopped, u"the channel was halted"_s};
+    return Error{ErrorCode::Io, u"a destination chain could not store its results"_s};
+}
+
+void recordInterruptedSend(ConnectorMessage &row, const Destination *destination)
+{
+    const bool onlyQueues = destination && destination->queue()
+        && !destination->settings().sendFirst;
+    if (row.status == MessageStatus::Received && !onlyQueues)
+        row.sendResult = std::max(row.sendResult, SendResult::MayHaveArrived);
+}
+
 Result<void> failUnfinished(const CompiledChannel &compiled, const ConnectorMessage &message,
                             const QString &reason)
 {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/processing_context.h"
 
 namespace millrace {
 
@@ -9,6 +10,13 @@ namespace millrace {
 /// its storage mode has since become too weak for the rows that exist. For example, Disabled would
 /// not record that a message from the source queue has been sent, nor find its attachments.
 StorageSettings storageToFinish(const CompiledChannel &compiled, const ConnectorMessage &stored);
+
+/// Returns why a message could not be finished: Stopped after a halt, and otherwise Io.
+Error unfinishedError(const ProcessingContext &processing);
+
+/// Updates the send result of a connector message that recovery has found. No commit says that a
+/// send has begun, so a RECEIVED one may have arrived. `destination` is null if it is gone.
+void recordInterruptedSend(ConnectorMessage &row, const Destination *destination);
 
 /// Gives up on a stored message that cannot be finished: sets it to ERROR with `reason`, and raises
 /// an error event. A source's connector message stands for the whole message, which then fails

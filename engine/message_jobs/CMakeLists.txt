@@ -30,5 +30,4 @@ millrace_add_module(millrace_message_jobs
         reprocess_jobs.cpp
         reprocess_planner.cpp
         reprocess_selection.cpp
-        restart_reasons.cpp
 )

@@ -2,8 +2,39 @@
 #include "engine/message_jobs/newer_deliveries.h"
 
 #include "engine/store/message_store.h"
+#include "engine/store/search/patient_identity.h"
+
+#include <QRegularExpression>
 
 namespace millrace {
+
+namespace {
+
+ValueMap identifierAsColumn(const ConnectorMessage &source)
+{
+    return {{patientField, source.raw ? patientIn(source.raw->data).identifier : QString()}};
+}
+
+// Returns a search that finds at least the messages with these identifiers, and saves parsing the
+// others. There is none if the identifiers are too many, or one may be escaped in the content.
+std::vector<ContentCondition> searchForIdentifiers(const std::vector<Value> &identifiers)
+{
+    constexpr size_t maxAlternatives = 200;
+    static const QRegularExpression plain(uR"(\A[\w.-]{1,64}\z)"_s);
+    if (identifiers.size() > maxAlternatives)
+        return {};
+
+    QStringList alternatives;
+    for (const Value &identifier : identifiers) {
+        if (!identifier.toText().contains(plain))
+            return {};
+        alternatives += QRegularExpression::escape(identifier.toText());
+    }
+    return {ContentCondition{
+        alternatives.join(u'|'), ContentCondition::Kind::Pattern, {ContentType::Raw}}};
+}
+
+} // namespace
 
 NewerDeliveries::NewerDeliveries(MessageReader &reader, ChannelId channelId, QString column,
                                  MessageId since, std::stop_token stop)
@@ -11,7 +42,7 @@ NewerDeliveries::NewerDeliveries(MessageReader &reader, ChannelId channelId, QSt
       m_since(since), m_stop(std::move(stop))
 {}
 
-Result<void> NewerDeliveries::prepareFor(const std::vector<MessageId> &ids)
+Result<bool> NewerDeliveries::prepareFor(const std::vector<MessageId> &ids)
 {
     std::set<QString> keys{QString()};
     std::vector<Value> values;
@@ -22,24 +53,70 @@ Result<void> NewerDeliveries::prepareFor(const std::vector<MessageId> &ids)
                 values.push_back(message.metaData.value(m_column));
         }
     }
-    return read(values);
+    if (values.empty())
+        return false;
+    RETURN_IF_ERROR(read(values));
+    return true;
 }
 
-Result<bool> NewerDeliveries::exist(const ValueMap &metaData, MetaDataId destination,
-                                    MessageId original)
+Result<std::optional<NewerDeliveries::ByDestination>> NewerDeliveries::newest(
+    const ConnectorMessage &source)
 {
+    const ValueMap metaData = m_column == patientField ? identifierAsColumn(source)
+                                                       : source.metaData;
     const QString key = keyOf(metaData);
-    if (!key.isEmpty() && !m_readKeys.contains(key))
+    if (key.isEmpty())
+        return std::optional<ByDestination>();
+    if (!m_readKeys.contains(key))
         RETURN_IF_ERROR(read({metaData.value(m_column)}));
+    return std::optional(m_newest[key]);
+}
 
-    const auto newest = m_newest.find({key, destination});
-    return newest != m_newest.end() && newest->second > original;
+// Returns the messages that may have one of `values` as their key.
+Result<std::set<MessageId>> NewerDeliveries::candidatesFor(const std::vector<Value> &values) const
+{
+    if (m_column != patientField)
+        return m_reader.idsWithValues(m_channelId, m_column, values, m_since);
+
+    MessageQuery query;
+    query.channelId = m_channelId;
+    query.contents = searchForIdentifiers(values);
+    query.limit = 10'000;
+
+    std::set<MessageId> ids;
+    ASSIGN_OR_RETURN(const MessageId last, m_reader.highestId(m_channelId));
+    for (query.since = m_since; *query.since <= last && !m_stop.stop_requested();
+         query.since = query.before) {
+        query.before = *query.since + query.limit;
+        ASSIGN_OR_RETURN(const auto found, m_reader.findIds(query));
+        ids.insert(found.begin(), found.end());
+    }
+    return ids;
+}
+
+Result<void> NewerDeliveries::addIdentifiers(std::vector<MessageSummary> &messages) const
+{
+    constexpr qint64 bytesPerBatch = 4 << 20;
+    const std::vector<ContentType> omitted = contentTypesExcept({ContentType::Raw});
+    std::vector<MessageId> ids;
+    std::ranges::transform(messages, std::back_inserter(ids), &MessageSummary::messageId);
+
+    for (size_t done = 0; done < ids.size();) {
+        ASSIGN_OR_RETURN(
+            const auto batch,
+            m_reader.loadBatch(m_channelId, std::span(ids).subspan(done), omitted, bytesPerBatch));
+        for (const Result<Message> &message : batch) {
+            if (message && !message->connectorMessages.empty())
+                messages[done].metaData = identifierAsColumn(message->connectorMessages.front());
+            ++done;
+        }
+    }
+    return {};
 }
 
 Result<void> NewerDeliveries::read(const std::vector<Value> &values)
 {
-    ASSIGN_OR_RETURN(std::set<MessageId> rest,
-                     m_reader.idsWithValues(m_channelId, m_column, values, m_since));
+    ASSIGN_OR_RETURN(std::set<MessageId> rest, candidatesFor(values));
     // The deliveries of a copy wait here for its original, which may have another value.
     std::map<MessageId, std::vector<std::pair<QString, MetaDataId>>> ofCopies;
     while (!rest.empty() && !m_stop.stop_requested()) {
@@ -50,14 +127,18 @@ Result<void> NewerDeliveries::read(const std::vector<Value> &values)
                 sent = inherited.mapped();
             const QString key = keyOf(message.metaData);
             for (const ConnectorSummary &connector : message.connectors) {
-                if (connector.status == MessageStatus::Sent && !key.isEmpty())
+                // A repaired message joins the end of its queue.
+                const bool isAhead = connector.status == MessageStatus::Sent
+                    || connector.status == MessageStatus::Queued
+                    || connector.status == MessageStatus::Pending;
+                if (isAhead && !key.isEmpty())
                     sent.emplace_back(key, connector.metaDataId);
             }
 
             const std::optional<MessageId> &original = message.originalId;
             for (const auto &delivery : sent) {
                 if (!original) {
-                    MessageId &newest = m_newest[delivery];
+                    MessageId &newest = m_newest[delivery.first][delivery.second];
                     newest = std::max(newest, message.messageId);
                 } else if (*original >= m_since && *original < message.messageId) {
                     ofCopies[*original].push_back(delivery);
@@ -81,6 +162,8 @@ Result<std::vector<MessageSummary>> NewerDeliveries::takeNewest(std::set<Message
     while (!ids.empty() && std::ssize(query.ids) < query.limit)
         query.ids.push_back(ids.extract(std::prev(ids.end())).value());
     ASSIGN_OR_RETURN(MessagePage page, m_reader.find(query));
+    if (m_column == patientField)
+        RETURN_IF_ERROR(addIdentifiers(page.messages));
     return std::move(page.messages);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/message.h"
 #include "engine/model/message_query.h"
 
 #include <map>
@@ -12,9 +13,9 @@ namespace millrace {
 
 class MessageReader;
 
-/// Finds the newest message that each destination has sent for a value of a custom metadata column,
-/// such as a patient's number. A reprocessed copy is as old as its original. It reads only the
-/// messages that have a value which was asked for.
+/// Finds the newest message that each destination has sent or queued for a key. The key is the
+/// value of a custom metadata column, or the patient's identifier in Raw if the column is
+/// `patientField`. A reprocessed copy is as old as its original.
 ///
 /// Use it on the thread of its reader, with whose errors the methods fail.
 class NewerDeliveries
@@ -25,14 +26,18 @@ public:
     NewerDeliveries(MessageReader &reader, ChannelId channelId, QString column, MessageId since,
                     std::stop_token stop);
 
-    /// Looks for the values of these messages in one pass, so that exist() need not for each.
-    Result<void> prepareFor(const std::vector<MessageId> &ids);
-    /// Returns whether `destination` has sent a message that is newer than `original`, and whose
-    /// source has the same value in the column as `metaData`. An empty value equals no other.
-    Result<bool> exist(const ValueMap &metaData, MetaDataId destination, MessageId original);
+    /// Looks for the keys of these messages in one pass, so that newest() need not for each.
+    /// Returns whether any of them has a key.
+    Result<bool> prepareFor(const std::vector<MessageId> &ids);
+    /// Returns the newest message with the key of `source` for each destination that has one, or
+    /// nothing if `source` has no key.
+    using ByDestination = std::map<MetaDataId, MessageId>;
+    Result<std::optional<ByDestination>> newest(const ConnectorMessage &source);
 
 private:
     Result<void> read(const std::vector<Value> &values);
+    Result<std::set<MessageId>> candidatesFor(const std::vector<Value> &values) const;
+    Result<void> addIdentifiers(std::vector<MessageSummary> &messages) const;
     Result<std::vector<MessageSummary>> takeNewest(std::set<MessageId> &ids) const;
     QString keyOf(const ValueMap &metaData) const;
 
@@ -42,7 +47,7 @@ private:
     const MessageId m_since;
     const std::stop_token m_stop;
     std::set<QString> m_readKeys;
-    std::map<std::pair<QString, MetaDataId>, MessageId> m_newest;
+    std::map<QString, ByDestination> m_newest;
 };
 
 } // namespace millrace

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/next_run.h"
 
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/message_jobs/possible_replacements.h"
-#include "engine/message_jobs/restart_reasons.h"
 
 namespace millrace {
 
 namespace {
 
-using RunWay = ReprocessDecision::Way;
+using RunAction = ReprocessDecision::Action;
+
+RunRecord sourceRunOf(const Message &message)
+{
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    return source ? runOf(*source) : RunRecord();
+}
 
 bool runsConnector(const ReprocessDecision &decision, MetaDataId id)
 {
     if (id == sourceMetaDataId)
-        return decision.way != RunWay::Restart;
+        return decision.action != RunAction::SendStored;
     return std::ranges::count(decision.destinations, id) > 0;
 }
 
@@ -42,9 +48,8 @@ QStringList replacedAttachmentsOf(const Message &message, const ReprocessDecisio
         for (const QString &id : run.addedAttachments) {
             const bool isFromSend = run.beforeSend
                 && !run.beforeSend->addedAttachments.contains(id);
-            const bool isAddedAgain = decision.repeatedSends.contains(row.metaDataId)
-                ? isFromSend
-                : runsConnector(decision, row.metaDataId);
+            const bool isAddedAgain = runsConnector(decision, row.metaDataId)
+                && (isFromSend || decision.action != RunAction::SendStored);
             replaced.removeAll(id); // A script can choose the same ID in each run.
             if (isAddedAgain)
                 replaced += id;
@@ -57,7 +62,7 @@ QStringList replacedAttachmentsOf(const Message &message, const ReprocessDecisio
     return replaced;
 }
 
-// Keeps what the replaced rows have said about the past, and notes which of the others get stale.
+// Keeps what the replaced rows have said about the past.
 void recordRunInPlace(const Message &message, const RunRecord &last,
                       const ReprocessDecision &decision, const ChannelConfig &channel,
                       RunRecord &next)
@@ -67,18 +72,9 @@ void recordRunInPlace(const Message &message, const RunRecord &last,
     next.wasAnsweredWithError = wasAnsweredWithError(message, channel);
     next.earlierStarts = last.earlierStarts;
 
-    const auto runs = [&decision](MetaDataId id) { return runsConnector(decision, id); };
     for (const ConnectorMessage &row : message.connectorMessages) {
-        const MetaDataId id = row.metaDataId;
-        if (runs(id)) {
-            next.earlierStarts.push_back({id, row.receivedDate});
-            continue;
-        }
-        if (last.inexactMaps.contains(id))
-            next.inexactMaps.insert(id);
-        if (last.stale.contains(id) || runs(sourceMetaDataId)
-            || std::ranges::any_of(precedingInChain(channel, id), runs))
-            next.stale.insert(id);
+        if (runsConnector(decision, row.metaDataId))
+            next.earlierStarts.push_back({row.metaDataId, row.receivedDate});
     }
 }
 
@@ -91,6 +87,19 @@ ValueMap entriesChangedSince(const ValueMap &before, const ValueMap &after)
             changed.insert(entry.key(), entry.value());
     }
     return changed;
+}
+
+// Corrects the `changes` that a failed send has made to a map, once its stored content has been
+// sent. That has turned the map `beforeSend` into `now`.
+ValueMap changesAfterStoredSend(const ValueMap &changes, const ValueMap &beforeSend,
+                                const ValueMap &now)
+{
+    ValueMap corrected = entriesChangedSince(beforeSend, now);
+    for (const QString &key : changes.keys()) {
+        if (now.contains(key))
+            corrected.insert(key, now.value(key));
+    }
+    return corrected;
 }
 
 // Returns what an earlier run has found out about a skipped destination, or null.
@@ -114,6 +123,13 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
     const QString ownKey = responseMapKey(row.metaDataId);
     if (const SkippedDestination *known = knownContribution(run, row)) {
         SkippedDestination contribution = *known;
+        if (!runOf(row).storedSends.empty()) {
+            const StateBeforeSend state = stateBeforeSend(row);
+            contribution.channelMap = changesAfterStoredSend(known->channelMap, state.channelMap,
+                                                             row.channelMap);
+            contribution.responseMap = changesAfterStoredSend(known->responseMap, state.responseMap,
+                                                              row.responseMap);
+        }
         // It may have left its queue since.
         if (const std::optional<ValueMap> &handedOn = runOf(row).handedOn)
             contribution.channelMap.insert(entriesChangedSince(*handedOn, row.channelMap));
@@ -156,7 +172,11 @@ SkippedDestination contributionOf(const Message &message, const ConnectorMessage
 // restores.
 bool hasLostMaps(const Message &message, const SkippedDestination &skipped)
 {
-    const bool hasAddedObjects = sourceRunOf(message).inexactMaps.contains(skipped.metaDataId);
+    const bool hasAddedObjects = std::ranges::any_of(
+        runOf(*connectorAt(message, skipped.metaDataId)).inexactKeys,
+        [&skipped](const QString &key) {
+            return skipped.channelMap.contains(key) || skipped.responseMap.contains(key);
+        });
     return hasAddedObjects || !skipped.responseMap.contains(responseMapKey(skipped.metaDataId));
 }
 
@@ -182,22 +202,20 @@ RunRecord recordOfNextRun(const Message &message, const MessageFamily &family,
         recordFailures(member, decision, channel, next);
     }
     for (const MetaDataId id : decision.leftUnreached) {
-        const bool keepsItsRow = decision.way != RunWay::Copy && connectorAt(message, id);
+        const bool keepsItsRow = decision.action != RunAction::Copy && connectorAt(message, id);
         if (!keepsItsRow)
             next.takenOver.insert(id);
     }
     next.replacedAttachments = replacedAttachmentsOf(message, decision);
-    if (decision.way == RunWay::Copy)
+    if (decision.action == RunAction::Copy)
         return next;
 
     const RunRecord last = sourceRunOf(message);
     recordRunInPlace(message, last, decision, channel, next);
-    if (decision.way == RunWay::Overwrite)
+    if (decision.action == RunAction::Overwrite)
         return next;
 
-    next.restarted = decision.destinations;
-    next.sharedInputs = last.sharedInputs;
-    next.sourceInputs = last.sourceInputs;
+    next.storedSends = decision.destinations;
     next.sourceResponses = last.sourceResponses;
     next.addedAttachments = last.addedAttachments;
     return next;
@@ -238,12 +256,12 @@ SkippedMaps skippedMapsOf(const Message &message, const MessageFamily &family,
 }
 
 std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
-                                                   const ConnectorSet &replaced)
+                                                   const ConnectorSet &replaced, ReprocessWay way)
 {
     std::vector<EarlierAttempt> attempts = message.connectorMessages.front().earlierAttempts;
     for (const ConnectorMessage &row : message.connectorMessages) {
         if (row.status == MessageStatus::Error && replaced.contains(row.metaDataId))
-            attempts.push_back(attemptOf(row));
+            attempts.emplace_back(attemptOf(row)).way = way;
     }
     return attempts;
 }

@@ -35,6 +35,6 @@ SkippedMaps skippedMapsOf(const Message &message, const MessageFamily &family,
 
 /// Returns the earlier attempts of `message` once the connectors `replaced` run again in place.
 std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
-                                                   const ConnectorSet &replaced);
+                                                   const ConnectorSet &replaced, ReprocessWay way);
 
 } // namespace millrace

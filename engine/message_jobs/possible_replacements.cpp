@@ -14,16 +14,6 @@ namespace {
 
 constexpr qint64 bytesPerComparedBatch = 16 << 20;
 
-std::vector<ContentType> contentTypesExcept(const std::set<ContentType> &wanted)
-{
-    std::vector<ContentType> others;
-    for (int type = int(ContentType::Raw); type <= int(ContentType::RunRecord); ++type) {
-        if (!wanted.contains(ContentType(type)))
-            others.push_back(ContentType(type));
-    }
-    return others;
-}
-
 // Covers Raw and the first line of an HTTP request, but not the attachments, for which each message
 // has its own tokens. Empty without Raw content.
 QByteArray digestOfRequest(const Message &message)
@@ -61,6 +51,11 @@ const ConnectorSummary *summaryAt(const MessageSummary &message, MetaDataId id)
 {
     const auto row = std::ranges::find(message.connectors, id, &ConnectorSummary::metaDataId);
     return row == message.connectors.end() ? nullptr : &*row;
+}
+
+bool isSentRow(const auto *row)
+{
+    return row && row->status == MessageStatus::Sent;
 }
 
 // `other` is an original or a copy of `message`. An edit says that the content was wrong, wherever
@@ -188,13 +183,13 @@ Result<PossibleReplacements::Reasons> PossibleReplacements::find(
     ASSIGN_OR_RETURN(const bool isRoutedAgain,
                      hasAnySenderRoutedAgain(m_reader, m_channelId, message.messageId));
     for (const MetaDataId id : lacking) {
-        const auto corrects = [&](const MessageSummary &run) {
-            return isCorrectionAt(run, message, id);
-        };
-        if (std::ranges::any_of(otherRuns, corrects))
-            reasons[id] = ReplacementReason::Corrected;
-        else if (isRoutedAgain)
-            reasons[id] = ReplacementReason::RoutedAgain;
+        for (const MessageSummary &run : otherRuns) {
+            if (isCorrectionAt(run, message, id) && !reasons[id].wasSent)
+                reasons[id] = {ReplacementReason::Corrected, run.messageId,
+                               isSentRow(summaryAt(run, id))};
+        }
+        if (isRoutedAgain)
+            reasons.try_emplace(id, Replacement{ReplacementReason::RoutedAgain});
     }
 
     if (reasons.size() < lacking.size() && wasAnsweredWithError(message, channel))
@@ -212,8 +207,9 @@ Result<void> PossibleReplacements::addEarlierTries(const Message &message,
 
     RETURN_IF_ERROR(readAfter(message.messageId));
     const std::set<MessageId> &equal = m_byDigest[digestOfRequest(message)];
-    const auto end = equal.upper_bound(message.messageId + reach);
-    for (auto id = equal.upper_bound(message.messageId);
+    // The newest try comes first, because that is the one which has arrived or will be repaired.
+    const auto end = std::reverse_iterator(equal.upper_bound(message.messageId));
+    for (auto id = std::reverse_iterator(equal.upper_bound(message.messageId + reach));
          id != end && reasons.size() < lacking.size(); ++id) {
         const Result<Message> later = m_reader.load(m_channelId, *id);
         if (!later && later.error().code == ErrorCode::NotFound)
@@ -223,7 +219,9 @@ Result<void> PossibleReplacements::addEarlierTries(const Message &message,
         ASSIGN_OR_RETURN(const QByteArray laterInput, digestOfInput(m_reader, *later));
         for (const MetaDataId connector : lacking) {
             if (laterInput == input && isTryFor(*later, connector))
-                reasons.try_emplace(connector, ReplacementReason::EarlierTry);
+                reasons.try_emplace(connector,
+                                    Replacement{ReplacementReason::EarlierTry, *id,
+                                                isSentRow(connectorAt(*later, connector))});
         }
     }
     return {};

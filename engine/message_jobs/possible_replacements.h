@@ -21,7 +21,7 @@ bool wasAnsweredWithError(const Message &message, const ChannelConfig &channel);
 class PossibleReplacements
 {
 public:
-    using Reasons = std::map<MetaDataId, ReplacementReason>;
+    using Reasons = std::map<MetaDataId, Replacement>;
 
     /// How many IDs after a message are searched for its sender's next try.
     static constexpr MessageId reach = 5000;

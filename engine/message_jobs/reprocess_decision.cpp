@@ -8,15 +8,16 @@ namespace millrace {
 namespace {
 
 using DestinationState = DestinationFacts::State;
+using SkipReason = ReprocessDecision::Skip;
+
+bool isAmong(MetaDataId id, const std::vector<MetaDataId> &ids)
+{
+    return std::ranges::count(ids, id) > 0;
+}
 
 bool isNamed(const DestinationFacts &destination, const ReprocessRequest &choices)
 {
-    return !choices.destinations || std::ranges::count(*choices.destinations, destination.id) > 0;
-}
-
-bool isChosen(MetaDataId destination, const ReprocessDecision &decision)
-{
-    return std::ranges::count(decision.destinations, destination) > 0;
+    return !choices.destinations || isAmong(destination.id, *choices.destinations);
 }
 
 bool hasMessage(const DestinationFacts &destination)
@@ -25,43 +26,33 @@ bool hasMessage(const DestinationFacts &destination)
         || destination.state == DestinationState::Delivered;
 }
 
-// An edited copy is a correction, so it also goes where the original has failed further on.
-bool needsCorrection(const DestinationFacts &destination)
+bool isOutstanding(const DestinationFacts &destination)
 {
-    return destination.lacksMessage() || destination.state == DestinationState::Routed;
+    return destination.lacksMessage() || destination.state == DestinationState::Waiting;
 }
 
-ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRequest &choices)
+bool comesAfter(const DestinationFacts &destination, const std::vector<MetaDataId> &earlier)
 {
-    const bool corrects = choices.recipients == ReprocessRequest::Recipients::Edited
-        && std::ranges::any_of(message.destinations, needsCorrection);
-    const auto isWanted = [&](const DestinationFacts &destination) {
-        if (choices.destinations)
-            return isNamed(destination, choices);
-        if (corrects)
-            return destination.lacksMessage() ? choices.results.contains(destination.result)
-                                              : needsCorrection(destination);
-        // Only something that the source has routed needs the correction.
-        const bool isEdited = choices.recipients == ReprocessRequest::Recipients::Edited;
-        if (isEdited && message.hasFailedLater && hasMessage(destination))
-            return false;
-        // Its sender may have chosen the destinations, and that choice has not had its effect yet.
-        return message.state != MessageFacts::State::FailedAtSource
-            || destination.state != DestinationState::Unwanted;
-    };
-
-    ReprocessDecision decision;
-    for (const DestinationFacts &destination : message.destinations) {
-        if (isWanted(destination))
-            decision.destinations.push_back(destination.id);
-    }
-    return decision;
+    return std::ranges::any_of(
+        earlier, [&destination](MetaDataId id) { return isAmong(id, destination.preceding); });
 }
 
-bool isHeldBack(const std::optional<ReplacementReason> &replacement,
-                const ReprocessRequest &choices)
+// Returns whether one of `failures` may have kept the message from a later destination of its
+// chain. A filter may have asked for the response, and nothing records whether it has.
+bool isFollower(const DestinationFacts &destination, const std::vector<MetaDataId> &failures,
+                const MessageFacts &message)
 {
-    return replacement && choices.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack;
+    const bool hasChainEnded = destination.state == DestinationState::Unreached
+        && message.state != MessageFacts::State::FailedAtSource;
+    return (hasChainEnded || destination.state == DestinationState::Filtered)
+        && comesAfter(destination, failures);
+}
+
+// A channel can do all of its work in the source.
+bool hasFailedOnlyAtSource(const MessageFacts &message)
+{
+    return message.state == MessageFacts::State::FailedAtSource
+        && std::ranges::none_of(message.destinations, &DestinationFacts::lacksMessage);
 }
 
 // Returns the failures that a user can close without also closing one that is not possibly
@@ -87,133 +78,249 @@ std::vector<MetaDataId> replacedFailuresOf(const MessageFacts &message,
     return failures;
 }
 
-// A channel can do all of its work in the source.
-ReprocessDecision chooseOnlySource(const MessageFacts &message, const ReprocessRequest &choices)
+// Applies the safeguards that failures and copies share. Records the groups that the message is in
+// at `destination`, and returns whether the user has chosen all of them.
+bool passesSafeguards(const DestinationFacts &destination, const ReprocessRequest &choices,
+                      ReprocessDecision &decision)
 {
-    ReprocessDecision decision{.replacement = message.replacement};
-    if (isHeldBack(message.replacement, choices)) {
-        decision.skip = ReprocessDecision::Skip::HeldBack;
-        return decision;
+    if (destination.replacement) {
+        if (!decision.replacement || decision.replacement->wasSent)
+            decision.replacement = destination.replacement;
+        if (choices.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack)
+            return false;
     }
 
-    decision.groups = {SendResult::NotSent};
-    if (!choices.results.contains(SendResult::NotSent))
-        decision.skip = ReprocessDecision::Skip::NotChosen;
+    if (destination.lacksMessage()) {
+        decision.groups.insert(destination.result);
+        if (!choices.results.contains(destination.result))
+            return false;
+    }
+
+    if (destination.state == DestinationState::Waiting) {
+        decision.isWaiting = true;
+        if (choices.waiting == ReprocessRequest::Waiting::LeaveOut)
+            return false;
+    }
+
+    decision.isOutdated = decision.isOutdated || destination.hasNewer;
+    return !destination.hasNewer || choices.outdated == ReprocessRequest::Outdated::Send;
+}
+
+bool sourcePassesSafeguards(const MessageFacts &message, const ReprocessRequest &choices,
+                            ReprocessDecision &decision)
+{
+    return passesSafeguards({.state = DestinationState::Failed, .replacement = message.replacement},
+                            choices, decision);
+}
+
+// Returns why a message goes to no destination.
+SkipReason skipReasonOf(const MessageFacts &message, const ReprocessRequest &choices,
+                        const ReprocessDecision &decision)
+{
+    const auto hasRouted = [&choices](const DestinationFacts &each) {
+        return each.state == DestinationState::Routed && isNamed(each, choices);
+    };
+
+    if (!decision.groups.empty() || decision.isOutdated)
+        return SkipReason::NotChosen;
+    if (decision.replacement)
+        return SkipReason::HeldBack;
+    if (message.state == MessageFacts::State::Resolved)
+        return SkipReason::Resolved;
+    if (message.hasFailedLater || std::ranges::any_of(message.destinations, hasRouted))
+        return SkipReason::Routed;
+    return SkipReason::Delivered;
+}
+
+// An edited copy is a correction, so it also goes where the original has failed further on.
+std::vector<MetaDataId> destinationsOfCorrection(const MessageFacts &message,
+                                                 const ReprocessRequest &choices)
+{
+    const auto needsCorrection = [](const DestinationFacts &each) {
+        return isOutstanding(each) || each.state == DestinationState::Routed;
+    };
+    const bool corrects = std::ranges::any_of(message.destinations, needsCorrection);
+
+    std::vector<MetaDataId> ids;
+    const auto isWanted = [&](const DestinationFacts &destination) {
+        if (destination.lacksMessage())
+            return choices.results.contains(destination.result);
+        if (corrects)
+            return needsCorrection(destination) || isFollower(destination, ids, message);
+        if (hasMessage(
+                destination)) // Otherwise only something that the source has routed is wrong.
+            return !message.hasFailedLater;
+        return message.state != MessageFacts::State::FailedAtSource;
+    };
+
+    for (const DestinationFacts &destination : message.destinations) {
+        if (isWanted(destination))
+            ids.push_back(destination.id);
+    }
+    return ids;
+}
+
+// The user has this one message in view, so the safeguards only report what they find.
+ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest choices)
+{
+    if (!choices.destinations)
+        choices.destinations = destinationsOfCorrection(message, choices);
+    choices.results.insert(std::begin(allSendResults), std::end(allSendResults));
+    choices.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
+
+    ReprocessDecision decision;
+    for (const DestinationFacts &destination : message.destinations) {
+        if (!isNamed(destination, choices))
+            continue;
+        passesSafeguards(destination, choices, decision);
+        decision.fromRaw.push_back(destination.id);
+    }
     return decision;
+}
+
+ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRequest &choices)
+{
+    if (message.state == MessageFacts::State::InProgress
+        && choices.waiting == ReprocessRequest::Waiting::LeaveOut)
+        return {SkipReason::InProgress};
+
+    ReprocessDecision decision;
+    bool leavesOut = hasFailedOnlyAtSource(message)
+        && !sourcePassesSafeguards(message, choices, decision);
+    std::vector<MetaDataId> unused; // Those that neither have the message nor lack it.
+    for (const DestinationFacts &destination : message.destinations) {
+        if (!isNamed(destination, choices))
+            continue;
+        if (!hasMessage(destination) && !isOutstanding(destination))
+            unused.push_back(destination.id);
+
+        if (passesSafeguards(destination, choices, decision))
+            decision.fromRaw.push_back(destination.id);
+        else
+            leavesOut = true;
+    }
+
+    // An unused destination is no reason to run a message that is left out elsewhere, and a repair
+    // may be about to go there. Nor does it get a message whose sender has chosen other ones.
+    const bool keepsSendersChoice = !choices.destinations
+        && message.state == MessageFacts::State::FailedAtSource;
+    if (leavesOut || keepsSendersChoice)
+        std::erase_if(decision.fromRaw, [&unused](MetaDataId id) { return isAmong(id, unused); });
+    if (leavesOut && decision.fromRaw.empty())
+        decision.skip = skipReasonOf(message, choices, decision);
+    return decision;
+}
+
+void addStoredContentFacts(const DestinationFacts &destination, ReprocessDecision &decision)
+{
+    if (destination.obstacle) {
+        decision.obstacles.insert(*destination.obstacle);
+        return;
+    }
+    decision.withContent.push_back(destination.id);
+    decision.concerns.insert(destination.concerns.begin(), destination.concerns.end());
 }
 
 ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRequest &choices)
 {
-    using Skip = ReprocessDecision::Skip;
     if (message.state == MessageFacts::State::InProgress)
-        return {Skip::InProgress};
-    if (message.state == MessageFacts::State::Resolved)
-        return {Skip::Resolved};
-    if (message.state == MessageFacts::State::FailedAtSource
-        && std::ranges::none_of(message.destinations, &DestinationFacts::lacksMessage))
-        return chooseOnlySource(message, choices);
+        return {SkipReason::InProgress};
 
     ReprocessDecision decision;
-    bool isRouted = message.hasFailedLater;
+    if (hasFailedOnlyAtSource(message) && sourcePassesSafeguards(message, choices, decision))
+        decision.obstacles = {StoredContentObstacle::NoContent};
+
+    std::vector<MetaDataId> failures;
     for (const DestinationFacts &destination : message.destinations) {
-        if (!isNamed(destination, choices))
-            continue;
-        isRouted = isRouted || destination.state == DestinationState::Routed;
-        decision.replacement = std::max(decision.replacement, destination.replacement);
-        if (!destination.lacksMessage() || isHeldBack(destination.replacement, choices))
-            continue;
+        const MetaDataId id = destination.id;
+        if (isFollower(destination, failures, message)) {
+            decision.followers.push_back(id);
+            if (comesAfter(destination, decision.withContent))
+                decision.concerns.insert(StoredContentConcern::FollowerSkipped);
 
-        decision.groups.insert(destination.result);
-        if (!choices.results.contains(destination.result))
-            continue;
-
-        decision.isOutdated = decision.isOutdated || destination.hasNewer;
-        if (!destination.hasNewer || choices.outdated == ReprocessRequest::Outdated::Send)
-            decision.destinations.push_back(destination.id);
+            const bool isWanted = choices.followers ? isAmong(id, *choices.followers)
+                                                    : isNamed(destination, choices);
+            if (isWanted && passesSafeguards(destination, choices, decision))
+                decision.fromRaw.push_back(id);
+        } else if (isOutstanding(destination) && isNamed(destination, choices)
+                   && passesSafeguards(destination, choices, decision)) {
+            failures.push_back(id);
+            decision.fromRaw.push_back(id);
+            addStoredContentFacts(destination, decision);
+        }
     }
-    if (!decision.destinations.empty())
-        return decision;
 
-    if (!decision.groups.empty())
-        decision.skip = Skip::NotChosen;
-    else if (decision.replacement)
-        decision.skip = Skip::HeldBack;
-    else
-        decision.skip = isRouted ? Skip::Routed : Skip::Delivered;
+    if (decision.withContent.empty() && decision.obstacles.empty())
+        decision.skip = skipReasonOf(message, choices, decision);
+    else if (decision.withContent.empty() && choices.way == ReprocessWay::StoredContent)
+        decision.skip = SkipReason::Impossible;
     return decision;
 }
 
-// Finds where the chosen destinations restart when they are repaired together. Say that 1 and 2
-// form a chain, and only their sends have failed. 1 sends its stored content again. 2 may have used
-// the response of 1, so it runs its filter, transformer and template again.
-void chooseStages(const MessageFacts &message, ReprocessDecision &decision)
+// Returns whether something here may have waited for a route whose target has failed.
+bool hasWorkBehindRoute(const MessageFacts &message)
 {
-    const auto runsAgain = [&decision](MetaDataId id) { return isChosen(id, decision); };
-    const auto passesOnInexactMaps = [&](MetaDataId id) {
-        const bool makesNewMaps = runsAgain(id) && !decision.repeatedSends.contains(id);
-        return message.inexactMaps.contains(id) && !makesNewMaps;
-    };
-
-    decision.reason = RestartReason::SendFailed;
+    std::vector<MetaDataId> routes;
     for (const DestinationFacts &destination : message.destinations) {
-        if (!runsAgain(destination.id))
-            continue;
-
-        RestartReason reason = destination.restart;
-        if (std::ranges::any_of(destination.preceding, runsAgain))
-            reason = std::max(reason, RestartReason::EarlierRepaired);
-
-        if (reason == RestartReason::SendFailed)
-            decision.repeatedSends.insert(destination.id);
-        else if (passesOnInexactMaps(sourceMetaDataId)
-                 || std::ranges::any_of(destination.preceding, passesOnInexactMaps))
-            reason = std::max(reason, RestartReason::NotStored);
-        decision.reason = std::max(decision.reason, reason);
+        if (isFollower(destination, routes, message))
+            return true;
+        if (destination.state == DestinationState::Routed)
+            routes.push_back(destination.id);
     }
+    return !routes.empty() && message.hasPostprocessor;
 }
 
-void chooseWay(const MessageFacts &message, const ReprocessRequest &choices,
-               ReprocessDecision &decision)
+ReprocessDecision chooseDestinations(const MessageFacts &message, const ReprocessRequest &choices)
 {
-    const bool asksForOverwrite = choices.target == ReprocessRequest::Target::Overwrite;
-    if (!choices.isRepair() || asksForOverwrite)
-        decision.reason = RestartReason::Requested;
-    else if (message.state == MessageFacts::State::FailedAtSource)
-        decision.reason = RestartReason::SourceFailed;
-    else if (message.isImported)
-        decision.reason = RestartReason::NotStored;
-    else
-        chooseStages(message, decision);
+    if (choices.recipients == ReprocessRequest::Recipients::Edited)
+        return chooseForEdit(message, choices);
+    if (!choices.isRepair())
+        return chooseForResend(message, choices);
 
-    if (stageOf(decision.reason) != RestartStage::Source) {
-        decision.way = ReprocessDecision::Way::Restart;
-        return;
-    }
+    ReprocessDecision decision = chooseForRepair(message, choices);
+    decision.isCopyable = chooseForResend(message, copiesBeside(choices)).isChosen();
+    decision.skipsBehindRoute = hasWorkBehindRoute(message);
+    return decision;
+}
 
+ReprocessDecision::Action actionFor(const MessageFacts &message, const ReprocessRequest &choices)
+{
+    using enum ReprocessDecision::Action;
+    if (choices.isRepair() && choices.way == ReprocessWay::StoredContent)
+        return SendStored;
     // Overwriting an imported message would turn its remaining failures into this engine's own.
-    const bool isInPlace = (choices.isRepair() || asksForOverwrite) && !message.isImported;
-    decision.way = isInPlace ? ReprocessDecision::Way::Overwrite : ReprocessDecision::Way::Copy;
-    decision.repeatedSends.clear();
+    if (message.isImported)
+        return Copy;
+    return choices.isRepair() || choices.target == ReprocessRequest::Target::Overwrite ? Overwrite
+                                                                                       : Copy;
 }
 
-void checkDecision(const MessageFacts &message, const ReprocessRequest &choices,
-                   const ReprocessDecision &decision)
+std::set<MetaDataId> skippedBefore(const std::vector<MetaDataId> &running,
+                                   const MessageFacts &message)
 {
-    using Way = ReprocessDecision::Way;
-    // A repair adds no message, and nothing else skips the source.
-    MILLRACE_CHECK(choices.isRepair() ? (decision.way == Way::Copy) == message.isImported
-                                      : decision.way != Way::Restart);
+    std::set<MetaDataId> skipped;
     for (const DestinationFacts &destination : message.destinations) {
-        const bool getsFailure = std::ranges::count(decision.leftUnreached, destination.id) > 0;
-        const bool isSent = isChosen(destination.id, decision);
-        // No destination is forgotten: it gets the message, or a failure remains to say so.
-        MILLRACE_CHECK(getsFailure
-                       == (destination.state == DestinationState::Unreached && !isSent));
-        // A repair sends to no destination that has the message, or may have it, unless chosen.
-        MILLRACE_CHECK(!choices.isRepair() || !isSent
-                       || (destination.lacksMessage() && isNamed(destination, choices)
-                           && choices.results.contains(destination.result)
-                           && !isHeldBack(destination.replacement, choices)));
+        if (isAmong(destination.id, running))
+            skipped.insert(destination.preceding.begin(), destination.preceding.end());
+    }
+    for (const DestinationFacts &destination : message.destinations) {
+        if (isAmong(destination.id, running) || !destination.hasRun)
+            skipped.erase(destination.id);
+    }
+    return skipped;
+}
+
+void checkRepair(const MessageFacts &message, const ReprocessRequest &choices,
+                 const ReprocessDecision &decision)
+{
+    for (const DestinationFacts &destination : message.destinations) {
+        if (!isAmong(destination.id, decision.destinations))
+            continue;
+        // It sends to no destination that has the message, or may have it, unless that is chosen.
+        MILLRACE_CHECK(isOutstanding(destination) || isAmong(destination.id, decision.followers));
+        MILLRACE_CHECK(!destination.lacksMessage() || choices.results.contains(destination.result));
+        // It never falls back on the other way.
+        MILLRACE_CHECK(choices.way != ReprocessWay::StoredContent || !destination.obstacle);
     }
 }
 
@@ -221,24 +328,32 @@ void checkDecision(const MessageFacts &message, const ReprocessRequest &choices,
 
 ReprocessDecision decideReprocessing(const MessageFacts &message, const ReprocessRequest &choices)
 {
-    ReprocessDecision decision = choices.isRepair() ? chooseForRepair(message, choices)
-                                                    : chooseForResend(message, choices);
+    using Action = ReprocessDecision::Action;
+    ReprocessDecision decision = chooseDestinations(message, choices);
+    decision.skippedEarlier = skippedBefore(decision.fromRaw, message);
     if (decision.replacement)
         decision.replacedFailures = replacedFailuresOf(message, choices);
-    if (decision.skip != ReprocessDecision::Skip::No)
+    if (decision.skip != SkipReason::No)
         return decision;
 
+    decision.action = actionFor(message, choices);
+    decision.destinations = decision.action == Action::SendStored ? decision.withContent
+                                                                  : decision.fromRaw;
+    const bool joinsQueuedOriginal = decision.action == Action::Copy
+        && choices.recipients != ReprocessRequest::Recipients::Edited;
     for (const DestinationFacts &destination : message.destinations) {
-        if (!isChosen(destination.id, decision)) {
-            if (destination.state == DestinationState::Unreached)
-                decision.leftUnreached.push_back(destination.id);
-        } else if (hasMessage(destination) || destination.result >= SendResult::MayHaveArrived) {
+        const bool isRepeat = hasMessage(destination)
+            || destination.result >= SendResult::MayHaveArrived
+            || (joinsQueuedOriginal && destination.state == DestinationState::Waiting);
+        const bool isSent = isAmong(destination.id, decision.destinations);
+        if (isSent && isRepeat)
             decision.repeats.push_back(destination.id);
-        }
+        if (!isSent && destination.state == DestinationState::Unreached)
+            decision.leftUnreached.push_back(destination.id);
     }
 
-    chooseWay(message, choices, decision);
-    checkDecision(message, choices, decision);
+    if (choices.isRepair())
+        checkRepair(message, choices, decision);
     return decision;
 }
 

@@ -13,20 +13,24 @@ namespace millrace {
 struct DestinationFacts
 {
     enum class State {
-        Unwanted, ///< The message was not meant for it or was filtered, or its failure is closed.
+        Unwanted, ///< The message was not meant for it, or its failure is closed.
+        Filtered, ///< It has filtered the message, and no copy has gone there.
         Unreached, ///< The open failure of an earlier connector has kept the message from it.
         Failed, ///< It has an open failure of its own.
         Routed, ///< It has handed the message over, which has failed later on.
-        Delivered, ///< It has sent or queued the message.
+        Waiting, ///< The message is in its queue.
+        Delivered,
     };
 
     MetaDataId id = 0;
     State state = State::Unreached;
     SendResult result = SendResult::NotSent; ///< Of all attempts.
-    bool hasNewer = false; ///< Whether it has since sent a newer message with the same key.
-    RestartReason restart = RestartReason::NotStored; ///< If it were the only one to be repaired.
+    bool hasNewer = false; ///< Whether it has since got a newer message with the same key.
+    std::optional<StoredContentObstacle> obstacle = StoredContentObstacle::NoContent;
     std::vector<MetaDataId> preceding = {}; ///< The destinations before it in its chain.
-    std::optional<ReplacementReason> replacement = {}; ///< Set if it is possibly replaced.
+    std::optional<Replacement> replacement = {}; ///< Set if it is possibly replaced.
+    std::set<StoredContentConcern> concerns = {};
+    bool hasRun = false; ///< For this message or its original.
 
     bool lacksMessage() const { return state == State::Unreached || state == State::Failed; }
 };
@@ -40,35 +44,53 @@ struct MessageFacts
     std::vector<DestinationFacts> destinations = {};
     bool hasFailedLater = false; ///< In another channel, in AS4 or in the publisher.
     /// Set if the failure of the source itself is possibly replaced.
-    std::optional<ReplacementReason> replacement = {};
+    std::optional<Replacement> replacement = {};
     bool isImported = false;
-    std::set<MetaDataId> inexactMaps = {}; ///< See RunRecord::inexactMaps.
+    bool hasPostprocessor = false;
 };
 
 /// Where a message goes, and what the user should know about that.
 struct ReprocessDecision
 {
     /// Why the message is left out, if it is; see ReprocessPlan.
-    enum class Skip { No, Delivered, Resolved, InProgress, NotChosen, Routed, HeldBack };
+    enum class Skip {
+        No,
+        Delivered,
+        Resolved,
+        InProgress,
+        NotChosen,
+        Routed,
+        HeldBack,
+        Impossible
+    };
     Skip skip = Skip::No;
 
-    enum class Way {
-        Restart, ///< In place, without the source.
-        Overwrite, ///< In place, from Raw.
-        Copy,
-    };
-    Way way = Way::Copy;
-    RestartReason reason = RestartReason::Requested; ///< That of the earliest stage.
+    enum class Action { SendStored, Overwrite, Copy };
+    Action action = Action::Copy;
     std::vector<MetaDataId> destinations = {};
-    std::set<MetaDataId> repeatedSends = {}; ///< Those of `destinations` that restart at the send.
+    std::vector<MetaDataId> fromRaw = {}; ///< The `destinations` of ReprocessWay::ProcessAgain.
+    std::vector<MetaDataId> withContent = {}; ///< Those of ReprocessWay::StoredContent.
     std::vector<MetaDataId> repeats = {}; ///< Those of `destinations` that have it, or may have.
     /// The Unreached ones that are left out. They get a failure of their own, because the one that
     /// has kept the message from them may end.
     std::vector<MetaDataId> leftUnreached = {};
-    std::set<SendResult> groups = {}; ///< See ReprocessPlan::groups.
-    bool isOutdated = false; ///< See ReprocessPlan::outdated.
-    std::optional<ReplacementReason> replacement = {}; ///< See ReprocessPlan::possiblyReplaced.
-    std::vector<MetaDataId> replacedFailures = {}; ///< See ReprocessPlan::replacedFailures.
+
+    // See the members of ReprocessPlan and StoredContentPlan with these names.
+
+    std::set<StoredContentObstacle> obstacles = {};
+    std::set<StoredContentConcern> concerns = {};
+    std::vector<MetaDataId> followers = {};
+    std::set<MetaDataId> skippedEarlier = {};
+    bool skipsBehindRoute = false;
+    std::set<SendResult> groups = {};
+    bool isWaiting = false;
+    bool isCopyable = false;
+    bool isOutdated = false;
+    std::optional<Replacement> replacement = {};
+    std::vector<MetaDataId> replacedFailures = {};
+
+    /// Returns whether the user has chosen the message, even if its way is impossible.
+    bool isChosen() const { return skip == Skip::No || skip == Skip::Impossible; }
 };
 
 /// A pure function. Ignores which messages `choices` selects.

@@ -48,6 +48,16 @@ QJsonArray numbersToJson(const Numbers &numbers)
     return array;
 }
 
+std::optional<std::vector<MetaDataId>> connectorsFromJson(const QJsonValue &json)
+{
+    if (!json.isArray())
+        return std::nullopt;
+    std::vector<MetaDataId> ids;
+    for (const QJsonValue id : json.toArray())
+        ids.push_back(id.toInt());
+    return ids;
+}
+
 QJsonObject choicesToJson(const ReprocessRequest &request)
 {
     QJsonObject json{
@@ -58,9 +68,14 @@ QJsonObject choicesToJson(const ReprocessRequest &request)
         {u"results"_s, numbersToJson(request.results)},
         {u"sendsPossiblyReplaced"_s,
          request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::Send},
+        {u"includesWaiting"_s, request.waiting == ReprocessRequest::Waiting::Include},
         {u"leavesOutOutdated"_s, request.outdated == ReprocessRequest::Outdated::LeaveOut}};
     if (request.destinations)
         json.insert(u"destinations"_s, numbersToJson(*request.destinations));
+    if (request.followers)
+        json.insert(u"followers"_s, numbersToJson(*request.followers));
+    if (request.way)
+        json.insert(u"way"_s, reprocessWayName(*request.way));
     if (request.keyColumn)
         json.insert(u"keyColumn"_s, *request.keyColumn);
     return json;
@@ -83,10 +98,22 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
         request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
     if (json[u"leavesOutOutdated"].toBool())
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
-    if (json.contains(u"destinations"))
-        request.destinations.emplace();
-    for (const QJsonValue id : json[u"destinations"].toArray())
-        request.destinations->push_back(id.toInt());
+    if (json[u"includesWaiting"].toBool())
+        request.waiting = ReprocessRequest::Waiting::Include;
+
+    // Before version 1.4, a resend has ignored these choices.
+    if (!json.contains(u"includesWaiting") && !request.isRepair()) {
+        request.results.insert({SendResult::MayHaveArrived, SendResult::Accepted});
+        request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
+        request.waiting = ReprocessRequest::Waiting::Include;
+    }
+
+    for (const ReprocessWay way : {ReprocessWay::StoredContent, ReprocessWay::ProcessAgain}) {
+        if (json[u"way"].toString() == reprocessWayName(way))
+            request.way = way;
+    }
+    request.destinations = connectorsFromJson(json[u"destinations"]);
+    request.followers = connectorsFromJson(json[u"followers"]);
     if (json.contains(u"keyColumn"))
         request.keyColumn = json[u"keyColumn"].toString();
     return request;

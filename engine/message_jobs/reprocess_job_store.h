@@ -13,7 +13,7 @@ struct ReprocessItem
 {
     MessageId messageId = 0;
     MessageId original = 0; ///< See ReprocessStep::original.
-    std::vector<MetaDataId> destinations = {}; ///< It goes to no others.
+    std::vector<MetaDataId> destinations = {}; ///< A repair may add only their followers.
     size_t request = 0; ///< An index into StoredJob::requests.
     Timestamp received = 0; ///< That of the original. Not stored.
 };
@@ -28,8 +28,7 @@ struct StoredJob
     QString user = {}; ///< Who has started the last run.
     Timestamp created = 0;
     Timestamp updated = 0;
-    /// One for each channel. A search can name a patient, so only the channel and the choices are
-    /// stored.
+    /// A search can name a patient, so only the channel and the choices are stored.
     std::vector<ReprocessRequest> requests = {};
     QStringList destinationNames = {};
     qint64 total = 0;
@@ -47,7 +46,8 @@ struct StoredJob
     {
         return requests[request].messages.query.channelId;
     }
-    bool isRepair() const { return requests.front().isRepair(); }
+    bool repairs() const { return requests.front().isRepair(); } ///< Repairs come first.
+    bool resends() const { return !std::ranges::all_of(requests, &ReprocessRequest::isRepair); }
 };
 
 /// The message that a job has made of an item.

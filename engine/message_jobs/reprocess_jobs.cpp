@@ -184,6 +184,62 @@ std::vector<ReprocessItem> mergeByReceipt(std::vector<std::deque<ReprocessItem>>
     }
 }
 
+std::vector<ChannelId> channelsOfJob(const StoredJob &job)
+{
+    std::vector<ChannelId> ids;
+    for (size_t request = 0; request < job.requests.size(); ++request) {
+        if (std::ranges::count(ids, job.channelOf(request)) == 0)
+            ids.push_back(job.channelOf(request));
+    }
+    return ids;
+}
+
+// Gives `way` to a job that repairs and has none yet.
+Result<void> setWay(StoredJob &job, std::optional<ReprocessWay> way)
+{
+    const std::optional<ReprocessWay> own = job.repairs() ? job.requests.front().way
+                                                          : ReprocessWay::ProcessAgain;
+    if (own && way && own != way) {
+        return Error{ErrorCode::Invalid,
+                     u"Job %1 uses %2, which cannot be changed. Start a new job instead."_s.arg(
+                         QString::number(job.id), reprocessWayName(*own))};
+    }
+    if (!own && !way) {
+        return Error{
+            ErrorCode::Invalid,
+            u"Choose whether to send the stored content or to process the messages again"_s};
+    }
+
+    for (ReprocessRequest &request : job.requests) {
+        if (request.isRepair())
+            request.way = own ? own : way;
+    }
+    return {};
+}
+
+std::vector<ReprocessPlan> plansOf(const std::vector<ReprocessSelection> &selections)
+{
+    std::vector<ReprocessPlan> plans;
+    std::ranges::transform(selections, std::back_inserter(plans), &ReprocessSelection::plan);
+    return plans;
+}
+
+// A repair and a resend of the same channel select the same messages, so each leaves out some that
+// the other sends.
+qint64 countLeftOut(const std::vector<ReprocessSelection> &selections)
+{
+    std::map<ChannelId, std::set<MessageId>> sent;
+    qint64 count = 0;
+    for (const ReprocessSelection &selection : selections) {
+        const auto [ofChannel, isFirst] = sent.try_emplace(selection.plan.channelId);
+        if (isFirst)
+            count += selection.leftOut + std::ssize(selection.items);
+        for (const ReprocessItem &item : selection.items)
+            count -= ofChannel->second.insert(item.messageId).second ? 1 : 0;
+    }
+    return std::max<qint64>(count, 0);
+}
+
 // Returns the attributes of the event of a run, which has reprocessed the items `done`.
 QMap<QString, QString> runAttributes(const StoredJob &job, const std::vector<ReprocessItem> &done,
                                      const ChannelRepository &channels)
@@ -192,19 +248,22 @@ QMap<QString, QString> runAttributes(const StoredJob &job, const std::vector<Rep
                                       {u"state"_s, jobStateName(job.state)},
                                       {u"count"_s, QString::number(done.size())},
                                       {u"remaining"_s, QString::number(job.total - job.position)}};
-    std::map<size_t, std::vector<MessageId>> ids;
+    if (const std::optional<ReprocessWay> way = job.requests.front().way)
+        attributes.insert(u"way"_s, reprocessWayName(*way));
+
+    std::map<ChannelId, std::vector<MessageId>> ids;
     for (const ReprocessItem &item : done)
-        ids[item.request].push_back(item.messageId);
-    if (job.requests.size() == 1) {
+        ids[job.channelOf(item.request)].push_back(item.messageId);
+    if (channelsOfJob(job).size() == 1) {
         attributes.insert(u"channelId"_s, job.channelOf(0));
-        attributes.insert(u"messageIds"_s, messageIdRanges(ids[0]));
+        attributes.insert(u"messageIds"_s, messageIdRanges(ids[job.channelOf(0)]));
         return attributes;
     }
-    for (const auto &[request, ofChannel] : ids) {
-        const auto channel = channels.find(job.channelOf(request));
-        attributes.insert(
-            u"messageIds (%1)"_s.arg(channel ? channel->name : job.channelOf(request)),
-            messageIdRanges(ofChannel));
+
+    for (const auto &[id, ofChannel] : ids) {
+        const auto channel = channels.find(id);
+        attributes.insert(u"messageIds (%1)"_s.arg(channel ? channel->name : id),
+                          messageIdRanges(ofChannel));
     }
     return attributes;
 }
@@ -264,10 +323,10 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
                      .created = stored.created,
                      .updated = stored.updated,
                      .recipients = stored.requests.front().recipients,
+                     .channelIds = channelsOfJob(stored),
                      .destinationNames = stored.destinationNames,
-                     .total = stored.total};
-    for (size_t request = 0; request < stored.requests.size(); ++request)
-        job.channelIds.push_back(stored.channelOf(request));
+                     .total = stored.total,
+                     .way = stored.requests.front().way};
     for (const auto &[index, message] : made)
         job.messages[message.channelId].add(message.messageId);
     for (const auto &[index, result] : results)
@@ -299,10 +358,10 @@ public:
             m_owner.m_running.erase(m_job.id);
     }
 
-    Result<JobOutcome> execute(qint64 id)
+    Result<JobOutcome> execute(qint64 id, std::optional<ReprocessWay> way)
     {
-        RETURN_IF_ERROR(prepare(id));
-        RETURN_IF_ERROR(begin());
+        RETURN_IF_ERROR(prepare(id, way));
+        RETURN_IF_ERROR(begin(way));
         const qint64 first = m_job.position;
         while (m_state == JobState::Running)
             step();
@@ -320,10 +379,12 @@ public:
     }
 
 private:
-    Result<void> prepare(qint64 id)
+    Result<void> prepare(qint64 id, std::optional<ReprocessWay> way)
     {
         m_outcome.jobId = id;
         ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(id));
+        if (m_job.state != JobState::Finished) // Otherwise begin() refuses it.
+            RETURN_IF_ERROR(setWay(m_job, way));
         ASSIGN_OR_RETURN(m_items, m_owner.m_jobs.items(m_job));
         for (const ReprocessRequest &request : m_job.requests) {
             ASSIGN_OR_RETURN(
@@ -359,7 +420,7 @@ private:
         return {};
     }
 
-    Result<void> begin()
+    Result<void> begin(std::optional<ReprocessWay> way)
     {
         const std::lock_guard lock(m_owner.m_jobsMutex);
         if (m_owner.m_running.contains(m_job.id))
@@ -368,20 +429,20 @@ private:
         ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(m_job.id)); // It may have run meanwhile.
         if (m_job.state == JobState::Finished)
             return Error{ErrorCode::Invalid, u"Job %1 has finished"_s.arg(m_job.id)};
+        RETURN_IF_ERROR(setWay(m_job, way));
 
         ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));
         m_job.position = ReprocessJobStore::position(m_job, results);
         m_firstUntried = results.empty() ? 0 : results.rbegin()->first + 1;
-        if (!m_job.isRepair()) {
+        if (m_job.resends()) {
             ASSIGN_OR_RETURN(m_sentByOthers, m_owner.sendsSince(m_job));
         }
 
         SendSet own;
         for (size_t at = size_t(m_job.position); at < m_items.size(); ++at) {
             ReprocessItem item = m_items[at];
-            const ChannelId &channel = m_job.channelOf(item.request);
-            if (m_sentByOthers.subtractFrom(channel, item) != SendSet::Overlap::All)
-                own.add(channel, item);
+            if (subtractSendsOfOthers(item))
+                own.add(m_job.channelOf(item.request), item);
         }
 
         m_job.results.erase(m_job.results.lower_bound(m_job.position), m_job.results.end());
@@ -394,6 +455,14 @@ private:
         m_owner.m_running[m_job.id] = {std::move(own)};
         m_hasBegun = true;
         return {};
+    }
+
+    // Returns whether anything is left of `item`. A repair sees for itself what has been sent.
+    bool subtractSendsOfOthers(ReprocessItem &item) const
+    {
+        return m_job.requests[item.request].isRepair()
+            || m_sentByOthers.subtractFrom(m_job.channelOf(item.request), item)
+            != SendSet::Overlap::All;
     }
 
     void stop(JobState state, const QString &reason)
@@ -457,7 +526,7 @@ private:
     {
         const ReprocessPlanner &planner = m_planners[item.request];
         const ChannelId &channelId = planner.channel().id;
-        if (m_sentByOthers.subtractFrom(channelId, item) == SendSet::Overlap::All) {
+        if (!subtractSendsOfOthers(item)) {
             ++m_outcome.skipped;
             return {};
         }
@@ -480,18 +549,23 @@ private:
         // A channel that was removed and imported again uses the same IDs for other messages.
         if (m_job.run > 1 && planned.originalReceived > m_job.created)
             return Error{ErrorCode::NotFound, u"it has been deleted, and its ID was used again"_s};
+
+        const bool sendsStored = m_job.requests[item.request].way == ReprocessWay::StoredContent;
+        m_outcome.leftOpen += sendsStored && !planned.decision.obstacles.empty() ? 1 : 0;
         if (planned.decision.skip != ReprocessDecision::Skip::No) {
             ++m_outcome.skipped;
             return {};
         }
 
-        const bool runsSource = planned.decision.way != ReprocessDecision::Way::Restart;
-        ASSIGN_OR_RETURN(const MessageId sent, send(channelId, std::move(planned)));
+        const bool runsSource = planned.decision.action != ReprocessDecision::Action::SendStored;
+        ASSIGN_OR_RETURN(const MessageId sent,
+                         runsSource ? process(channelId, std::move(planned.input))
+                                    : sendStored(planner, planned));
         ++m_outcome.done;
         m_outcome.scriptsRanAgain += runsSource ? 1 : 0;
 
         // The caller takes this for a message of the channel that it has named first.
-        m_outcome.lastMessageId = item.request == 0 ? sent : 0;
+        m_outcome.lastMessageId = channelId == m_job.channelOf(0) ? sent : 0;
         m_done.push_back(item);
         if (auto stored = loadResults(*m_reader, channelId, {sent}); stored && !stored->empty())
             count(std::move(stored->begin()->second), item);
@@ -500,17 +574,31 @@ private:
         return {};
     }
 
-    // Returns the message that has the result.
-    Result<MessageId> send(const ChannelId &channelId, ReprocessStep step)
+    // Each send changes the message, so the next destination is planned from what is stored then.
+    // Only the last records the job's progress, so that a resumed job skips none of them.
+    Result<MessageId> sendStored(const ReprocessPlanner &planner, const ReprocessStep &whole)
     {
-        step.input.inputId = step.restart.inputId = ReprocessJobStore::inputId(m_job,
-                                                                               m_job.position);
-        if (step.decision.way == ReprocessDecision::Way::Restart) {
-            RETURN_IF_ERROR(m_owner.m_router.restart(channelId, step.restart));
-            return step.messageId;
+        const std::vector<MetaDataId> &ids = whole.decision.destinations;
+        for (const MetaDataId id : ids) {
+            ASSIGN_OR_RETURN(const ReprocessStep step,
+                             ids.size() == 1 ? whole
+                                             : planner.plan(whole.messageId, std::vector{id}));
+            if (step.decision.skip != ReprocessDecision::Skip::No)
+                continue;
+            RETURN_IF_ERROR(m_owner.m_router.sendStoredContent(
+                planner.channel().id, step.stored, id == ids.back() ? inputId() : QString()));
         }
+        return whole.messageId;
+    }
+
+    QString inputId() const { return ReprocessJobStore::inputId(m_job, m_job.position); }
+
+    // Returns the message that has the result.
+    Result<MessageId> process(const ChannelId &channelId, RawMessage input)
+    {
+        input.inputId = inputId();
         ASSIGN_OR_RETURN(DispatchResult result,
-                         m_owner.m_router.reprocess(channelId, std::move(step.input)));
+                         m_owner.m_router.reprocess(channelId, std::move(input)));
         result.delivered({}); // There is no sender to reply to.
         return result.messageId;
     }
@@ -602,10 +690,9 @@ Result<ReprocessPlanner> ReprocessJobs::plannerFor(MessageReader &reader,
     const ChannelId &id = request.messages.query.channelId;
     const auto deployed = m_deployments.channel(id);
     if (deployed && version == ReprocessRequest::Version::Deployed)
-        return ReprocessPlanner(reader, deployed->config(), deployed->compiled().inputs.current(),
-                                request);
+        return ReprocessPlanner(reader, StoredContentCheck(deployed->compiled()), request);
     ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(id));
-    return ReprocessPlanner(reader, saved, m_compiler.inputDigests(saved), request);
+    return ReprocessPlanner(reader, m_compiler.storedContentCheck(saved), request);
 }
 
 FairSemaphore &ReprocessJobs::turnOf(const ChannelId &id)
@@ -662,7 +749,7 @@ Result<SendSet> ReprocessJobs::unfinishedSends(const std::vector<ReprocessReques
         return SendSet();
     const std::lock_guard lock(m_jobsMutex);
     return sendsOfJobs(
-        [](const StoredJob &job) { return job.state != JobState::Finished && !job.isRepair(); });
+        [](const StoredJob &job) { return job.state != JobState::Finished && job.resends(); });
 }
 
 Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
@@ -723,16 +810,19 @@ Result<qint64> ReprocessJobs::add(StoredJob &job, std::vector<ReprocessItem> ite
                                   const std::vector<StoredJob> &before)
 {
     const std::lock_guard lock(m_jobsMutex);
-    if (!job.isRepair()
-        && job.requests.front().alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut) {
+    if (job.resends()) {
         // Another may have begun or been resumed, and finished, while this one was being planned.
         const auto overlaps = [&before](const StoredJob &other) {
             const auto then = std::ranges::find(before, other.id, &StoredJob::id);
-            return !other.isRepair() && (then == before.end() || then->state != JobState::Finished);
+            return other.resends() && (then == before.end() || then->state != JobState::Finished);
         };
         ASSIGN_OR_RETURN(const SendSet sent, sendsOfJobs(overlaps));
         for (ReprocessItem &item : std::exchange(items, {})) {
-            if (sent.subtractFrom(job.channelOf(item.request), item) != SendSet::Overlap::All)
+            const ReprocessRequest &request = job.requests[item.request];
+            const bool mayRepeat = request.isRepair()
+                || request.alreadyResent == ReprocessRequest::AlreadyResent::Send;
+            if (mayRepeat
+                || sent.subtractFrom(job.channelOf(item.request), item) != SendSet::Overlap::All)
                 items.push_back(std::move(item));
         }
     }
@@ -774,21 +864,34 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
 {
     const std::unique_ptr<MessageReader> reader = m_messages.openReader();
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
+    ASSIGN_OR_RETURN(const auto selections, select(requests, *reader, control));
+    return plansOf(selections);
+}
+
+Result<std::vector<ReprocessSelection>> ReprocessJobs::select(
+    const std::vector<ReprocessRequest> &requests, MessageReader &reader, const JobControl &control)
+{
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
+    const auto selectOne = [&](const ReprocessRequest &request,
+                               const std::set<MessageId> &leftOut) -> Result<ReprocessSelection> {
+        ASSIGN_OR_RETURN(ReprocessPlanner planner,
+                         plannerFor(reader, request, request.plannedVersion));
+        return selectForReprocessing(request, planner, reader, m_previews, resent, leftOut,
+                                     control);
+    };
+
     std::vector<ReprocessSelection> selections;
     for (const ReprocessRequest &request : requests) {
-        ASSIGN_OR_RETURN(ReprocessPlanner planner,
-                         plannerFor(*reader, request, request.plannedVersion));
-        ASSIGN_OR_RETURN(selections.emplace_back(),
-                         selectForReprocessing(request, request.plannedVersion, planner, *reader,
-                                               m_previews, resent, control));
+        ASSIGN_OR_RETURN(selections.emplace_back(), selectOne(request, {}));
     }
-    if (requests.size() > 1 && !requests.front().isRepair())
-        RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
-    std::vector<ReprocessPlan> plans;
-    for (const ReprocessSelection &selection : selections)
-        plans.push_back(selection.plan);
-    return plans;
+
+    ASSIGN_OR_RETURN(const auto routedAgain, findRoutedAgain(selections, reader));
+    for (size_t at = 0; at < requests.size(); ++at) {
+        if (!routedAgain[at].empty()) {
+            ASSIGN_OR_RETURN(selections[at], selectOne(requests[at], routedAgain[at]));
+        }
+    }
+    return selections;
 }
 
 Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &chosen,
@@ -805,35 +908,33 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
                            &ReprocessRequest::recipients)
         > 0)
         return Error{ErrorCode::Invalid, u"A job cannot send an edited message"_s};
+    if (chosen.empty())
+        return JobOutcome();
+
     ASSIGN_OR_RETURN(const std::vector<StoredJob> before, m_jobs.jobs());
     std::unique_ptr<MessageReader> reader = m_messages.openReader();
-    ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
-    ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
-    StoredJob job{.requests = requests};
-    std::vector<ReprocessPlanner> planners;
-    std::vector<ReprocessSelection> selections;
-    for (const ReprocessRequest &request : requests) {
-        ASSIGN_OR_RETURN(ReprocessPlanner planner,
-                         plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
-        ASSIGN_OR_RETURN(selections.emplace_back(),
-                         selectForReprocessing(request, ReprocessRequest::Version::Deployed,
-                                               planner, *reader, m_previews, resent, selecting));
-        planners.push_back(std::move(planner));
-    }
-    if (requests.size() > 1 && !job.isRepair())
-        RETURN_IF_ERROR(leaveOutRoutedAgain(selections, *reader));
+    StoredJob job;
+    ASSIGN_OR_RETURN(job.requests, followPaths(chosen, *reader, m_channels, control));
+    for (ReprocessRequest &request : job.requests)
+        request.plannedVersion = ReprocessRequest::Version::Deployed;
+    ASSIGN_OR_RETURN(auto selections, select(job.requests, *reader, selecting));
+    reader.reset();
+
+    // Where stored content is preselected, both ways have the same list.
+    const std::optional<ReprocessWay> way = chosen.front().way;
+    RETURN_IF_ERROR(setWay(job, way ? std::nullopt : preselectedWay(plansOf(selections))));
+
     std::vector<std::deque<ReprocessItem>> lists;
-    qint64 leftOut = 0;
+    qint64 leftOut = countLeftOut(selections);
+    qint64 leftOpen = 0;
     for (ReprocessSelection &selection : selections) {
-        leftOut += selection.leftOut;
-        for (const auto &[destination, count] : selection.plan.sends)
-            job.destinationNames += planners[lists.size()].channel().connector(destination)->name;
+        if (way == ReprocessWay::StoredContent)
+            leftOpen += selection.plan.storedContent.impossible.count;
+        job.destinationNames += selection.destinationNames;
         for (ReprocessItem &item : selection.items)
             item.request = lists.size();
         lists.emplace_back(selection.items.begin(), selection.items.end());
     }
-    planners.clear();
-    reader.reset();
     job.destinationNames.removeDuplicates();
 
     Result<JobOutcome> outcome = JobOutcome();
@@ -841,16 +942,19 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
         ASSIGN_OR_RETURN(const qint64 added, add(job, items, before));
         leftOut += std::ssize(items) - added;
         if (added > 0)
-            outcome = run(job.id, control);
+            outcome = run(job.id, std::nullopt, control);
     }
-    if (outcome)
+    if (outcome) {
         outcome->skipped += leftOut;
+        outcome->leftOpen += leftOpen;
+    }
     return outcome;
 }
 
-Result<JobOutcome> ReprocessJobs::run(qint64 id, const JobControl &control)
+Result<JobOutcome> ReprocessJobs::run(qint64 id, std::optional<ReprocessWay> way,
+                                      const JobControl &control)
 {
-    return Run(*this, control).execute(id);
+    return Run(*this, control).execute(id, way);
 }
 
 Result<void> ReprocessJobs::cancel(qint64 id)

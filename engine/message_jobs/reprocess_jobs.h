@@ -42,7 +42,7 @@ public:
     /// Reprocesses the remaining messages of a job one at a time, recording those that fail. Pauses
     /// if a channel stops, and fails with Stopped if that happens before the first message. See
     /// MessageService::resumeReprocessing() for further errors.
-    Result<JobOutcome> run(qint64 id, const JobControl &control);
+    Result<JobOutcome> run(qint64 id, std::optional<ReprocessWay> way, const JobControl &control);
     /// See MessageService::cancelReprocessing().
     Result<void> cancel(qint64 id);
     /// Sends an edited copy of the message that `edited.reprocessing` names; see
@@ -68,6 +68,10 @@ private:
 
     Result<ReprocessPlanner> plannerFor(MessageReader &reader, const ReprocessRequest &request,
                                         ReprocessRequest::Version version) const;
+    /// Plans each request for its ReprocessRequest::plannedVersion.
+    Result<std::vector<ReprocessSelection>> select(const std::vector<ReprocessRequest> &requests,
+                                                   MessageReader &reader,
+                                                   const JobControl &control);
     /// Returns what a new job must not repeat unasked.
     Result<SendSet> unfinishedSends(const std::vector<ReprocessRequest> &requests);
     /// Returns what the running jobs are sending, and what those that are `wanted` have sent.

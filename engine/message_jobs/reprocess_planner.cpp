@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_planner.h"
 
-#include "engine/message_jobs/restart_reasons.h"
 #include "engine/model/storage_settings.h"
 #include "engine/search/list_columns.h"
 #include "engine/store/message_relatives.h"
@@ -132,6 +131,26 @@ const ConnectorMessage *latestOutputAt(const MessageFamily &family, MetaDataId d
     return latest;
 }
 
+// Returns the last connector message of the family that is in a destination's queue, or null.
+const ConnectorMessage *queuedRowAt(const MessageFamily &family, MetaDataId destination)
+{
+    for (auto member = family.rbegin(); member != family.rend(); ++member) {
+        const ConnectorMessage *row = connectorAt(*member, destination);
+        const bool isQueued = row
+            && (row->status == MessageStatus::Queued || row->status == MessageStatus::Pending);
+        if (isQueued && !member->importId)
+            return row;
+    }
+    return nullptr;
+}
+
+bool hasPassedFilterAt(const MessageSummary &message, MetaDataId destination)
+{
+    const auto row = std::ranges::find(message.connectors, destination,
+                                       &ConnectorSummary::metaDataId);
+    return row != message.connectors.end() && row->status != MessageStatus::Filtered;
+}
+
 DestinationFacts::State stateAt(const MessageFamily &family, MetaDataId id,
                                 const ChannelConfig &channel)
 {
@@ -140,6 +159,8 @@ DestinationFacts::State stateAt(const MessageFamily &family, MetaDataId id,
         const ConnectorMessage *row = connectorAt(member, id);
         return row && row->sendResult == SendResult::Routed;
     };
+    if (queuedRowAt(family, id))
+        return Waiting;
     if (deliveryTo(family, id) || std::ranges::any_of(family, isHandedOver)) {
         const auto follows = [id](const Continuation &next) { return next.connector == id; };
         return hasFailedLater(family, follows) ? Routed : Delivered;
@@ -202,6 +223,7 @@ struct ReprocessPlanner::Subject
     MessageFamily withCopies = {}; // Also has the runs that a repair takes skipped responses from.
     MessageId original = 0; // The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
+    std::vector<MessageSummary> otherRuns = {}; // Its originals and all copies, even edited ones.
 };
 
 Result<MessageFamily> ReprocessPlanner::loadFamily(const Message &selected) const
@@ -272,6 +294,8 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
             message = *holder;
     }
 
+    ASSIGN_OR_RETURN(subject.otherRuns,
+                     Relatives::otherRunsOf(m_reader, m_channel.id, message.messageId));
     subject.withCopies = {message};
     if (!m_request.isRepair() || message.originalId || !successors.empty()) {
         ASSIGN_OR_RETURN(subject.withCopies, loadFamily(message));
@@ -377,21 +401,25 @@ Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId 
 
 Result<bool> ReprocessPlanner::mayScriptActDifferently(MessageId id, MetaDataId destination) const
 {
-    const ConnectorConfig &config = *m_channel.connector(destination);
-    if (config.transportName != "JavaScript Writer"_L1
-        && !config.properties.flag("useScript", false))
+    if (!isScriptDestination(*m_channel.connector(destination)))
         return false;
 
     ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
     const ConnectorMessage *row = connectorAt(message, destination);
-    return row && row->sendAttempts > 0 && runOf(*row).sharedInputs != m_inputs.shared;
+    if (!row || row->sendAttempts == 0)
+        return false;
+
+    // The comparison does show an edit of the script, or of what it is given.
+    std::set<StoredContentConcern> edits = m_check.inputs().editsSince(runOf(*row).inputs);
+    edits.erase(StoredContentConcern::ChannelEdited);
+    return !edits.empty();
 }
 
 Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids,
                                                const std::stop_token &stop)
 {
     const std::optional<QString> &wanted = m_request.keyColumn;
-    if (!m_request.isRepair() || (wanted && wanted->isEmpty()))
+    if (wanted && wanted->isEmpty())
         return QString();
 
     const auto column = std::ranges::find_if(
@@ -399,21 +427,28 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
             return wanted ? each.name.compare(*wanted, Qt::CaseInsensitive) == 0
                           : isPatientColumn(each);
         });
-    if (column == m_channel.metaDataColumns.end()) {
-        if (!wanted)
-            return QString();
+    const bool hasColumn = column != m_channel.metaDataColumns.end();
+    if (!hasColumn && wanted && *wanted != patientField) {
         return Error{
             ErrorCode::Invalid,
             u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
     }
 
+    // Without their Raw content, nothing says whom the delivered messages were about.
+    const bool keepsRaw = StorageSettings::forMode(m_channel.storageMode).storeRaw
+        && (!m_channel.removeContentOnCompletion || m_channel.removeOnlyFilteredOnCompletion);
+    if (!hasColumn && !keepsRaw)
+        return QString();
+    if (m_request.recipients == ReprocessRequest::Recipients::All)
+        m_copied.insert(ids.begin(), ids.end());
+
+    const QString key = hasColumn ? column->name : patientField;
     const MessageId oldest = ids.front();
     const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
-    m_newer = std::make_unique<NewerDeliveries>(m_reader, m_channel.id, column->name,
-                                                first ? std::min(first->original, oldest) : oldest,
-                                                stop);
-    RETURN_IF_ERROR(m_newer->prepareFor(ids));
-    return column->name;
+    m_newer = std::make_unique<NewerDeliveries>(
+        m_reader, m_channel.id, key, first ? std::min(first->original, oldest) : oldest, stop);
+    ASSIGN_OR_RETURN(const bool hasKeys, m_newer->prepareFor(ids));
+    return hasColumn || hasKeys ? key : QString();
 }
 
 Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
@@ -449,6 +484,8 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     const Message &message = subject.message;
     const MetaDataId id = destination.metaDataId;
     DestinationFacts facts{.id = id, .preceding = precedingInChain(m_channel, id)};
+    const ConnectorMessage *row = connectorAt(message, id);
+    facts.hasRun = row || message.originalId;
 
     // The pruner has removed the message that failed, so nothing says who has received it.
     const auto isPruned = [id](const Continuation &next) {
@@ -463,16 +500,21 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     facts.state = stateAt(subject.family, id, m_channel);
     for (const Message &member : subject.family)
         facts.result = std::max(facts.result, resultOfFailures(member, id));
+    if (facts.state == DestinationFacts::State::Waiting)
+        facts.obstacle = StoredContentObstacle::Waiting;
+
+    const auto hasServedIt = [id](const MessageSummary &run) { return hasPassedFilterAt(run, id); };
+    if (facts.state == DestinationFacts::State::Unwanted && row
+        && row->status == MessageStatus::Filtered
+        && std::ranges::none_of(subject.otherRuns, hasServedIt))
+        facts.state = DestinationFacts::State::Filtered;
     if (!facts.lacksMessage())
         return facts;
 
-    facts.restart = restartReasonAt(message, destination, m_channel, m_inputs);
-    if (const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
-        source && m_newer) {
-        ASSIGN_OR_RETURN(facts.hasNewer, m_newer->exist(source->metaData, id, subject.original));
-    }
+    facts.obstacle = m_check.obstacleAt(message, id);
+    if (!facts.obstacle)
+        facts.concerns = m_check.concernsAt(message, id);
 
-    const ConnectorMessage *row = connectorAt(message, id);
     if (row && row->status == MessageStatus::Error
         && destination.transportName == "Channel Writer"_L1) {
         ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
@@ -488,29 +530,70 @@ Result<MessageFacts> ReprocessPlanner::factsOf(const Subject &subject) const
     facts.hasFailedLater = hasFailedLater(subject.family,
                                           [](const Continuation &) { return true; });
     facts.isImported = subject.message.importId.has_value();
-    facts.inexactMaps = sourceRunOf(subject.message).inexactMaps;
+    facts.hasPostprocessor = m_check.hasPostprocessor();
+
+    for (const ConnectorConfig &destination : m_channel.destinations) {
+        if (destination.enabled) {
+            ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(subject, destination));
+        }
+    }
+    RETURN_IF_ERROR(addReplacements(subject, facts));
+    return facts;
+}
+
+Result<void> ReprocessPlanner::addReplacements(const Subject &subject, MessageFacts &facts) const
+{
+    // A copy may have taken the failures over.
+    const MessageFamily &family = subject.family;
+    const auto holder = std::ranges::find_if(family.rbegin(), family.rend(), hasUnresolvedFailure);
+    const Message &message = holder == family.rend() ? subject.message : *holder;
 
     std::vector<MetaDataId> lacking;
-    for (const ConnectorConfig &destination : m_channel.destinations) {
-        if (!destination.enabled)
-            continue;
-        ASSIGN_OR_RETURN(facts.destinations.emplace_back(), factsAt(subject, destination));
-        if (facts.destinations.back().lacksMessage())
-            lacking.push_back(destination.metaDataId);
+    for (const DestinationFacts &destination : facts.destinations) {
+        // Resolving an earlier try does not make a copy of it any less of a duplicate.
+        const ConnectorMessage *row = connectorAt(message, destination.id);
+        if (!row)
+            row = connectorAt(message, sourceMetaDataId);
+        const bool wasResolved = destination.state == DestinationFacts::State::Unwanted && row
+            && row->resolvedBy && !isTakenOver(row->resolvedBy);
+        if (destination.lacksMessage() || wasResolved)
+            lacking.push_back(destination.id);
     }
-    if (!m_request.isRepair())
-        return facts;
-
     if (lacking.empty() && facts.state == MessageFacts::State::FailedAtSource)
         lacking.push_back(sourceMetaDataId);
-    ASSIGN_OR_RETURN(const auto replaced, m_replacements.find(subject.message, m_channel, lacking));
+
+    ASSIGN_OR_RETURN(const auto replaced, m_replacements.find(message, m_channel, lacking));
     for (const auto &[id, reason] : replaced) {
         if (id == sourceMetaDataId)
             facts.replacement = reason;
         else
             std::ranges::find(facts.destinations, id, &DestinationFacts::id)->replacement = reason;
     }
-    return facts;
+    return {};
+}
+
+Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &facts) const
+{
+    const ConnectorMessage *source = connectorAt(subject.message, sourceMetaDataId);
+    if (!source || !m_newer)
+        return false;
+    ASSIGN_OR_RETURN(auto newest, m_newer->newest(*source));
+    if (!newest)
+        return false;
+
+    for (DestinationFacts &destination : facts.destinations) {
+        const MessageId other = (*newest)[destination.id];
+        const bool keepsPlace = destination.state == DestinationFacts::State::Waiting
+            && replacesQueued();
+        destination.hasNewer = other > subject.original && !m_copied.contains(other) && !keepsPlace;
+    }
+    return true;
+}
+
+bool ReprocessPlanner::replacesQueued() const
+{
+    return m_request.isRepair() || m_request.target == ReprocessRequest::Target::Overwrite
+        || m_request.recipients == ReprocessRequest::Recipients::Edited;
 }
 
 Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &step) const
@@ -518,7 +601,7 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
     const Message &message = subject.message;
     const ReprocessDecision &decision = step.decision;
     RETURN_IF_ERROR(checkRawContent(message));
-    const bool overwrites = decision.way == ReprocessDecision::Way::Overwrite;
+    const bool overwrites = decision.action == ReprocessDecision::Action::Overwrite;
     if (overwrites && !StorageSettings::forMode(m_channel.storageMode).storeRaw) {
         return Error{ErrorCode::Invalid,
                      u"its raw content would be lost, because the channel no longer stores any"_s};
@@ -539,19 +622,27 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
             keepMapsForLaterRepair(*run,
                                    skippedMapsOf(message, {}, decision.destinations, m_channel));
     } else if (m_request.recipients != ReprocessRequest::Recipients::Edited) {
-        SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.destinations,
-                                         m_channel);
+        SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.fromRaw, m_channel);
         run->skipped = std::move(maps.skipped);
-        step.lacksMaps = maps.isIncomplete && decision.reason != RestartReason::SendFailed;
+        step.lacksMaps = maps.isIncomplete;
     }
 
     ConnectorSet replaced(decision.destinations.begin(), decision.destinations.end());
-    if (decision.way == ReprocessDecision::Way::Restart) {
-        step.restart = {message, decision.repeatedSends, m_inputs};
-        ConnectorMessage &source = step.restart.message.connectorMessages.front();
+    if (decision.action == ReprocessDecision::Action::SendStored) {
+        // What each destination has added to the maps cannot be worked out after this send.
+        run->skipped = skippedMapsOf(message, subject.withCopies, {}, m_channel).skipped;
+        step.stored = message;
+        ConnectorMessage &source = step.stored.connectorMessages.front();
         source.run = run;
-        source.earlierAttempts = attemptsAfterReplacing(message, replaced);
+        source.earlierAttempts = attemptsAfterReplacing(message, replaced,
+                                                        ReprocessWay::StoredContent);
         return {};
+    }
+
+    const MessageFamily replacedRuns = overwrites ? MessageFamily{message} : subject.family;
+    for (const MetaDataId id : decision.destinations) {
+        if (const ConnectorMessage *row = queuedRowAt(replacedRuns, id); row && replacesQueued())
+            run->keptPlaces.push_back({id, row->messageId, row->placeInQueue()});
     }
 
     RawMessage &input = step.input;
@@ -574,7 +665,8 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
                 replaced.insert(row.metaDataId);
         }
         reprocessing.target = Reprocessing::Target::Overwrite;
-        reprocessing.earlierAttempts = attemptsAfterReplacing(message, replaced);
+        reprocessing.earlierAttempts = attemptsAfterReplacing(message, replaced,
+                                                              ReprocessWay::ProcessAgain);
     }
     return {};
 }
@@ -603,21 +695,12 @@ Result<ReprocessStep::Routes> ReprocessPlanner::routesOfScripts(const ConnectorM
 
 Result<void> ReprocessPlanner::addRoutes(const Message &message, ReprocessStep &step) const
 {
-    const ReprocessDecision &decision = step.decision;
     for (const ConnectorMessage &row : message.connectorMessages) {
-        if (!row.isSource() && std::ranges::count(decision.destinations, row.metaDataId) == 0)
+        if (!row.isSource() && std::ranges::count(step.decision.fromRaw, row.metaDataId) == 0)
             continue;
-
-        bool routesAgain = !row.isSource() || stageOf(decision.reason) == RestartStage::Source;
-        if (decision.repeatedSends.contains(row.metaDataId))
-            routesAgain = runOf(row).beforeSend && row.routes > runOf(row).beforeSend->routes;
-
         ASSIGN_OR_RETURN(const auto routes, routesOfScripts(row));
-        for (const auto &[target, count] : routes) {
-            step.routedByScripts[target] += count;
-            if (routesAgain)
-                step.routedAgain[target] += count;
-        }
+        for (const auto &[target, count] : routes)
+            step.routedAgain[target] += count;
     }
     return {};
 }
@@ -626,13 +709,17 @@ Result<ReprocessStep> ReprocessPlanner::plan(
     MessageId id, const std::optional<std::vector<MetaDataId>> &destinations) const
 {
     ASSIGN_OR_RETURN(const Subject subject, loadSubject(id));
-    ASSIGN_OR_RETURN(const MessageFacts facts, factsOf(subject));
+    ASSIGN_OR_RETURN(MessageFacts facts, factsOf(subject));
+    ASSIGN_OR_RETURN(const bool isChecked, addNewer(subject, facts));
     const Message &message = subject.message;
 
     ReprocessRequest choices = m_request;
+    if (!choices.followers)
+        choices.followers = requestedDestinations();
     if (destinations)
         choices.destinations = destinations;
     ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
+    step.isUnchecked = !isChecked;
     step.original = subject.original;
     step.originalReceived = subject.originalReceived;
     step.isFiltered = std::ranges::count(message.connectorMessages, MessageStatus::Filtered,
@@ -643,20 +730,20 @@ Result<ReprocessStep> ReprocessPlanner::plan(
         return next.place.connector && (!chosen || std::ranges::count(*chosen, next.connector) > 0);
     };
     step.isRepairedLater = m_request.isRepair() && hasFailedLater(subject.family, isOnChosenPath);
+    if (step.decision.isChosen())
+        RETURN_IF_ERROR(addRoutes(message, step));
     if (step.decision.skip != ReprocessDecision::Skip::No)
         return step;
 
     RETURN_IF_ERROR(addInput(subject, step));
-    if (m_request.isRepair()) {
-        RETURN_IF_ERROR(addRoutes(message, step));
+    if (m_request.isRepair())
         return step;
-    }
 
-    ASSIGN_OR_RETURN(const auto others, Relatives::otherRunsOf(m_reader, m_channel.id, id));
-    step.isCorrected = std::ranges::any_of(others, [&subject](const MessageSummary &other) {
-        return other.isEdited && other.messageId > subject.original
-            && std::ranges::count(subject.family, other.messageId, &Message::messageId) == 0;
-    });
+    step.isCorrected = std::ranges::any_of(
+        subject.otherRuns, [&subject](const MessageSummary &other) {
+            return other.isEdited && other.messageId > subject.original
+                && std::ranges::count(subject.family, other.messageId, &Message::messageId) == 0;
+        });
     return step;
 }
 

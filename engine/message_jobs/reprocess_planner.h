@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/destination_restart.h"
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/message_jobs/newer_deliveries.h"
 #include "engine/message_jobs/next_run.h"
 #include "engine/message_jobs/possible_replacements.h"
@@ -19,8 +19,8 @@ struct ReprocessStep
 {
     MessageId messageId = 0; ///< The selected message, or the one that has taken over its failure.
     ReprocessDecision decision = {};
-    RawMessage input = {}; ///< For the ways Overwrite and Copy.
-    DestinationRestart restart = {}; ///< For the way Restart.
+    RawMessage input = {}; ///< For the actions Overwrite and Copy.
+    Message stored = {}; ///< For SendStored with one destination; see StoredContentSender.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     Timestamp originalReceived = 0;
@@ -29,7 +29,7 @@ struct ReprocessStep
     // See the members of ReprocessPlan with these names.
     using Routes = std::map<ChannelId, qint64>;
     Routes routedAgain = {};
-    Routes routedByScripts = {};
+    bool isUnchecked = false;
     bool isCorrected = false;
     bool isFiltered = false;
 };
@@ -40,9 +40,9 @@ struct ReprocessStep
 /// corrected. plan() repairs it in four steps:
 ///
 /// 1. loadSubject() reads message 7, or the copy that has taken over its failure.
-/// 2. factsOf() finds that 1 is Delivered, and that 2 has Failed with
-/// RestartReason::DestinationChanged.
-/// 3. decideReprocessing() chooses destination 2, and a restart without the source.
+/// 2. factsOf() finds that 1 is Delivered, and that 2 has Failed with content that predates an
+/// edit.
+/// 3. decideReprocessing() chooses destination 2, and the action for the user's way.
 /// 4. addInput() makes the RunRecord of that run. It takes over the failure at 2, and has the
 ///    response that 1 had left.
 ///
@@ -51,11 +51,11 @@ struct ReprocessStep
 class ReprocessPlanner
 {
 public:
-    /// `inputs` are those of `channel`. `reader` must outlive this object.
-    ReprocessPlanner(MessageReader &reader, const ChannelConfig &channel, InputDigests inputs,
+    /// `check` has the version of the channel to plan for. `reader` must outlive this object.
+    ReprocessPlanner(MessageReader &reader, StoredContentCheck check,
                      const ReprocessRequest &request)
-        : m_reader(reader), m_channel(channel), m_inputs(std::move(inputs)), m_request(request),
-          m_replacements(reader, channel.id)
+        : m_reader(reader), m_channel(check.channel()), m_check(std::move(check)),
+          m_request(request), m_replacements(reader, m_channel.id)
     {
         m_request.messages = {}; // plan() copies the request.
     }
@@ -68,7 +68,7 @@ public:
     Result<std::vector<MessageId>> order(const std::vector<MessageId> &ids,
                                          const std::stop_token &stop) const;
     /// Lets plan() tell which of `ids`, oldest first, are outdated. Returns the key column,
-    /// which is empty if there is none or the request is no repair. Fails with Invalid if the
+    /// which is empty if there is none. Fails with Invalid if the
     /// channel does not have the requested one.
     Result<QString> findOutdated(const std::vector<MessageId> &ids, const std::stop_token &stop);
     /// Returns, for each requested destination, the message or copy whose output there is the one
@@ -80,7 +80,8 @@ public:
     /// shows that.
     Result<bool> mayScriptActDifferently(MessageId id, MetaDataId destination) const;
     /// Plans one message from what is stored now. If `destinations` is set, it replaces those of
-    /// the request. Also fails with NotFound or Corrupt if the raw content is missing or damaged.
+    /// the request, except for its followers. Also fails with NotFound or Corrupt if the raw
+    /// content is missing or damaged.
     Result<ReprocessStep> plan(MessageId id,
                                const std::optional<std::vector<MetaDataId>> &destinations) const;
 
@@ -95,6 +96,11 @@ private:
     Result<MessageFacts> factsOf(const Subject &subject) const;
     Result<DestinationFacts> factsAt(const Subject &subject,
                                      const ConnectorConfig &destination) const;
+    Result<void> addReplacements(const Subject &subject, MessageFacts &facts) const;
+    /// Sets DestinationFacts::hasNewer. Returns false if the message cannot be checked.
+    Result<bool> addNewer(const Subject &subject, MessageFacts &facts) const;
+    /// Returns whether the new run replaces a queued message, instead of following it.
+    bool replacesQueued() const;
     Result<void> addInput(const Subject &subject, ReprocessStep &step) const;
     Result<void> addRoutes(const Message &message, ReprocessStep &step) const;
     /// Counts what the scripts of `row` have routed in its last run.
@@ -104,9 +110,10 @@ private:
 
     MessageReader &m_reader;
     ChannelConfig m_channel;
-    InputDigests m_inputs;
+    StoredContentCheck m_check;
     ReprocessRequest m_request;
     std::unique_ptr<NewerDeliveries> m_newer; // Null without a key column.
+    std::set<MessageId> m_copied; // What a resend sends, in order, so that it outdates nothing.
     mutable PossibleReplacements m_replacements; ///< A cache.
 };
 

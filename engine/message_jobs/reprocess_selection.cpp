@@ -16,7 +16,9 @@ using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
 void addPossiblyReplaced(ReprocessPlan &plan, const ReprocessStep &step)
 {
     plan.possiblyReplaced.add(step.messageId);
-    ++plan.replacementReasons[*step.decision.replacement];
+    ++plan.replacementReasons[step.decision.replacement->reason];
+    if (plan.replacements.size() < PlannedMessages::maxIds)
+        plan.replacements[step.messageId] = *step.decision.replacement;
 
     const std::vector<MetaDataId> &connectors = step.decision.replacedFailures;
     if (connectors.empty())
@@ -35,18 +37,38 @@ void addPossiblyReplaced(ReprocessPlan &plan, const ReprocessStep &step)
 void addRun(ReprocessPlan &plan, const ReprocessStep &step)
 {
     ++plan.messages;
-    const RestartStage stage = stageOf(step.decision.reason);
-    if (stage == RestartStage::Source)
-        plan.scriptsRunAgain.add(step.messageId);
-    if (stage == RestartStage::Destination)
-        plan.destinationsRunAgain.add(step.messageId);
+    plan.unchecked += step.isUnchecked ? 1 : 0;
     if (step.isCorrected)
         plan.corrected.add(step.messageId);
+    if (step.decision.action == ReprocessDecision::Action::SendStored)
+        return;
 
+    plan.scriptsRunAgain.add(step.messageId);
+    for (const KeptPlace &kept : step.input.run->keptPlaces)
+        ++plan.keptPlaces[kept.destination];
+}
+
+void countEach(auto &counts, const auto &keys)
+{
+    for (const auto &key : keys)
+        ++counts[key];
+}
+
+void addFactsOfWays(ReprocessPlan &plan, const ReprocessStep &step)
+{
+    const ReprocessDecision &decision = step.decision;
+    StoredContentPlan &stored = plan.storedContent;
+    stored.possible += decision.withContent.empty() ? 0 : 1;
+    if (!decision.obstacles.empty())
+        stored.impossible.add(step.messageId);
+    countEach(stored.obstacles, decision.obstacles);
+    countEach(stored.concerns, decision.concerns);
+
+    countEach(plan.followers, decision.followers);
+    countEach(plan.skippedEarlier, decision.skippedEarlier);
+    plan.lackingMaps += step.lacksMaps ? 1 : 0;
     for (const auto &[target, count] : step.routedAgain)
         plan.routedAgain[target] += count;
-    for (const auto &[target, count] : step.routedByScripts)
-        plan.routedByScripts[target] += count;
 }
 
 void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
@@ -59,7 +81,8 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     case Skip::Resolved: ++plan.resolved; break;
     case Skip::InProgress: ++plan.inProgress; break;
     case Skip::NotChosen: ++plan.notChosen; break;
-    case Skip::Routed: ++plan.routed; break;
+    case Skip::Routed: plan.routed += step.isRepairedLater ? 0 : 1; break;
+    case Skip::Impossible:
     case Skip::HeldBack: break;
     }
     if (decision.replacement)
@@ -67,15 +90,20 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     if (decision.skip == Skip::Delivered && step.isFiltered)
         ++plan.filtered;
 
-    for (const MetaDataId destination : decision.destinations)
-        ++plan.sends[destination];
-    for (const MetaDataId destination : decision.repeats)
-        ++plan.repeats[destination];
+    countEach(plan.sends, decision.destinations);
+    countEach(plan.repeats, decision.repeats);
+    addFactsOfWays(plan, step);
+    if (step.isRepairedLater && decision.skipsBehindRoute)
+        ++plan.skippedBehindRoute;
+
     for (const SendResult result : decision.groups)
         plan.groups[result].add(step.messageId);
     if (decision.isOutdated)
         plan.outdated.add(step.messageId);
-    plan.lackingMaps += step.lacksMaps ? 1 : 0;
+    if (decision.isWaiting)
+        plan.waiting.add(step.messageId);
+    if (decision.isCopyable)
+        plan.copyable.add(step.messageId);
 }
 
 // Returns the destinations whose output has changed, and counts the other verdicts in `plan`.
@@ -178,7 +206,7 @@ Result<qint64> removeImported(std::vector<MessageId> &ids, MessageReader &reader
 
 struct UntroubledCounts
 {
-    qint64 all = 0;
+    PlannedMessages all;
     qint64 filtered = 0; // At any connector.
 };
 
@@ -229,7 +257,11 @@ Result<UntroubledCounts> removeUntroubled(std::vector<MessageId> &ids, MessageRe
     UntroubledCounts counts;
     for (const MessageId id : filtered)
         counts.filtered += isUntroubled(id) && std::ranges::binary_search(ids, id);
-    counts.all = qint64(std::erase_if(ids, isUntroubled));
+    for (const MessageId id : ids) {
+        if (isUntroubled(id))
+            counts.all.add(id);
+    }
+    std::erase_if(ids, isUntroubled);
     return counts;
 }
 
@@ -240,7 +272,7 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
 {
     ReprocessPlan &plan = selection.plan;
     Result<ReprocessStep> step = planner.plan(id, destinations);
-    if (step && !request.isRepair()) {
+    if (step && !request.isRepair() && step->decision.isChosen()) {
         ReprocessItem rest{id, step->original, step->decision.destinations};
         const SendSet::Overlap overlap = resent.subtractFrom(plan.channelId, rest);
         if (overlap != SendSet::Overlap::None)
@@ -263,15 +295,11 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         ++plan.copies;
         return;
     }
-    if (step->isRepairedLater && step->decision.skip == ReprocessDecision::Skip::Routed) {
+    if (step->isRepairedLater && step->decision.skip == ReprocessDecision::Skip::Routed)
         --selection.leftOut; // The job includes the message that has failed.
-        return;
-    }
 
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
-        if (request.isRepair())
-            ++plan.restarts[step->decision.reason];
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
                                    step->originalReceived});
     }
@@ -313,7 +341,7 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
     std::map<ChannelId, std::set<MessageId>> failures;
     for (const ReprocessRequest &request : requests) {
         if (!request.isRepair())
-            return requests;
+            continue;
         ASSIGN_OR_RETURN(std::vector<MessageId> ids, selected(request));
         RETURN_IF_ERROR(removeUntroubled(ids, reader, request));
         for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
@@ -347,18 +375,23 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
         request.messages = {{}, std::vector<MessageId>(failed.begin(), failed.end())};
         request.messages.query.channelId = channel;
         request.destinations.reset();
+        request.followers.reset();
         requests.push_back(std::move(request));
     }
     return requests;
 }
 
-Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, MessageReader &reader)
+Result<std::vector<std::set<MessageId>>> findRoutedAgain(
+    const std::vector<ReprocessSelection> &selections, MessageReader &reader)
 {
+    std::vector<std::set<MessageId>> found(selections.size());
     if (std::ranges::count_if(selections, [](const auto &each) { return !each.items.empty(); }) < 2)
-        return {};
+        return found;
 
     std::set<std::tuple<ChannelId, MessageId, MetaDataId>> running;
     for (const ReprocessSelection &selection : selections) {
+        if (selection.plan.isRepair)
+            continue;
         for (const ReprocessItem &item : selection.items) {
             running.emplace(selection.plan.channelId, item.original, sourceMetaDataId);
             for (const MetaDataId destination : item.destinations)
@@ -370,44 +403,29 @@ Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections, Me
         return running.contains({place.channelId, place.messageId, place.metaDataId});
     };
 
-    for (ReprocessSelection &selection : selections) {
-        ReprocessPlan &plan = selection.plan;
-        for (ReprocessItem &item : std::exchange(selection.items, {})) {
-            ASSIGN_OR_RETURN(const auto route,
-                             Relatives::routeOf(reader, plan.channelId, item.messageId));
-            if (std::ranges::none_of(route, runsAgain)) {
-                selection.items.push_back(std::move(item));
-                continue;
-            }
-            ++selection.leftOut;
-            ++plan.copies;
-            if (item.received == 0) { // It could not be planned.
-                --plan.unreadable;
-                continue;
-            }
-            --plan.messages;
-            --plan.scriptsRunAgain.count;
-            std::erase(plan.scriptsRunAgain.ids, item.messageId);
-            for (auto *counts : {&plan.sends, &plan.repeats}) {
-                for (const MetaDataId destination : item.destinations) {
-                    if (--(*counts)[destination] <= 0)
-                        counts->erase(destination);
-                }
-            }
+    for (size_t at = 0; at < selections.size() && !running.empty(); ++at) {
+        const ChannelId &channel = selections[at].plan.channelId;
+        for (const ReprocessItem &item : selections[at].items) {
+            ASSIGN_OR_RETURN(const auto route, Relatives::routeOf(reader, channel, item.messageId));
+            if (std::ranges::any_of(route, runsAgain))
+                found[at].insert(item.messageId);
         }
     }
-    return {};
+    return found;
 }
 
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
-                                                 ReprocessRequest::Version version,
+
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
-                                                 const SendSet &resent, const JobControl &control)
+                                                 const SendSet &resent,
+                                                 const std::set<MessageId> &routedAgain,
+                                                 const JobControl &control)
 {
     ReprocessSelection selection;
     ReprocessPlan &plan = selection.plan;
     plan.channelId = planner.channel().id;
+    plan.isRepair = request.isRepair();
     const Result<std::vector<MessageId>> selected = selectMessages(reader, request.messages,
                                                                    control);
     if (!selected && selected.error().code == ErrorCode::NotFound)
@@ -420,10 +438,12 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
         ASSIGN_OR_RETURN(plan.imported, removeImported(own, reader, plan.channelId));
     }
     ASSIGN_OR_RETURN(const UntroubledCounts untroubled, removeUntroubled(own, reader, request));
-    plan.delivered = untroubled.all;
+    plan.delivered = untroubled.all.count;
+    plan.copyable = untroubled.all;
     plan.filtered = untroubled.filtered;
 
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, planner.order(own, control.stop));
+    ASSIGN_OR_RETURN(std::vector<MessageId> ids, planner.order(own, control.stop));
+    std::erase_if(ids, [&routedAgain](MessageId id) { return routedAgain.contains(id); });
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
         ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids, control.stop));
@@ -431,10 +451,10 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {
         ASSIGN_OR_RETURN(changed,
-                         findChangedOutputs(ids, request.ignored, version, planner, reader,
-                                            previews, control, plan));
+                         findChangedOutputs(ids, request.ignored, request.plannedVersion, planner,
+                                            reader, previews, control, plan));
     }
-    std::set<MessageId> planned;
+    std::set<MessageId> planned = routedAgain;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
         if (!compares || changed.contains(*id))
             addMessage(*id, compares ? std::optional(changed[*id]) : std::nullopt, request, planner,
@@ -442,6 +462,9 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     }
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
+
+    for (const auto &[destination, count] : plan.sends)
+        selection.destinationNames += planner.channel().connector(destination)->name;
     selection.leftOut += std::ssize(*selected) - std::ssize(selection.items);
     return selection;
 }

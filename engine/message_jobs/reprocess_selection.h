@@ -37,6 +37,7 @@ struct ReprocessSelection
     /// In the order of the originals. Includes unreadable messages, so that the job reports them.
     std::vector<ReprocessItem> items = {};
     qint64 leftOut = 0;
+    QStringList destinationNames = {}; ///< Those of ReprocessPlan::sends.
 };
 
 /// Returns `requests`, extended to the channels in which the selected messages have failed later on
@@ -47,21 +48,23 @@ Result<std::vector<ReprocessRequest>> withRoutedFailures(std::vector<ReprocessRe
                                                          MessageReader &reader,
                                                          const std::stop_token &stop);
 
-/// Removes from a resend the messages that it will route again from an earlier channel, so that
-/// their receivers get them once. Blocks, and fails with the errors of `reader`.
-Result<void> leaveOutRoutedAgain(std::vector<ReprocessSelection> &selections,
-                                 MessageReader &reader);
+/// Returns, for each selection, the messages that a resend among them will route again from an
+/// earlier channel. Leave them out, so that their receivers get them once. Blocks, and fails with
+/// the errors of `reader`.
+Result<std::vector<std::set<MessageId>>> findRoutedAgain(
+    const std::vector<ReprocessSelection> &selections, MessageReader &reader);
 
 /// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
-/// of unfinished jobs.
-/// `version` is the one that `planner` was made for.
+/// of unfinished jobs. The messages `routedAgain` are left out.
 ///
 /// Blocks, and changes nothing. Fails with Stopped, with the errors of `reader` and `planner`, and
 /// with Invalid if the outputs must be compared but the channel does not run in a preview.
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
-                                                 ReprocessRequest::Version version,
+
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
-                                                 const SendSet &resent, const JobControl &control);
+                                                 const SendSet &resent,
+                                                 const std::set<MessageId> &routedAgain,
+                                                 const JobControl &control);
 
 } // namespace millrace

@@ -26,6 +26,7 @@ millrace_add_module(millrace_model
         lookup_table.cpp
         message.cpp
         message_document.cpp
+        message_jobs.cpp
         message_outcome.cpp
         message_query.cpp
         message_status.cpp

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <set>
+#include <vector>
+
 namespace millrace {
 
 /// The kind of a stored content row. The numbers are written to the database and must not change.
@@ -27,5 +30,16 @@ enum class ContentType {
     EarlierAttempts = 19, ///< Holds ConnectorMessage::earlierAttempts. Not searched or exported.
     RunRecord = 20, ///< Holds ConnectorMessage::run. Not searched or exported.
 };
+
+/// Returns all types other than `wanted`.
+inline std::vector<ContentType> contentTypesExcept(const std::set<ContentType> &wanted)
+{
+    std::vector<ContentType> others;
+    for (int type = int(ContentType::Raw); type <= int(ContentType::RunRecord); ++type) {
+        if (!wanted.contains(ContentType(type)))
+            others.push_back(ContentType(type));
+    }
+    return others;
+}
 
 } // namespace millrace

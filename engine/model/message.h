@@ -51,6 +51,12 @@ struct BatchPosition
     qint64 bytes = 0; ///< The total size of the messages up to and including this one.
 };
 
+/// How a failed message is sent again. The values are stored.
+enum class ReprocessWay {
+    StoredContent, ///< Sends the Sent content unchanged. Only the response transformer runs.
+    ProcessAgain, ///< Runs the channel from Raw, including the postprocessor.
+};
+
 /// A failure that has been replaced by sending the message again in place.
 struct EarlierAttempt
 {
@@ -59,6 +65,7 @@ struct EarlierAttempt
     Timestamp time = 0;
     SendResult sendResult = SendResult::NotSent; ///< Not used for the source.
     QString reason; ///< The errorSummary() of its error, so it may quote the message.
+    std::optional<ReprocessWay> way = {}; ///< Of the next attempt. Unset before version 1.4.
 };
 
 /// Identifies the stored message to reprocess, and whether the result replaces it.

@@ -8,6 +8,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/target_file.h"
 #include "engine/model/content_type.h"
+#include "engine/model/message.h"
 #include "engine/model/message_query.h"
 
 #include <QStringList>
@@ -17,13 +18,14 @@
 
 namespace millrace {
 
-/// A repair or resend of stored messages. See docs/reference/repairing.md.
+/// Sends stored messages of one channel again: either their failures, in place (a repair), or
+/// linked copies (a resend). A job that does both has a request for each; see copiesBeside() and
+/// docs/reference/repairing.md.
 struct ReprocessRequest
 {
     MessageSelection messages;
     std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
-    /// Where the results of a resend go. A repair adds no message in either case: Overwrite makes
-    /// it restart at the source even where a later stage would do.
+    /// Where the results of a resend go. A repair ignores this.
     enum class Target { NewMessages, Overwrite };
     Target target = Target::NewMessages;
     /// Which of the `destinations` get a message. Each original goes once, however many of its
@@ -34,8 +36,8 @@ struct ReprocessRequest
         Undelivered,
         /// Those that would now get something else than they got last, according to a preview.
         Changed,
-        /// Those that an edited copy goes to unless the user chooses others: the ones that lack the
-        /// message, or all if it has not failed. Only for a plan; see MessageService::send().
+        /// Those that an edited copy goes to unless the user chooses others: the ones that have
+        /// failed or queued the message, or else all. Only for a plan; see MessageService::send().
         Edited,
     };
     Recipients recipients = Recipients::All;
@@ -43,12 +45,11 @@ struct ReprocessRequest
     enum class Version { Deployed, Saved };
     Version plannedVersion = Version::Deployed;
 
-    // The next three members apply to Recipients::Undelivered.
-
-    /// A destination gets the message only if its result so far is one of these.
+    /// A destination that has failed gets the message only if its result is one of these.
     std::set<SendResult> results = {SendResult::NotSent, SendResult::Refused};
     /// The custom metadata column that says whom a message is about. If unset, it is the first
-    /// whose name contains MRN or PATIENT. If empty, no message counts as outdated.
+    /// whose name contains MRN or PATIENT, or else the identifier in `patientField`. If empty, no
+    /// message counts as outdated.
     std::optional<QString> keyColumn = {};
     /// What to do if a destination has since sent a newer message with the same value there.
     enum class Outdated { Send, LeaveOut };
@@ -59,12 +60,28 @@ struct ReprocessRequest
     /// What a resend does with the messages that an unfinished resend has sent already.
     enum class AlreadyResent { LeaveOut, Send };
     AlreadyResent alreadyResent = AlreadyResent::LeaveOut;
-    /// What a repair does with the failures of ReprocessPlan::possiblyReplaced.
+    /// What to do with the failures of ReprocessPlan::possiblyReplaced.
     enum class PossiblyReplaced { HoldBack, Send };
     PossiblyReplaced possiblyReplaced = PossiblyReplaced::HoldBack;
+    /// What to do where a message is in a destination's queue. If it is processed again in place,
+    /// it keeps its position there.
+    enum class Waiting { LeaveOut, Include };
+    Waiting waiting = Waiting::LeaveOut;
+
+    // The other members apply to a repair.
+
+    /// The same for all requests of a job. If it is unset, a plan assumes ProcessAgain, and a job
+    /// uses preselectedWay() or is refused.
+    std::optional<ReprocessWay> way = {};
+    /// Which of ReprocessPlan::followers run. Unset means those among `destinations`.
+    std::optional<std::vector<MetaDataId>> followers = {};
 
     bool isRepair() const { return recipients == Recipients::Undelivered; }
 };
+
+/// Returns the request that copies the messages of `repair` to the destinations where they have
+/// neither failed nor are queued. Put it after all repairs of the job.
+ReprocessRequest copiesBeside(ReprocessRequest repair);
 
 /// Some of the messages of a ReprocessPlan or a ReprocessJob.
 struct PlannedMessages
@@ -82,37 +99,37 @@ struct PlannedMessages
     }
 };
 
-/// Where a repair restarts a message.
-enum class RestartStage {
-    Send, ///< The stored Sent content is sent again.
-    Destination, ///< Its filter, transformer and template run again.
-    Source, ///< The message runs again from Raw, with the postprocessor.
+/// Why the stored content of a failure cannot be sent.
+enum class StoredContentObstacle {
+    NoContent, ///< It failed before its send, or its Sent content is not stored or not usable.
+    Script, ///< The destination is a script.
+    MapsNotStored, ///< The send or its response transformer needs values that were not stored.
+    Address, ///< The address was edited, and cannot be made from what the message has stored.
+    Imported, ///< Another engine has made the content.
+    Waiting, ///< It is in the queue already.
 };
 
-/// Why a repair restarts at a stage. If several apply, the last of these does.
-enum class RestartReason {
-    SendFailed,
-
-    SendNotStored, ///< The send needs more than its Sent content, such as objects in the maps.
-    TransformsInQueue, ///< Include Filter/Transformer is on.
-    EarlierRepaired, ///< A connector before the destination has a new result.
-    DestinationFailed, ///< It has failed before its send, or was not reached.
-    DestinationChanged,
-
-    NotStored, ///< What a destination needs was not stored, or not exactly.
-    SharedChanged, ///< See ChannelInputs::shared().
-    SourceChanged,
-    SourceFailed, ///< Or it has not passed the message on.
-    Requested,
+/// A recorded fact that speaks against sending the stored content.
+enum class StoredContentConcern {
+    ChannelEdited, ///< Since the content was made, like the next three.
+    CodeEdited, ///< A code template or a global script.
+    ConfigurationMapEdited,
+    LookupTableEdited,
+    EditsUnknown, ///< The content may predate an edit; no record says what it was made with.
+    EarlierUndelivered, ///< It was made while an earlier destination had failed or was queued.
+    FollowerSkipped, ///< See ReprocessPlan::followers.
+    PostprocessorSkipped,
 };
 
-/// Returns the stage that `reason` calls for.
-constexpr RestartStage stageOf(RestartReason reason)
+/// What ReprocessWay::StoredContent would mean for the chosen failures, in numbers of messages. One
+/// with several failures can be both possible and impossible.
+struct StoredContentPlan
 {
-    if (reason == RestartReason::SendFailed)
-        return RestartStage::Send;
-    return reason < RestartReason::NotStored ? RestartStage::Destination : RestartStage::Source;
-}
+    qint64 possible = 0;
+    PlannedMessages impossible = {}; ///< These failures would stay open.
+    std::map<StoredContentObstacle, qint64> obstacles = {}; ///< Of `impossible`.
+    std::map<StoredContentConcern, qint64> concerns = {}; ///< Of `possible`.
+};
 
 /// Why a failed message may no longer be wanted.
 enum class ReplacementReason {
@@ -121,34 +138,58 @@ enum class ReplacementReason {
     Corrected, ///< A user has since sent a copy of it.
 };
 
+/// The later message that may have replaced a failed one.
+struct Replacement
+{
+    ReplacementReason reason = ReplacementReason::EarlierTry;
+    MessageId by = 0; ///< In the same channel. Zero for RoutedAgain.
+    bool wasSent = false; ///< Whether that message is SENT where the earlier one has failed.
+};
+
 /// What a ReprocessRequest would do now, in numbers of messages.
 struct ReprocessPlan
 {
     ChannelId channelId;
+    bool isRepair = false; ///< That of the request.
     qint64 messages = 0; ///< Those that would be reprocessed.
     std::map<MetaDataId, qint64> sends; ///< By destination, before filters apply.
     std::map<MetaDataId, qint64> repeats; ///< The `sends` that the destination has, or may have.
-    /// Those of `messages` for which a later destination of a chain would not see the response and
-    /// maps of a skipped one, because they are not stored.
+    std::map<MetaDataId, qint64> keptPlaces; ///< The `sends` that replace a message in the queue.
+    PlannedMessages scriptsRunAgain = {}; ///< Those of `messages` that are processed from Raw.
+
+    // The facts about both ways, whichever the request has.
+
+    StoredContentPlan storedContent = {}; ///< Empty for a resend.
+    /// The destinations that come after a chosen failure in its chain, and were filtered or not
+    /// reached. Includes those that ReprocessRequest::followers leaves out.
+    std::map<MetaDataId, qint64> followers = {};
+    /// The destinations that a run from Raw skips before one that it runs. The files and global
+    /// values that they have written may now be those of another message.
+    std::map<MetaDataId, qint64> skippedEarlier = {};
+    /// The messages for which the response or the maps of such a destination are not stored.
     qint64 lackingMaps = 0;
-    /// Those of `messages` that restart at the source. In a resend, that is all.
-    PlannedMessages scriptsRunAgain = {};
-    /// Those that restart at a destination. For the rest, the stored Sent content is sent.
-    PlannedMessages destinationsRunAgain = {};
-    std::map<RestartReason, qint64> restarts = {}; ///< For a repair. Adds up to `messages`.
-    /// For a repair: how many messages the scripts that run again had routed, by target. An empty
-    /// ID stands for the targets that do not have them stored.
+    /// How many messages the scripts had routed that a run from Raw repeats, by target. An empty ID
+    /// stands for the targets that do not have them stored.
     std::map<ChannelId, qint64> routedAgain = {};
-    /// What `routedAgain` would be if all restarted at the source, as unsaved edits can make them.
-    std::map<ChannelId, qint64> routedByScripts = {};
+    /// Those that are repaired only in a later channel, although a filtered destination or a
+    /// postprocessor follows the route here. Neither way runs these.
+    qint64 skippedBehindRoute = 0;
+
+    // The groups, whether or not they are chosen. A message with several destinations can be in
+    // several groups.
+
+    std::map<SendResult, PlannedMessages> groups = {}; ///< The failures.
+    PlannedMessages waiting = {}; ///< See ReprocessRequest::waiting.
+    PlannedMessages copyable = {}; ///< For a repair: those that copiesBeside() would consider.
+
     PlannedMessages corrected = {}; ///< For a resend: those that have a later, edited copy.
-    /// The messages that a repair could send, whether or not their result is chosen. One with
-    /// several destinations can be in several groups.
-    std::map<SendResult, PlannedMessages> groups = {};
-    QString keyColumn = {}; ///< The one that was used, or empty.
+    QString keyColumn = {}; ///< The one that was used, or `patientField`, or empty.
     /// Those in the chosen groups that are outdated, whether or not they are left out.
     PlannedMessages outdated = {};
+    qint64 unchecked = 0; ///< Those of `messages` for which that is not known.
+
     // These are left out.
+
     qint64 delivered = 0; ///< No chosen destination has failed or lacks them.
     qint64 filtered = 0; ///< Those of `delivered` that some connector has filtered.
     qint64 copies = 0; ///< Another selected message has the same original.
@@ -162,6 +203,7 @@ struct ReprocessPlan
     /// ReprocessRequest::possiblyReplaced for whether they are left out.
     PlannedMessages possiblyReplaced = {};
     std::map<ReplacementReason, qint64> replacementReasons = {};
+    std::map<MessageId, Replacement> replacements = {}; ///< For the IDs of `possiblyReplaced`.
     /// Selects the failures of `possiblyReplaced`, and no others, for
     /// ResolveRequest::Reach::Message.
     std::vector<MessageSelection> replacedFailures = {};
@@ -182,6 +224,14 @@ struct ReprocessPlan
     /// Whether the preview has refused a call of a deploy script, which may affect the output.
     bool isDeployScriptBlocked = false;
 };
+
+/// Returns the way that needs no choice for the job with these plans, if there is one. That is
+/// ProcessAgain if no failure has stored content that can be sent, and StoredContent if all have
+/// and nothing speaks against it.
+std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &plans);
+
+/// Returns "stored-content" or "process-again", as the command line and the database have it.
+QString reprocessWayName(ReprocessWay way);
 
 /// What has become of one message of a ReprocessJob. The values are stored.
 enum class ReprocessResult {
@@ -219,7 +269,13 @@ struct ReprocessJob
     /// Of the messages that have had their turn. Only Waiting can still change. No entry is zero.
     std::map<ReprocessResult, qint64> results = {};
     std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or repaired.
+    std::optional<ReprocessWay> way = {}; ///< Unset if it only resends, or is older than 1.4.
 
+    /// Returns whether the user must choose a way to resume the job.
+    bool needsWay() const
+    {
+        return recipients == ReprocessRequest::Recipients::Undelivered && !way;
+    }
     bool canResume() const { return state != State::Running && state != State::Finished; }
     /// Returns how many messages have had their turn.
     qint64 handled() const
@@ -250,6 +306,24 @@ struct ResolveRequest
     /// Message does not, and applies the connectors of the query even to a list of IDs.
     enum class Reach { Path, Message };
     Reach reach = Reach::Path;
+};
+
+/// Ends the attempts of queued messages, which become failures with their send results.
+struct TakeOutRequest
+{
+    MessageSelection messages;
+    std::optional<std::vector<MetaDataId>> destinations = {}; ///< Unset means all.
+    enum class Action { TakeOut, OnlyCount };
+    Action action = Action::TakeOut;
+};
+
+/// What a TakeOutRequest has done, or would do, in the queue of one destination.
+struct TakenOut
+{
+    MetaDataId metaDataId = 0;
+    QString destinationName;
+    qint64 messages = 0;
+    qint64 overtaking = 0; ///< The messages that stay in the queue behind the first of them.
 };
 
 /// Deletes messages, or some of their connector messages.
@@ -337,6 +411,8 @@ struct JobOutcome
     qint64 foreign = 0; ///< For importing: how many of the `done` messages are of another channel.
     qint64 scriptsRanAgain = 0; ///< For reprocessing: see ReprocessPlan::scriptsRunAgain.
     qint64 missingAttachments = 0; ///< For importing: the tokens that came without an attachment.
+    /// For reprocessing: the messages with a failure whose stored content could not be sent.
+    qint64 leftOpen = 0;
 
     void addFailure(MessageId messageId, const QString &reason)
     {

@@ -154,6 +154,8 @@ struct PropertySpec
     QByteArray protocolKey = {};
     /// Set for a destination's password that encrypts the output, instead of being sent to a peer.
     bool protectsOutput = false;
+    /// Set for a part of a destination's address that `target` does not show to be one.
+    bool namesReceiver = false;
 };
 
 /// Returns the target that `spec` declares, or else the one that its kind implies, if any.

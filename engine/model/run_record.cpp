@@ -12,7 +12,8 @@ namespace millrace {
 
 namespace {
 
-// The stored form of a struct is the array of its members in this order. New ones go at the end.
+// The stored form of a struct is the array of its members in this order. New ones go at the end,
+// and one that has been removed keeps its position as std::ignore.
 auto storedMembers(SkippedDestination &each)
 {
     return std::tie(each.metaDataId, each.chainId, each.orderId, each.channelMap, each.responseMap,
@@ -32,19 +33,23 @@ auto storedMembers(RunStart &start)
 
 auto storedMembers(RunRecord &run)
 {
-    return std::tie(run.replaces, run.restarted, run.earlierStarts, run.wasAnsweredWithError,
+    return std::tie(run.replaces, run.storedSends, run.earlierStarts, run.wasAnsweredWithError,
                     run.isEdited, run.imitatesChannelWriter, run.takenOver, run.mayHaveArrivedAt,
-                    run.sharedInputs, run.sourceInputs, run.destinationInputs, run.sourceResponses,
-                    run.skipped, run.stale, run.inexactMaps, run.hasInexactMapsAtSend,
-                    run.sendsByScript, run.beforeSend, run.addedAttachments,
-                    run.replacedAttachments, run.inexactKeys, run.handedOn, run.refusals,
-                    run.retryAfterMillis);
+                    run.inputs, std::ignore, std::ignore, run.sourceResponses, run.skipped,
+                    std::ignore, std::ignore, run.hasInexactMapsAtSend, run.sendsByScript,
+                    run.beforeSend, run.addedAttachments, run.replacedAttachments, run.inexactKeys,
+                    run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest);
 }
+
+template<typename T>
+constexpr bool isRemovedMember = std::is_same_v<const T, decltype(std::ignore)>;
 
 template<typename T>
 QCborValue toCbor(T value)
 {
-    if constexpr (std::is_scalar_v<T>) {
+    if constexpr (isRemovedMember<T>) {
+        return {};
+    } else if constexpr (std::is_scalar_v<T>) {
         return qint64(value);
     } else if constexpr (std::is_same_v<T, QString> || std::is_same_v<T, QByteArray>) {
         return value;
@@ -72,7 +77,9 @@ bool readCbor(const QCborValue &stored, T &value)
     if (stored.isUndefined())
         return true;
 
-    if constexpr (std::is_scalar_v<T>) {
+    if constexpr (isRemovedMember<T>) {
+        return true;
+    } else if constexpr (std::is_scalar_v<T>) {
         value = T(stored.toInteger());
         return stored.isInteger();
     } else if constexpr (std::is_same_v<T, QString>) {
@@ -159,13 +166,9 @@ RunRecord &editRun(ConnectorMessage &row)
 RunRecord recordForNext(const RunRecord &before)
 {
     return {.replaces = before.replaces,
-            .restarted = before.restarted,
+            .storedSends = before.storedSends,
             .takenOver = before.takenOver,
-            .sharedInputs = before.sharedInputs,
-            .sourceInputs = before.sourceInputs,
-            .sourceResponses = before.sourceResponses,
-            .inexactMaps = before.inexactMaps,
-            .inexactKeys = before.inexactKeys,
+            .inputs = before.inputs,
             .replacedAttachments = before.replacedAttachments};
 }
 
@@ -178,11 +181,9 @@ void recordInexactMaps(ConnectorMessage &row)
 {
     for (const ValueMap *map : {&row.channelMap, &row.responseMap}) {
         for (auto entry = map->begin(); entry != map->end(); ++entry) {
-            if (valueSurvivesStorage(entry.value()) || runOf(row).inexactKeys.contains(entry.key()))
-                continue;
-            RunRecord &run = editRun(row);
-            run.inexactKeys += entry.key();
-            run.inexactMaps.insert(row.metaDataId);
+            if (!valueSurvivesStorage(entry.value())
+                && !runOf(row).inexactKeys.contains(entry.key()))
+                editRun(row).inexactKeys += entry.key();
         }
     }
 }
@@ -289,11 +290,9 @@ bool isKeptFrom(const Message &message, MetaDataId destination)
         || wasDeletedAt(message, destination))
         return false;
 
-    // The channel may have been edited since, but these lists have the order in which it ran.
+    // The channel may have been edited since, but the set has the order in which it ran.
     const RunRecord &run = runOf(*source);
-    const bool wasRestarted = std::ranges::count(run.restarted, destination) > 0;
-    const std::vector<MetaDataId> order = wasRestarted ? run.restarted
-                                                       : destinationSetOf(source->sourceMap);
+    const std::vector<MetaDataId> order = destinationSetOf(source->sourceMap);
     const bool hasOrder = source->sourceMap.contains(
         MapKey::destinationSet); // Not in Metadata mode.
     const bool wasMeantForIt = !hasOrder || std::ranges::count(order, destination) > 0;
@@ -362,7 +361,8 @@ QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts)
     QJsonArray all;
     for (const EarlierAttempt &each : attempts) {
         all.append(QJsonArray{each.metaDataId, each.connectorName, qint64(each.time),
-                              int(each.sendResult), each.reason});
+                              int(each.sendResult), each.reason,
+                              each.way ? QJsonValue(int(*each.way)) : QJsonValue()});
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
@@ -376,6 +376,11 @@ std::vector<EarlierAttempt> attemptsFromStored(const QByteArray &stored)
             {each[0].toInt(), each[1].toString(), each[2].toInteger(),
              std::clamp(SendResult(each[3].toInt()), SendResult::NotSent, SendResult::Routed),
              each[4].toString()});
+        if (each[5].isDouble()) {
+            attempts.back().way = std::clamp(ReprocessWay(each[5].toInt()),
+                                             ReprocessWay::StoredContent,
+                                             ReprocessWay::ProcessAgain);
+        }
     }
     return attempts;
 }

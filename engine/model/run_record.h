@@ -50,6 +50,14 @@ struct RunStart
     Timestamp time = 0;
 };
 
+/// A queued message that a run replaces at one destination, without changing the order there.
+struct KeptPlace
+{
+    MetaDataId destination = 0;
+    MessageId messageId = 0; ///< The run's own message, or the original of an edited copy.
+    QueuePlace place = 0;
+};
+
 /// The record of one run at one connector. A destination begins with a copy of the record of the
 /// connector before it; see recordForNext().
 struct RunRecord
@@ -59,8 +67,9 @@ struct RunRecord
     /// The messages of the same channel that hold its earlier runs. That includes the message
     /// itself if it runs again in place.
     std::set<MessageId> replaces = {};
-    /// If the source did not run again: the destinations that did, in the order of their chains.
-    std::vector<MetaDataId> restarted = {};
+    /// The destination whose stored content the run sends. Empty if it runs from Raw. Version 1.3
+    /// has listed several here, including some that were to run their scripts again.
+    std::vector<MetaDataId> storedSends = {};
     /// When the runs began that have been replaced in place. Only the source has these.
     std::vector<RunStart> earlierStarts = {};
     /// Whether the first run answered its sender with an error, if no stored response says that.
@@ -76,22 +85,19 @@ struct RunRecord
     ConnectorSet takenOver = {};
     ConnectorSet mayHaveArrivedAt = {}; ///< In a failed attempt of an earlier run.
 
-    // What its content was made from. The digests are those of ChannelInputs, or empty if unknown.
+    // What its content was made from.
 
-    QByteArray sharedInputs = {};
-    QByteArray sourceInputs = {};
-    QByteArray destinationInputs = {};
-    /// The response map as the source has left it. The stored one also has the later entries.
+    QByteArray inputs = {}; ///< See ChannelInputs::digest(). Empty if that is not known.
+    std::optional<QByteArray> addressDigest = {}; ///< See OutgoingProperties::addressDigest().
+    /// The response map as the source has left it. The stored one also has the later entries. Only
+    /// the source has this and the next member.
     ValueMap sourceResponses = {};
-    std::vector<SkippedDestination> skipped = {}; ///< In their order. Only the source has these.
-    /// The skipped destinations whose content is older than the result of a connector before them.
-    ConnectorSet stale = {};
-    /// The connectors that have put values into the maps which the store cannot give back exactly.
-    ConnectorSet inexactMaps = {};
-    QStringList inexactKeys = {}; ///< Those of these values.
+    std::vector<SkippedDestination> skipped = {}; ///< In their order.
+    /// The entries that a destination passes on, but which the store cannot give back exactly.
+    QStringList inexactKeys = {};
     bool hasInexactMapsAtSend = false; ///< Likewise, for the maps that this destination sent with.
     bool sendsByScript = false; ///< Whether a script has made what was sent.
-    /// Set if a send has failed in which scripts have run.
+    /// Set if a response transformer has followed a failed send, or stored content is sent.
     std::optional<StateBeforeSend> beforeSend = {};
     /// The channel map with which the chain has gone on, if this destination has queued the
     /// message.
@@ -105,6 +111,8 @@ struct RunRecord
 
     int refusals = 0; ///< The attempts that count toward RetrySettings::giveUpAfter.
     int retryAfterMillis = 0; ///< The pause that the last response has asked for.
+
+    std::vector<KeptPlace> keptPlaces = {};
 
     /// Returns whether the record matters even if its connector succeeds. For the others, see
     /// WriteBatch::storeRun().
@@ -125,7 +133,7 @@ RunRecord &editRun(ConnectorMessage &row);
 RunRecord recordForNext(const RunRecord &before);
 /// Returns whether a script would find the same values in `map` after it has been stored.
 bool survivesStorage(const ValueMap &map);
-/// Adds `row` to its RunRecord::inexactMaps, if its maps call for that.
+/// Completes the RunRecord::inexactKeys of `row` from its maps.
 void recordInexactMaps(ConnectorMessage &row);
 /// Gives `next` the maps of `before`, as changed by those of `skipped` that lie between the two.
 void inheritMaps(ConnectorMessage &next, const ConnectorMessage &before,

@@ -298,9 +298,10 @@ public:
     {
         return call(__func__, request);
     }
-    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override
+    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
+                                                   std::optional<ReprocessWay> way) override
     {
-        return call(__func__, jobId);
+        return call(__func__, jobId, way);
     }
     QFuture<Result<void>> cancelReprocessing(qint64 jobId) override
     {

@@ -282,9 +282,11 @@ ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArri
 ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
-ENUM(RestartReason, SendFailed, SendNotStored, TransformsInQueue, EarlierRepaired,
-     DestinationFailed, DestinationChanged, NotStored, SharedChanged, SourceChanged, SourceFailed,
-     Requested);
+ENUM(ReprocessRequest::Waiting, LeaveOut, Include);
+ENUM(ReprocessWay, StoredContent, ProcessAgain);
+ENUM(StoredContentObstacle, NoContent, Script, MapsNotStored, Address, Imported, Waiting);
+ENUM(StoredContentConcern, ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited,
+     EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped);
 ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
 ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
@@ -369,7 +371,7 @@ STRUCT(Response, status, message, statusMessage, error, check, errorLocation, re
        routing);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
-STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason);
+STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason, way);
 STRUCT(Reprocessing, messageId, target, copies, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
@@ -407,18 +409,21 @@ STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, impor
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments);
+       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
-       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced);
+       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced, waiting, way, followers);
 STRUCT(PlannedMessages, count, ids);
-STRUCT(ReprocessPlan, channelId, messages, sends, repeats, lackingMaps, scriptsRunAgain,
-       destinationsRunAgain, restarts, routedAgain, routedByScripts, corrected, groups, keyColumn,
-       outdated, delivered, filtered, copies, notChosen, routed, resolved, imported, inProgress,
-       unreadable, possiblyReplaced, replacementReasons, replacedFailures, alreadyResent, unchanged,
-       dropped, uncompared, differences, isDeployScriptBlocked);
+STRUCT(StoredContentPlan, possible, impossible, obstacles, concerns);
+STRUCT(Replacement, reason, by, wasSent);
+STRUCT(ReprocessPlan, channelId, isRepair, messages, sends, repeats, keptPlaces, scriptsRunAgain,
+       storedContent, followers, skippedEarlier, lackingMaps, routedAgain, skippedBehindRoute,
+       groups, waiting, copyable, corrected, keyColumn, outdated, unchecked, delivered, filtered,
+       copies, notChosen, routed, resolved, imported, inProgress, unreadable, possiblyReplaced,
+       replacementReasons, replacements, replacedFailures, alreadyResent, unchanged, dropped,
+       uncompared, differences, isDeployScriptBlocked);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
-       total, results, messages);
+       total, results, messages, way);
 STRUCT(SearchGap, kind, channelId, example);
 STRUCT(ResolveRequest, messages, action, note, reach);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,

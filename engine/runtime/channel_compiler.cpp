@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/channel_scripts.h"
@@ -71,9 +72,9 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
     return services;
 }
 
-InputDigests ChannelCompiler::inputDigests(const ChannelConfig &config) const
+StoredContentCheck ChannelCompiler::storedContentCheck(const ChannelConfig &config) const
 {
-    return ChannelInputs(config, servicesFor(config)).current();
+    return StoredContentCheck(config, servicesFor(config));
 }
 
 ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const

@@ -14,6 +14,7 @@ namespace millrace {
 class ChannelRepository;
 class DeploymentRegistry;
 class GlobalScripts;
+class StoredContentCheck;
 class WorkspaceRepository;
 
 /// Compiles and validates channels against the current workspace: its code templates, global
@@ -64,8 +65,8 @@ public:
     WorkspaceCode savedCode(const ChannelId &id) const;
     /// Returns the shared code that the channel would be compiled with now.
     SharedCode sharedCode(const ChannelConfig &config) const;
-    /// Returns the digests that the channel would have if it were compiled now.
-    InputDigests inputDigests(const ChannelConfig &config) const;
+    /// Returns the check for the channel as it would be compiled now.
+    StoredContentCheck storedContentCheck(const ChannelConfig &config) const;
     /// Returns a counter that increases whenever shared code may have changed.
     int sharedCodeVersion() const;
 

@@ -55,10 +55,11 @@ Result<DispatchResult> MessageRouter::reprocess(const ChannelId &id, RawMessage 
     return unavailable(id);
 }
 
-Result<void> MessageRouter::restart(const ChannelId &id, const DestinationRestart &repair)
+Result<void> MessageRouter::sendStoredContent(const ChannelId &id, const Message &message,
+                                              const QString &inputId)
 {
     if (const auto channel = m_deployments.channel(id))
-        return channel->restart(repair);
+        return channel->sendStoredContent(message, inputId);
     return unavailable(id);
 }
 

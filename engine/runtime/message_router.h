@@ -34,8 +34,9 @@ public:
                                     Channel::Admission admission);
     /// Delivers a stored message again, without splitting it and even if the channel is paused.
     Result<DispatchResult> reprocess(const ChannelId &id, RawMessage raw);
-    /// See Channel::restart().
-    Result<void> restart(const ChannelId &id, const DestinationRestart &repair);
+    /// See Channel::sendStoredContent().
+    Result<void> sendStoredContent(const ChannelId &id, const Message &message,
+                                   const QString &inputId);
 
     Result<std::optional<Response>> routeMessage(const ChannelId &target,
                                                  RawMessage message) override;

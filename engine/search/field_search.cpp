@@ -212,4 +212,18 @@ std::vector<ContentType> fieldContentTypes()
             Sent, Response,     ResponseTransformed, ProcessedResponse};
 }
 
+QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &content,
+                          const Outline &outline)
+{
+    QStringList values;
+    int lastStart = -1;
+    for (const FieldSelector::Selected &selected : selector.select(content, outline)) {
+        // An HL7 value is also selected with only its leading parts.
+        if (std::exchange(lastStart, selected.start) == selected.start)
+            values.removeLast();
+        values += selected.value;
+    }
+    return values;
+}
+
 } // namespace millrace

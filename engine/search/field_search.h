@@ -53,6 +53,9 @@ private:
     QString m_attribute;
 };
 
+/// Returns each value that `selector` selects once, with all of its parts.
+QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &content,
+                          const Outline &outline);
 /// Decodes a JSON name or string of an Outline.
 QString withoutJsonEscapes(const QString &text);
 /// Returns the expression that the values of a condition with a field must match.

@@ -6,6 +6,7 @@
 #include "engine/model/credentials.h"
 #include "engine/model/quoted_credentials.h"
 #include "engine/store/message_store.h"
+#include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
 
@@ -51,39 +52,6 @@ std::vector<ColumnStage> columnStagesOf(const Message &message, const ChannelCon
     return stages;
 }
 
-QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &content,
-                          const Outline &outline)
-{
-    QStringList values;
-    int lastStart = -1;
-    for (const FieldSelector::Selected &selected : selector.select(content, outline)) {
-        // An HL7 value is also selected with only its leading parts.
-        if (std::exchange(lastStart, selected.start) == selected.start)
-            values.removeLast();
-        values += selected.value;
-    }
-    return values;
-}
-
-QString patientIn(const QByteArray &content)
-{
-    const Outline outline = outlineIn(FieldSelector::Syntax::Hl7, content);
-    const auto first = [&](const QString &path) {
-        return wholeValuesOf(*FieldSelector::parse(path), content, outline).value(0);
-    };
-    const auto joined = [](QStringList parts, const QString &separator) {
-        parts.removeAll(QString());
-        return parts.join(separator);
-    };
-
-    const QString name = joined({first(u"PID[1]-5[1].1.1"_s), first(u"PID[1]-5[1].2"_s)}, u", "_s);
-    const QString id = first(u"PID[1]-3[1].1"_s);
-    const bool hasOthers = !first(u"PID[2]-3"_s).isEmpty() || !first(u"PID[2]-5"_s).isEmpty();
-    return joined(
-        {name, id.isEmpty() ? first(u"PID[1]-2.1"_s) : id, hasOthers ? u"…"_s : QString()},
-        u" · "_s);
-}
-
 QStringList valuesInStage(const ColumnStage &stage, const QString &field)
 {
     TextFormat format(authoring::textKindOf(stage.content, stage.dataType.name));
@@ -116,7 +84,7 @@ bool isCredentialField(const QString &field)
 QString fieldCell(const std::vector<ColumnStage> &stages, const QString &field)
 {
     if (field == patientField)
-        return stages.empty() ? QString() : patientIn(stages.front().content);
+        return stages.empty() ? QString() : patientIn(stages.front().content).text();
 
     constexpr qsizetype maxLength = 2000; // A field can hold a whole document.
     for (const ColumnStage &stage : stages) {

@@ -253,12 +253,14 @@ QFuture<Result<JobOutcome>> LocalMessageService::reprocessChannels(
                         });
 }
 
-QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId)
+QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId,
+                                                                    std::optional<ReprocessWay> way)
 {
-    return m_runner.job(
-        u"Message Reprocess Thread"_s,
-        {ReprocessJobs::eventName(), {{u"job"_s, QString::number(jobId)}}},
-        [this, jobId](const JobControl &control) { return m_reprocessing.run(jobId, control); });
+    return m_runner.job(u"Message Reprocess Thread"_s,
+                        {ReprocessJobs::eventName(), {{u"job"_s, QString::number(jobId)}}},
+                        [this, jobId, way](const JobControl &control) {
+                            return m_reprocessing.run(jobId, way, control);
+                        });
 }
 
 QFuture<Result<void>> LocalMessageService::cancelReprocessing(qint64 jobId)

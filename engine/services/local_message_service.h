@@ -52,7 +52,8 @@ public:
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
     QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) override;
-    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override;
+    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
+                                                   std::optional<ReprocessWay> way) override;
     QFuture<Result<void>> cancelReprocessing(qint64 jobId) override;
     QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
                                                              int maxFinished) override;

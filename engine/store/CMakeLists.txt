@@ -44,6 +44,7 @@ millrace_add_module(millrace_store
         run_record_upgrade.cpp
         schema.cpp
         search/message_matcher.cpp
+        search/patient_identity.cpp
         search/search_index.cpp
         search/search_indexer.cpp
         search/search_queries.cpp

@@ -294,11 +294,8 @@ void WriteBatch::storeRun(const ConnectorMessage &owner)
     const bool failsOrWaits = owner.status == MessageStatus::Error
         || owner.status == MessageStatus::Queued
         || (owner.status == MessageStatus::Pending && owner.sendResult < SendResult::Accepted);
-    const bool mayBeRestarted = failsOrWaits && !owner.isSource();
-    // After a crash, the destinations that are left can only take these facts from the store.
-    const bool isHandedOn = (owner.isSource() && owner.status == MessageStatus::Transformed)
-        || !owner.run->inexactMaps.empty();
-    const bool mayBeNeeded = m_settings.storeMaps && (mayBeRestarted || isHandedOn);
+    const bool mayBeNeeded = m_settings.storeMaps && !owner.isSource()
+        && (failsOrWaits || !owner.run->inexactKeys.isEmpty());
     if (mayBeNeeded || owner.run->isAlwaysStored())
         storeContent(owner, ContentType::RunRecord, owner.run->toStored());
 }

@@ -5,15 +5,18 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/reprocess_plan_output.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 
+#include <QCoreApplication>
 #include <QEventLoop>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <csignal>
 
@@ -45,6 +48,7 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"filtered"_s, outcome.filtered},
             {u"waiting"_s, outcome.waiting},
             {u"scriptsRanAgain"_s, outcome.scriptsRanAgain},
+            {u"leftOpen"_s, outcome.leftOpen},
             {u"job"_s, outcome.jobId},
             {u"failures"_s, failures},
             {u"endedBecause"_s, outcome.abortReason}};
@@ -76,6 +80,7 @@ QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QStrin
             {u"state"_s, jobStateName(job.state)},
             {u"reason"_s, job.reason},
             {u"kind"_s, QLatin1String(kinds[int(job.recipients)])},
+            {u"way"_s, job.way ? QJsonValue(reprocessWayName(*job.way)) : QJsonValue()},
             {u"created"_s, timestampToJson(job.created)},
             {u"updated"_s, timestampToJson(job.updated)},
             {u"channelId"_s, job.channelIds.front()},
@@ -86,131 +91,6 @@ QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QStrin
             {u"handled"_s, job.handled()},
             {u"results"_s, results},
             {u"summary"_s, summary.join(u", "_s)}};
-}
-
-QJsonObject plannedMessagesJson(const PlannedMessages &messages)
-{
-    QJsonArray ids;
-    for (const MessageId id : messages.ids)
-        ids.append(id);
-    return {{u"count"_s, messages.count}, {u"messageIds"_s, ids}};
-}
-
-// The name of a reason in JSON, and the end of a sentence that gives it.
-struct ReasonText
-{
-    QString name;
-    QString because;
-};
-
-ReasonText reasonText(RestartReason reason)
-{
-    using enum RestartReason;
-    switch (reason) {
-    case SendFailed: return {u"send-failed"_s, u"only the send has failed"_s};
-    case SendNotStored:
-        return {u"send-not-stored"_s, u"what the send needs was not stored exactly"_s};
-    case TransformsInQueue:
-        return {u"transforms-in-queue"_s, u"Include Filter/Transformer is on"_s};
-    case EarlierRepaired:
-        return {u"earlier-repaired"_s, u"an earlier connector has a new result"_s};
-    case DestinationFailed:
-        return {u"destination-failed"_s, u"it did not get as far as the send"_s};
-    case DestinationChanged: return {u"destination-changed"_s, u"it has changed"_s};
-    case NotStored:
-        return {u"not-stored"_s, u"what a destination may need was not stored exactly"_s};
-    case SharedChanged:
-        return {u"shared-changed"_s,
-                u"shared code, a lookup table or the configuration map has changed"_s};
-    case SourceChanged:
-        return {u"source-changed"_s, u"the source or a script of the channel has changed"_s};
-    case SourceFailed:
-        return {u"source-failed"_s, u"the source has failed or has not passed them on"_s};
-    case Requested: return {u"requested"_s, u"--overwrite asks for that"_s};
-    }
-    Q_UNREACHABLE();
-}
-
-ReasonText reasonText(ReplacementReason reason)
-{
-    using enum ReplacementReason;
-    switch (reason) {
-    case EarlierTry: return {u"earlier-try"_s, u"their sender has since sent an equal message"_s};
-    case RoutedAgain: return {u"routed-again"_s, u"their sender has since routed other messages"_s};
-    case Corrected: return {u"corrected"_s, u"they have since been corrected or resent"_s};
-    }
-    Q_UNREACHABLE();
-}
-
-QJsonArray restartsJson(const ReprocessPlan &plan)
-{
-    constexpr const char *stages[] = {"send", "destination", "source"};
-    QJsonArray restarts;
-    for (const auto &[reason, count] : plan.restarts) {
-        restarts.append(QJsonObject{{u"stage"_s, QLatin1String(stages[int(stageOf(reason))])},
-                                    {u"reason"_s, reasonText(reason).name},
-                                    {u"messages"_s, count}});
-    }
-    return restarts;
-}
-
-QJsonObject possiblyReplacedJson(const ReprocessPlan &plan)
-{
-    QJsonObject reasons;
-    for (const auto &[reason, count] : plan.replacementReasons)
-        reasons.insert(reasonText(reason).name, count);
-    QJsonObject json = plannedMessagesJson(plan.possiblyReplaced);
-    json.insert(u"reasons"_s, reasons);
-    return json;
-}
-
-QJsonObject reprocessPlanJson(const ReprocessPlan &plan)
-{
-    QJsonArray destinations;
-    for (const auto &[id, count] : plan.sends) {
-        destinations.append(
-            QJsonObject{{u"metaDataId"_s, id},
-                        {u"messages"_s, count},
-                        {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}});
-    }
-    QJsonObject groups;
-    for (const SendResult result : allSendResults)
-        groups.insert(sendResultName(result),
-                      plan.groups.contains(result) ? plan.groups.at(result).count : 0);
-    QJsonObject differences;
-    for (const auto &[field, count] : plan.differences)
-        differences.insert(field, count);
-    QJsonObject routedAgain;
-    for (const auto &[target, count] : plan.routedAgain)
-        routedAgain.insert(target, count);
-
-    return {
-        {u"messages"_s, plan.messages},
-        {u"alreadyResent"_s, plannedMessagesJson(plan.alreadyResent)},
-        {u"differences"_s, differences},
-        {u"unchanged"_s, plan.unchanged},
-        {u"dropped"_s, plannedMessagesJson(plan.dropped)},
-        {u"uncompared"_s, plannedMessagesJson(plan.uncompared)},
-        {u"groups"_s, groups},
-        {u"keyColumn"_s, plan.keyColumn},
-        {u"outdated"_s, plan.keyColumn.isEmpty() ? QJsonValue() : QJsonValue(plan.outdated.count)},
-        {u"destinations"_s, destinations},
-        {u"lackingMaps"_s, plan.lackingMaps},
-        {u"scriptsRunAgain"_s, plannedMessagesJson(plan.scriptsRunAgain)},
-        {u"destinationsRunAgain"_s, plannedMessagesJson(plan.destinationsRunAgain)},
-        {u"restarts"_s, restartsJson(plan)},
-        {u"routedAgain"_s, routedAgain},
-        {u"corrected"_s, plannedMessagesJson(plan.corrected)},
-        {u"possiblyReplaced"_s, possiblyReplacedJson(plan)},
-        {u"skipped"_s,
-         QJsonObject{{u"delivered"_s, plan.delivered},
-                     {u"copies"_s, plan.copies},
-                     {u"notChosen"_s, plan.notChosen},
-                     {u"routed"_s, plan.routed},
-                     {u"resolved"_s, plan.resolved},
-                     {u"imported"_s, plan.imported},
-                     {u"inProgress"_s, plan.inProgress},
-                     {u"unreadable"_s, plan.unreadable}}}};
 }
 
 // Only a search needs the definitions of the channels.
@@ -355,12 +235,17 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
                 request.possiblyReplaced = option == "--include"_L1 ? Send : HoldBack;
                 continue;
             }
+            if (name == "waiting"_L1) {
+                using enum ReprocessRequest::Waiting;
+                request.waiting = option == "--include"_L1 ? Include : LeaveOut;
+                continue;
+            }
             const std::optional<SendResult> result = sendResultFromName(name);
             if (!result)
                 return Error{
                     ErrorCode::Invalid,
                     option
-                        + u" takes not-sent, refused, may-have-arrived, accepted or possibly-replaced"_s};
+                        + u" takes not-sent, refused, may-have-arrived, accepted, possibly-replaced or waiting"_s};
             if (option == "--include"_L1)
                 request.results.insert(*result);
             else
@@ -375,124 +260,79 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
     if (line.has(u"--include-resent"_s))
         request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
     request.ignored = line.values(u"--ignore"_s);
-    if (line.has(u"--only-changed"_s))
-        request.recipients = ReprocessRequest::Recipients::Changed;
-    else if (!request.ignored.isEmpty())
+    if (!line.has(u"--only-changed"_s) && !request.ignored.isEmpty())
         return Error{ErrorCode::Invalid, u"--ignore goes with --only-changed"_s};
     return {};
 }
 
-// Says what a job leaves out, and what is risky about it.
-void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
-                const std::vector<ChannelSnapshot> &channels)
+std::optional<ReprocessWay> chosenWay(const CommandLine &line)
 {
-    const auto warn = [](qint64 count, const QString &text) {
-        if (count > 0)
-            printError(u"warning: "_s + text.arg(count), LogLevel::Warning);
-    };
-    warn(
-        request.alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut
-            ? plan.alreadyResent.count
-            : 0,
-        u"%1 messages are left out because an unfinished job has sent them, or is sending them; --include-resent repeats them"_s);
-    warn(
-        plan.uncompared.count,
-        u"%1 messages are left out because their output cannot be compared; --dry-run lists them"_s);
-    warn(
-        plan.dropped.count,
-        u"%1 messages are left out because they would now be filtered or fail; --dry-run lists them"_s);
-    warn(plan.isDeployScriptBlocked ? plan.messages : 0,
-         u"%1 messages differ, but a deploy script could not run completely in the comparison"_s);
-    for (const auto &[result, group] : plan.groups) {
-        const QString name = sendResultName(result);
-        if (!request.results.contains(result))
-            warn(group.count,
-                 u"%1 messages with the result "_s + name + u" are left out; --include "_s + name
-                     + u" sends them"_s);
-    }
-    warn(
-        plan.routed,
-        u"%1 messages are left out because another channel, AS4 or the publisher has taken them over"_s);
-    const bool sendsOutdated = request.outdated == ReprocessRequest::Outdated::Send;
-    warn(plan.outdated.count,
-         u"for %1 messages, a newer one with the same "_s + plan.keyColumn
-             + u" has been delivered since; "_s
-             + (sendsOutdated ? u"--leave-out-outdated would leave them out"_s
-                              : u"they are left out"_s));
-    if (plan.keyColumn.isEmpty() && !request.keyColumn) {
-        warn(plan.messages,
-             u"%1 messages were not checked for later deliveries for the same patient"_s
-                 + (request.isRepair() ? u"; --key-column names the column to compare"_s
-                                       : QString()));
-    }
-    warn(plan.lackingMaps,
-         u"for %1 messages, later destinations of a chain will not see the "
-         "responses and maps of skipped ones, which are not stored"_s);
-
-    for (const auto &[reason, count] : plan.restarts) {
-        const QString because = reasonText(reason).because;
-        if (stageOf(reason) == RestartStage::Source)
-            warn(count,
-                 u"the scripts run again for %1 messages, from the source, because "_s + because);
-        else if (stageOf(reason) == RestartStage::Destination)
-            warn(count, u"a destination's scripts run again for %1 messages, because "_s + because);
-    }
-    for (const auto &[target, count] : plan.routedAgain) {
-        const auto channel = findItemBy(channels, &ChannelSnapshot::id, target);
-        const QString name = channel ? u"\"%1\""_s.arg(channel->name)
-                                     : u"channels that do not have them stored"_s;
-        warn(count, u"scripts that run again had routed %1 messages to "_s + name);
-    }
-    if (request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack) {
-        for (const auto &[reason, count] : plan.replacementReasons) {
-            warn(count,
-                 u"%1 messages are held back and stay failed, because "_s
-                     + reasonText(reason).because
-                     + u"; --dry-run lists them, and --include possibly-replaced sends them"_s);
-        }
-    }
-    warn(
-        plan.corrected.count,
-        u"%1 messages have since been edited and resent, and now go without that correction; --dry-run lists them"_s);
-
-    if (plan.messages == 0 && plan.possiblyReplaced.count == 0) {
-        warn(
-            plan.filtered,
-            plan.filtered == 1
-                ? u"%1 message was filtered, and has no open failure; after a filter is corrected, --only-changed sends it once to the destinations that lack it"_s
-                : u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
-        const qint64 settled = plan.delivered - plan.filtered + plan.resolved;
-        warn(
-            settled,
-            settled == 1
-                ? u"%1 message has no open failure; --resend would send it again, even if it is delivered or queued"_s
-                : u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
-    }
-    warn(plan.imported,
-         u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
+    if (line.has(u"--stored-content"_s))
+        return ReprocessWay::StoredContent;
+    if (line.has(u"--process-again"_s))
+        return ReprocessWay::ProcessAgain;
+    return std::nullopt;
 }
 
-// Says where a job does not run the channel as the user may have just corrected it.
-void warnOfVersions(const ReprocessRequest &request, const std::vector<ReprocessPlan> &plans,
-                    const std::vector<ChannelSnapshot> &channels)
+// Returns a repair, a resend, or both if the command resends and also names a way. The messages are
+// not set.
+Result<std::vector<ReprocessRequest>> reprocessRequests(const CommandLine &line)
 {
-    for (const ReprocessPlan &plan : plans) {
-        const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId);
-        if (!channel || plan.messages == 0)
-            continue;
-        if (channel->isChangedSinceDeployed()) {
-            printError(
-                u"warning: \"%1\" has changed since it was deployed, and runs without the changes"_s
-                    .arg(channel->name),
-                LogLevel::Warning);
-        }
-        if (plan.channelId != request.messages.query.channelId) {
-            printError(
-                u"warning: %1 messages have failed in \"%2\", and are repaired there with what it received then; --resend applies a change of this channel"_s
-                    .arg(QString::number(plan.messages), channel->name),
-                LogLevel::Warning);
+    using Recipients = ReprocessRequest::Recipients;
+    ASSIGN_OR_RETURN(const auto destinations, connectorNumbers(line, u"--destination"_s));
+    ReprocessRequest request{.messages = {},
+                             .destinations = unlessEmpty(destinations),
+                             .recipients = Recipients::Undelivered,
+                             .way = chosenWay(line)};
+
+    const bool resends = line.has(u"--resend"_s) || line.has(u"--only-changed"_s);
+    if (resends && !request.way) { // The user asks for duplicates.
+        request.results.insert({SendResult::MayHaveArrived, SendResult::Accepted});
+        request.waiting = ReprocessRequest::Waiting::Include;
+    }
+    RETURN_IF_ERROR(readRepairChoices(line, request));
+    if (!resends) {
+        if (line.has(u"--overwrite"_s))
+            request.way = ReprocessWay::ProcessAgain;
+        return std::vector{request};
+    }
+
+    ReprocessRequest resend = request.way ? copiesBeside(request) : request;
+    resend.recipients = line.has(u"--only-changed"_s) ? Recipients::Changed : Recipients::All;
+    if (line.has(u"--overwrite"_s))
+        resend.target = ReprocessRequest::Target::Overwrite;
+    return request.way ? std::vector{request, resend} : std::vector{resend};
+}
+
+// Returns the command that is running, as it could be typed into a shell.
+QString typedCommand()
+{
+    static const QRegularExpression plain(uR"(\A[\w@%+=:,./-]+\z)"_s);
+    QStringList words = QCoreApplication::arguments();
+    for (QString &word : words) {
+        if (!word.contains(plain))
+            word = u"'%1'"_s.arg(word.replace(u'\'', uR"('\'')"_s));
+    }
+    return words.join(u' ');
+}
+
+// Prints the command for each way, with the facts that speak against it.
+ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
+                   const std::vector<ChannelSnapshot> &channels)
+{
+    const std::pair<ReprocessWay, QString> ways[] = {
+        {ReprocessWay::StoredContent, u"To send the stored content unchanged:"_s},
+        {ReprocessWay::ProcessAgain, u"To process the messages again from Raw:"_s}};
+
+    QString text = u"nothing was sent, because the failures can be sent again in two ways"_s;
+    for (const auto &[way, heading] : ways) {
+        text += u"\n\n%1\n  %2 --%3"_s.arg(heading, typedCommand(), reprocessWayName(way));
+        for (const ReprocessPlan &plan : plans) {
+            for (const QString &fact : factsAgainst(way, plan, channels))
+                text += u"\n  - "_s + fact;
         }
     }
+    return misused({ErrorCode::Invalid, text});
 }
 
 Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
@@ -502,10 +342,13 @@ Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
         return misused(id.error());
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
-    printError(u"warning: the scripts run again for each message whose stored content is no longer "
-               "valid, as after a change to its channel"_s,
-               LogLevel::Warning);
-    return finishReprocessing(line, [&] { return services.messages.resumeReprocessing(*id); });
+
+    const std::optional<ReprocessWay> way = chosenWay(line);
+    ASSIGN_OR_RETURN(const auto unfinished, awaitResult(services.messages.reprocessJobs({}, 0)));
+    if (const auto job = findItemBy(unfinished, &ReprocessJob::id, *id);
+        job && job->needsWay() && !way)
+        return askForWay({}, {});
+    return finishReprocessing(line, [&] { return services.messages.resumeReprocessing(*id, way); });
 }
 
 Result<ExitCode> cancelJob(const CommandLine &line, EngineAccess &engine)
@@ -561,40 +404,29 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     if (!selection)
         return misused(selection.error());
 
-    const auto destinations = connectorNumbers(line, u"--destination"_s);
-    if (!destinations)
-        return misused(destinations.error());
-
-    using enum ReprocessRequest::Target;
-    using enum ReprocessRequest::Recipients;
-    ReprocessRequest request{{},
-                             unlessEmpty(*destinations),
-                             line.has(u"--overwrite"_s) ? Overwrite : NewMessages,
-                             line.has(u"--resend"_s) ? All : Undelivered};
-    if (const Result<void> read = readRepairChoices(line, request); !read)
-        return misused(read.error());
+    Result<std::vector<ReprocessRequest>> requests = reprocessRequests(line);
+    if (!requests)
+        return misused(requests.error());
 
     const bool onlyPlans = line.has(u"--dry-run"_s);
     // A plan depends on the deployed version and on the running jobs.
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(onlyPlans ? Need::Inspect : Need::RunningEngine,
                                  subscriptionForSelection(line)));
-    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    ASSIGN_OR_RETURN(const MessageSelection messages, inNamedChannel(line, services, *selection));
+    for (ReprocessRequest &each : *requests)
+        each.messages = messages;
     ASSIGN_OR_RETURN(const auto plans,
-                     resultWithProgress("Planning", services.messages.planReprocess({request})));
-    const ReprocessPlan &plan = plans.front();
-    warnOfVersions(request, plans, services.channels.snapshots());
+                     resultWithProgress("Planning", services.messages.planReprocess(*requests)));
+
+    // This is only for the output. The job makes sure by itself that no choice is needed.
+    ReprocessRequest request = requests->front();
+    if (!request.way)
+        request.way = preselectedWay(plans);
+    const std::vector<ChannelSnapshot> channels = services.channels.snapshots();
+    warnOfVersions(request, plans, channels);
     if (onlyPlans) {
-        QJsonObject json = reprocessPlanJson(plan);
-        QJsonArray later;
-        for (const ReprocessPlan &other : std::span(plans).subspan(1)) {
-            QJsonObject each = reprocessPlanJson(other);
-            each.insert(u"channelId"_s, other.channelId);
-            later.append(each);
-        }
-        if (!later.isEmpty())
-            json.insert(u"laterChannels"_s, later);
-        printRecord(line, json, printJson);
+        printRecord(line, reprocessPlansJson(plans, request.way), printJson);
         return ExitCode::Done;
     }
 
@@ -606,9 +438,18 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         return misused(
             {ErrorCode::Invalid, u"--leave-out-outdated needs --key-column in this channel"_s});
 
-    for (const ReprocessPlan &each : plans)
-        warnOfPlan(request, each, services.channels.snapshots());
-    return finishReprocessing(line, [&] { return services.messages.reprocess(request); });
+    if (!request.way)
+        return askForWay(plans, channels);
+
+    for (const ReprocessPlan &each : plans) {
+        warnOfPlan(request, each, channels);
+        if (requests->size() == 1)
+            warnOfEmptyRepair(each);
+    }
+    return finishReprocessing(line, [&] {
+        return requests->size() == 1 ? services.messages.reprocess(requests->front())
+                                     : services.messages.reprocessChannels(*requests);
+    });
 }
 
 Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
@@ -845,11 +686,11 @@ void addMessageJobCommands(CommandList &list)
              "Repair failed messages in place, or resend messages")
         .selection()
         .destinations()
-        .flag("--overwrite", "Run the scripts again; a resend then adds no messages")
-        .flag("--resend", "Send a copy to all destinations, failed or not")
+        .flag("--overwrite", "With --resend: add no messages. Otherwise like --process-again")
+        .flag("--resend", "Send copies, also of what has been delivered")
         .option("--include", "RESULT",
-                "Also send what is may-have-arrived, accepted or possibly-replaced (repeatable)")
-        .choices("may-have-arrived accepted possibly-replaced")
+                "Add may-have-arrived, accepted, possibly-replaced or waiting (repeatable)")
+        .choices("may-have-arrived accepted possibly-replaced waiting")
         .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
         .choices("not-sent refused")
         .option("--key-column", "NAME", "The metadata column that identifies the patient")
@@ -858,12 +699,12 @@ void addMessageJobCommands(CommandList &list)
         .option("--ignore", "FIELD", "With --only-changed: a field that may differ (repeatable)")
         .flag("--include-resent", "Also repeat what an unfinished resend has sent")
         .flag("--dry-run", "Only say what would go where")
-        .exclusive("--resend", "--exclude")
-        .exclusive("--resend", "--leave-out-outdated")
-        .exclusive("--only-changed", "--exclude")
-        .exclusive("--only-changed", "--leave-out-outdated")
         .mode("--resume", "JOB", "Send the rest of a paused, canceled or interrupted job",
               OptionBuilder::Earlier::ExcludeIt)
+        .flag("--stored-content", "Send the Sent content of the failures unchanged")
+        .flag("--process-again", "Process the failures again from Raw")
+        .exclusive("--stored-content", "--process-again")
+        .exclusive("--stored-content", "--overwrite")
         .example("reprocess --channel ADT --status ERROR --from 2026-11-30 --dry-run");
     list.add(Topic::Message, "jobs", listJobs, "List the repairs and resends, with their results")
         .option("--channel", "NAME", "Only the jobs of this channel")

@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/script_contexts.h"
-#include "engine/model/run_record.h"
 
 namespace millrace {
 
@@ -40,12 +40,14 @@ Result<JobOutcome> rewriteAddresses(const CompiledChannel &compiled, const Desti
             return outcome;
         WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Queued);
         for (ConnectorMessage message : page) {
-            const auto change = readdressed(compiled, destination, message);
-            if (!change) {
-                outcome.addFailure(message.messageId, change.error().message);
-            } else if (*change) {
-                batch.storeContent(message, ContentType::Sent, (*change)->sent);
-                editRun(message).destinationInputs.clear(); // It is now a mix of two versions.
+            if (!message.sent || !message.damage.isEmpty())
+                continue;
+            const Result<bool> isChanged = updateAddress(message, destination.properties(),
+                                                         sharedMaps(compiled));
+            if (!isChanged) {
+                outcome.addFailure(message.messageId, isChanged.error().message);
+            } else if (*isChanged) {
+                batch.storeContent(message, ContentType::Sent, message.sent->data);
                 batch.storeRun(message);
                 ++outcome.done;
             }

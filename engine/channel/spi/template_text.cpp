@@ -348,6 +348,21 @@ QByteArrayList TemplateText::variables() const
     return names;
 }
 
+bool needsGlobalMap(const QString &name, const TemplateScope &scope)
+{
+    if (const ConnectorMessage *m = scope.message) {
+        for (const ValueMap *map :
+             {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
+            if (map->contains(name))
+                return false;
+        }
+    }
+
+    const Value configured = scope.maps.configuration ? scope.maps.configuration->value(name)
+                                                      : Value();
+    return configured.isNull() || scope.maps.shared(name).toText() != configured.toText();
+}
+
 bool hasMillisecondPattern(const QByteArray &text)
 {
     static const QRegularExpression pattern(uR"(date\..*(ss[\W_]?S|ystemTime))"_s);

@@ -61,6 +61,9 @@ private:
     QString m_problem;
 };
 
+/// Returns whether the variable `name` comes from a global map, or would if a script set it there.
+bool needsGlobalMap(const QString &name, const TemplateScope &scope);
+
 /// Finds ${date.get('HHmmssSSS')}, ${date.get('HH-mm-ss.S')} and ${date.systemTime}.
 bool hasMillisecondPattern(const QByteArray &text);
 

@@ -75,7 +75,8 @@ std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
          .help = SpecText::tr("The name of the queue or topic. With JNDI, dynamicQueues/NAME or "
                               "dynamicTopics/NAME."),
          .use = mode == ConnectorMode::Source ? PropertyUse::Literal : PropertyUse::Template,
-         .target = TemplateTarget::Line},
+         .target = TemplateTarget::Line,
+         .namesReceiver = true},
         {.key = "topic",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",

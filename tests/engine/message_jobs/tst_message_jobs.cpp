@@ -239,7 +239,7 @@ void TestMessageJobs::keepsALimitedNumberOfJobs()
     QVERIFY(jobs.back().id == 1 && jobs.back().state == ReprocessJob::State::Paused);
     QCOMPARE(m_engine->messages().reprocessJobs({}, 2).result()->size(), 3u);
     QVERIFY(m_engine->messages().reprocessJobs({u"other"_s}, 2).result()->empty());
-    QCOMPARE(m_engine->messages().resumeReprocessing(1).result()->done, 1);
+    QCOMPARE(m_engine->messages().resumeReprocessing(1, {}).result()->done, 1);
 }
 
 void TestMessageJobs::findsMessagesByRevision()

@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/commands/reprocess_plan_output.h"
+
+#include "app/cli/commands/console.h"
+
+#include <QJsonArray>
+
+namespace millrace::commands {
+
+namespace {
+
+QJsonObject plannedMessagesJson(const PlannedMessages &messages)
+{
+    QJsonArray ids;
+    for (const MessageId id : messages.ids)
+        ids.append(id);
+    return {{u"count"_s, messages.count}, {u"messageIds"_s, ids}};
+}
+
+// The name of a reason in JSON, and the end of a sentence that gives it.
+struct ReasonText
+{
+    QString name;
+    QString because;
+};
+
+ReasonText reasonText(StoredContentObstacle obstacle)
+{
+    using enum StoredContentObstacle;
+    switch (obstacle) {
+    case NoContent: return {u"no-content"_s, u"there is no usable Sent content"_s};
+    case Script: return {u"script"_s, u"the destination is a script"_s};
+    case MapsNotStored:
+        return {u"maps-not-stored"_s, u"it needs variables that were not stored exactly"_s};
+    case Address:
+        return {u"address"_s, u"the edited address cannot be made from the stored variables"_s};
+    case Imported: return {u"imported"_s, u"it was imported"_s};
+    case Waiting: return {u"waiting"_s, u"it is in the queue already"_s};
+    }
+    Q_UNREACHABLE();
+}
+
+ReasonText reasonText(StoredContentConcern concern)
+{
+    using enum StoredContentConcern;
+    const QString predates = u"the content was made before %1 was edited"_s;
+    switch (concern) {
+    case ChannelEdited: return {u"channel-edited"_s, predates.arg(u"the channel"_s)};
+    case CodeEdited: return {u"code-edited"_s, predates.arg(u"a code template or global script"_s)};
+    case ConfigurationMapEdited:
+        return {u"configuration-map-edited"_s, predates.arg(u"the configuration map"_s)};
+    case LookupTableEdited: return {u"lookup-table-edited"_s, predates.arg(u"a lookup table"_s)};
+    case EditsUnknown:
+        return {u"edits-unknown"_s, u"it is not known whether the content predates an edit"_s};
+    case EarlierUndelivered:
+        return {u"earlier-undelivered"_s,
+                u"the content was made while an earlier destination had failed or was queued"_s};
+    case FollowerSkipped:
+        return {u"follower-skipped"_s,
+                u"a later destination that was filtered or not reached will not run"_s};
+    case PostprocessorSkipped:
+        return {u"postprocessor-skipped"_s, u"the postprocessor will not run"_s};
+    }
+    Q_UNREACHABLE();
+}
+
+ReasonText reasonText(ReplacementReason reason)
+{
+    using enum ReplacementReason;
+    switch (reason) {
+    case EarlierTry: return {u"earlier-try"_s, u"their sender has since sent an equal message"_s};
+    case RoutedAgain: return {u"routed-again"_s, u"their sender has since routed other messages"_s};
+    case Corrected: return {u"corrected"_s, u"they have since been corrected or resent"_s};
+    }
+    Q_UNREACHABLE();
+}
+
+// The keys are reasons, destinations or texts.
+template<typename Key>
+QJsonObject planCountsJson(const std::map<Key, qint64> &counts)
+{
+    QJsonObject json;
+    for (const auto &[key, count] : counts) {
+        if constexpr (std::is_enum_v<Key>)
+            json.insert(reasonText(key).name, count);
+        else
+            json.insert(u"%1"_s.arg(key), count);
+    }
+    return json;
+}
+
+QJsonObject possiblyReplacedJson(const ReprocessPlan &plan)
+{
+    QJsonArray replacements;
+    for (const auto &[id, replacement] : plan.replacements) {
+        if (replacement.by != 0)
+            replacements.append(QJsonObject{
+                {u"messageId"_s, id}, {u"by"_s, replacement.by}, {u"sent"_s, replacement.wasSent}});
+    }
+
+    QJsonObject json = plannedMessagesJson(plan.possiblyReplaced);
+    json.insert(u"reasons"_s, planCountsJson(plan.replacementReasons));
+    json.insert(u"replacements"_s, replacements);
+    return json;
+}
+
+QJsonObject storedContentJson(const StoredContentPlan &stored)
+{
+    return {{u"possible"_s, stored.possible},
+            {u"impossible"_s, plannedMessagesJson(stored.impossible)},
+            {u"obstacles"_s, planCountsJson(stored.obstacles)},
+            {u"concerns"_s, planCountsJson(stored.concerns)}};
+}
+
+QJsonObject processAgainJson(const ReprocessPlan &plan)
+{
+    return {{u"followers"_s, planCountsJson(plan.followers)},
+            {u"skippedEarlier"_s, planCountsJson(plan.skippedEarlier)},
+            {u"routed"_s, planCountsJson(plan.routedAgain)},
+            {u"lackingMaps"_s, plan.lackingMaps}};
+}
+
+QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<ReprocessWay> way)
+{
+    QJsonArray destinations;
+    for (const auto &[id, count] : plan.sends) {
+        destinations.append(
+            QJsonObject{{u"metaDataId"_s, id},
+                        {u"messages"_s, count},
+                        {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}});
+    }
+    QJsonObject groups;
+    for (const SendResult result : allSendResults)
+        groups.insert(sendResultName(result),
+                      plan.groups.contains(result) ? plan.groups.at(result).count : 0);
+    groups.insert(u"waiting"_s, plan.waiting.count);
+
+    const bool runsScripts = way != ReprocessWay::StoredContent;
+    return {
+        {u"messages"_s, plan.messages},
+        {u"alreadyResent"_s, plannedMessagesJson(plan.alreadyResent)},
+        {u"differences"_s, planCountsJson(plan.differences)},
+        {u"unchanged"_s, plan.unchanged},
+        {u"dropped"_s, plannedMessagesJson(plan.dropped)},
+        {u"uncompared"_s, plannedMessagesJson(plan.uncompared)},
+        {u"groups"_s, groups},
+        {u"keyColumn"_s, plan.keyColumn},
+        {u"outdated"_s, plan.keyColumn.isEmpty() ? QJsonValue() : QJsonValue(plan.outdated.count)},
+        {u"destinations"_s, destinations},
+        {u"unchecked"_s, plan.unchecked},
+        {u"way"_s, way ? QJsonValue(reprocessWayName(*way)) : QJsonValue()},
+        {u"storedContent"_s, storedContentJson(plan.storedContent)},
+        {u"processAgain"_s, processAgainJson(plan)},
+        {u"skippedBehindRoute"_s, plan.skippedBehindRoute},
+        {u"lackingMaps"_s, runsScripts ? plan.lackingMaps : 0},
+        {u"scriptsRunAgain"_s,
+         plannedMessagesJson(runsScripts ? plan.scriptsRunAgain : PlannedMessages())},
+        {u"routedAgain"_s, runsScripts ? planCountsJson(plan.routedAgain) : QJsonObject()},
+        {u"corrected"_s, plannedMessagesJson(plan.corrected)},
+        {u"possiblyReplaced"_s, possiblyReplacedJson(plan)},
+        {u"skipped"_s,
+         QJsonObject{{u"delivered"_s, plan.delivered},
+                     {u"copies"_s, plan.copies},
+                     {u"notChosen"_s, plan.notChosen},
+                     {u"routed"_s, plan.routed},
+                     {u"resolved"_s, plan.resolved},
+                     {u"imported"_s, plan.imported},
+                     {u"inProgress"_s, plan.inProgress},
+                     {u"unreadable"_s, plan.unreadable}}}};
+}
+
+// Returns a text such as: destination 2 of "Orders" (Lab).
+QString destinationText(const ReprocessPlan &plan, MetaDataId id,
+                        const std::vector<ChannelSnapshot> &channels)
+{
+    QString text = u"destination %1"_s.arg(id);
+    if (const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId)) {
+        text += u" of \"%1\""_s.arg(channel->name);
+        if (const auto connector = findItemBy(channel->connectors, &ConnectorSnapshot::metaDataId,
+                                              id))
+            text += u" (%1)"_s.arg(connector->name);
+    }
+    return text;
+}
+
+QString forMessages(qint64 count, const QString &fact)
+{
+    return (count == 1 ? u"for 1 message, "_s : u"for %1 messages, "_s.arg(count)) + fact;
+}
+
+void warnOfCount(qint64 count, const QString &text)
+{
+    if (count > 0)
+        printError(u"warning: "_s + text.arg(count), LogLevel::Warning);
+}
+
+} // namespace
+
+QJsonObject reprocessPlansJson(const std::vector<ReprocessPlan> &plans,
+                               std::optional<ReprocessWay> way)
+{
+    QJsonObject json = reprocessPlanJson(plans.front(), way);
+    QJsonArray later;
+    for (const ReprocessPlan &plan : std::span(plans).subspan(1)) {
+        if (!plan.isRepair) {
+            json.insert(u"resend"_s, reprocessPlanJson(plan, ReprocessWay::ProcessAgain));
+            continue;
+        }
+        QJsonObject each = reprocessPlanJson(plan, way);
+        each.insert(u"channelId"_s, plan.channelId);
+        later.append(each);
+    }
+
+    if (!later.isEmpty())
+        json.insert(u"laterChannels"_s, later);
+    return json;
+}
+
+QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,
+                         const std::vector<ChannelSnapshot> &channels)
+{
+    QStringList facts;
+    if (way == ReprocessWay::StoredContent) {
+        for (const auto &[concern, count] : plan.storedContent.concerns)
+            facts += forMessages(count, reasonText(concern).because);
+        for (const auto &[obstacle, count] : plan.storedContent.obstacles)
+            facts += forMessages(count,
+                                 u"the stored content cannot be sent, because "_s
+                                     + reasonText(obstacle).because);
+        return facts;
+    }
+
+    if (plan.isRepair && plan.messages > 0)
+        facts += forMessages(plan.messages, u"the scripts run again and repeat their effects"_s);
+    for (const auto &[target, count] : plan.routedAgain) {
+        const auto channel = findItemBy(channels, &ChannelSnapshot::id, target);
+        const QString name = channel ? u"\"%1\""_s.arg(channel->name)
+                                     : u"channels that do not have them stored"_s;
+        facts += u"scripts that run again had routed %1 messages to "_s.arg(count) + name;
+    }
+
+    for (const auto &[id, count] : plan.skippedEarlier) {
+        facts += forMessages(
+            count,
+            destinationText(plan, id, channels)
+                + u" is skipped, so the files and global values that it wrote may now be another message's"_s);
+    }
+    if (plan.lackingMaps > 0) {
+        facts += forMessages(
+            plan.lackingMaps,
+            u"later destinations of a chain will not see the responses and maps of skipped ones, which are not stored"_s);
+    }
+    for (const auto &[id, count] : plan.followers) {
+        const QString result = plan.sends.contains(id) ? u"runs too"_s : u"is left out"_s;
+        facts += forMessages(count,
+                             destinationText(plan, id, channels)
+                                 + u" was filtered or not reached after the failure, and "_s
+                                 + result);
+    }
+    return facts;
+}
+
+void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
+                const std::vector<ChannelSnapshot> &channels)
+{
+    warnOfCount(
+        request.alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut
+            ? plan.alreadyResent.count
+            : 0,
+        u"%1 messages are left out because an unfinished job has sent them, or is sending them; --include-resent repeats them"_s);
+    warnOfCount(
+        plan.uncompared.count,
+        u"%1 messages are left out because their output cannot be compared; --dry-run lists them"_s);
+    warnOfCount(
+        plan.dropped.count,
+        u"%1 messages are left out because they would now be filtered or fail; --dry-run lists them"_s);
+    warnOfCount(
+        plan.isDeployScriptBlocked ? plan.messages : 0,
+        u"%1 messages differ, but a deploy script could not run completely in the comparison"_s);
+    for (const auto &[result, group] : plan.groups) {
+        const QString name = sendResultName(result);
+        if (!request.results.contains(result))
+            warnOfCount(group.count,
+                        u"%1 messages with the result "_s + name + u" are left out; --include "_s
+                            + name + u" sends them"_s);
+    }
+    warnOfCount(
+        plan.routed,
+        u"%1 messages are left out because another channel, AS4 or the publisher has taken them over"_s);
+    const bool sendsOutdated = request.outdated == ReprocessRequest::Outdated::Send;
+    warnOfCount(plan.outdated.count,
+                u"for %1 messages, a newer one with the same "_s + plan.keyColumn
+                    + u" has been delivered or queued since; "_s
+                    + (sendsOutdated ? u"--leave-out-outdated would leave them out"_s
+                                     : u"they are left out"_s));
+    if (!sendsOutdated)
+        warnOfCount(
+            plan.unchecked,
+            u"%1 messages are sent without a check for newer ones, because they name no patient"_s);
+
+    const ReprocessWay way = plan.isRepair ? *request.way : ReprocessWay::ProcessAgain;
+    for (const QString &fact : factsAgainst(way, plan, channels))
+        printError(u"warning: "_s + fact, LogLevel::Warning);
+    warnOfCount(
+        plan.skippedBehindRoute,
+        u"%1 messages are repaired in a later channel, which does not run the filtered destinations or the postprocessor of this one; --resend would"_s);
+
+    if (request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack) {
+        for (const auto &[reason, count] : plan.replacementReasons) {
+            warnOfCount(
+                count,
+                u"%1 messages are held back, because "_s + reasonText(reason).because
+                    + u"; --dry-run lists them, and --include possibly-replaced sends them"_s);
+        }
+    }
+    warnOfCount(
+        plan.corrected.count,
+        u"%1 messages have since been edited and resent, and now go without that correction; --dry-run lists them"_s);
+    warnOfCount(plan.imported,
+                u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
+}
+
+void warnOfEmptyRepair(const ReprocessPlan &plan)
+{
+    if (plan.messages > 0 || plan.possiblyReplaced.count > 0)
+        return;
+
+    warnOfCount(
+        plan.waiting.count,
+        u"%1 messages are waiting in a queue; \"--include waiting --process-again\" runs them again in their places, and the command take-out ends their attempts"_s);
+    warnOfCount(
+        plan.filtered,
+        plan.filtered == 1
+            ? u"%1 message was filtered, and has no open failure; after a filter is corrected, --only-changed sends it once to the destinations that lack it"_s
+            : u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
+    const qint64 settled = plan.delivered - plan.filtered + plan.resolved;
+    warnOfCount(
+        settled,
+        settled == 1
+            ? u"%1 message has no open failure; --resend would send it again, even if it is delivered or queued"_s
+            : u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
+}
+
+void warnOfVersions(const ReprocessRequest &request, const std::vector<ReprocessPlan> &plans,
+                    const std::vector<ChannelSnapshot> &channels)
+{
+    for (const ReprocessPlan &plan : plans) {
+        const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId);
+        if (!channel || plan.messages == 0)
+            continue;
+        if (channel->isChangedSinceDeployed()) {
+            printError(
+                u"warning: \"%1\" has changed since it was deployed, and runs without the changes"_s
+                    .arg(channel->name),
+                LogLevel::Warning);
+        }
+        if (plan.channelId != request.messages.query.channelId) {
+            printError(
+                u"warning: %1 messages have failed in \"%2\", and are repaired there with what it received then; --resend applies a change of this channel"_s
+                    .arg(QString::number(plan.messages), channel->name),
+                LogLevel::Warning);
+        }
+    }
+}
+
+} // namespace millrace::commands

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/reprocessing/stored_content.h"
+
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/message_warnings.h"
+#include "engine/channel_xml/xml_tree.h"
+#include "engine/model/script_text.h"
+
+namespace millrace {
+
+namespace {
+
+// Returns the variables that a Channel Writer passes on.
+QStringList passedVariableNames(const PropertyTree &sent)
+{
+    QStringList names;
+    if (const PropertyTree *list = sent.child("mapVariables")) {
+        for (const PropertyTree &name : list->children)
+            names += QString::fromUtf8(name.text);
+    }
+    return names;
+}
+
+// Sent content has only the names of these variables. The connector reads their values as it sends.
+QStringList variablesReadBySend(const PropertyTree &sent)
+{
+    constexpr std::pair<const char *, const char *> switchedVariables[] = {
+        {"useHeadersVariable", "headersVariable"},
+        {"isUseHeadersVariable", "headersVariable"},
+        {"useParametersVariable", "parametersVariable"},
+        {"isUseAttachmentsVariable", "attachmentsVariable"}};
+
+    QStringList names = passedVariableNames(sent);
+    for (const auto &[switchKey, nameKey] : switchedVariables) {
+        if (sent.flag(switchKey, false))
+            names += sent.trimmed(nameKey);
+    }
+    names.removeAll(QString());
+    return names;
+}
+
+bool needsUnstoredValues(const ConnectorConfig &destination, const PropertyTree &sent,
+                         const TemplateScope &scope)
+{
+    const bool passesMapsToScripts = !passedVariableNames(sent).isEmpty()
+        || (destination.responseTransformer && destination.responseTransformer->hasEnabledStep());
+    if (passesMapsToScripts && runOf(*scope.message).hasInexactMapsAtSend)
+        return true;
+
+    return std::ranges::any_of(variablesReadBySend(sent), [&scope](const QString &name) {
+        return needsGlobalMap(name, scope);
+    });
+}
+
+// Returns whether `row` was made while the destination `earlier` had failed or was queued.
+bool hasSeenUndelivered(const Message &message, const ConnectorMessage &row, MetaDataId earlier)
+{
+    const Value seen = row.responseMap.value(responseMapKey(earlier));
+    if (const auto response = seen.response())
+        return response->status == MessageStatus::Error
+            || response->status == MessageStatus::Queued;
+    // A destination whose response transformer has failed leaves no response.
+    return connectorAt(message, earlier) != nullptr;
+}
+
+} // namespace
+
+bool isScriptDestination(const ConnectorConfig &destination)
+{
+    return destination.transportName == "JavaScript Writer"_L1
+        || destination.properties.flag("useScript", false);
+}
+
+std::vector<MetaDataId> precedingInChain(const ChannelConfig &channel, MetaDataId destination)
+{
+    for (const auto &chain : destinationChains(channel)) {
+        std::vector<MetaDataId> preceding;
+        for (const ChainPosition &position : chain) {
+            if (position.metaDataId == destination)
+                return preceding;
+            preceding.push_back(position.metaDataId);
+        }
+    }
+    return {};
+}
+
+StateBeforeSend stateBeforeSend(const ConnectorMessage &row)
+{
+    const RunRecord &run = runOf(row);
+    StateBeforeSend state = run.beforeSend.value_or(
+        StateBeforeSend{row.connectorMap, row.channelMap, row.responseMap, run.addedAttachments,
+                        row.doubt, row.routes});
+    state.responseMap.remove(responseMapKey(row.metaDataId));
+    if (state.doubt == Doubt::IgnoredNack)
+        state.doubt = Doubt::None;
+    return state;
+}
+
+Result<bool> updateAddress(ConnectorMessage &row, const OutgoingProperties &properties,
+                           const ScriptMaps &sharedMaps)
+{
+    ASSIGN_OR_RETURN(const auto change, properties.readdress(row.sent->data, {&row, sharedMaps}));
+    if (!change)
+        return false;
+    if (change->needsGlobalMap) {
+        return Error{ErrorCode::Invalid,
+                     u"The new address needs a variable that is not stored with the message. "
+                     "Process the message again instead."_s};
+    }
+
+    row.sent->data = change->sent;
+    editRun(row).addressDigest = properties.addressDigest();
+    return true;
+}
+
+StoredContentCheck::StoredContentCheck(const CompiledChannel &deployed)
+    : m_channel(deployed.config), m_inputs(deployed.inputs),
+      m_hasPostprocessor(deployed.postprocessor.valid() || deployed.globalPostprocessor.valid()),
+      m_warningPolicy(deployed.warningPolicy), m_configuration(deployed.configurationMap)
+{
+    for (const auto &destination : deployed.destinations)
+        m_properties.try_emplace(destination->config().metaDataId, destination->properties());
+}
+
+StoredContentCheck::StoredContentCheck(const ChannelConfig &saved, const ChannelServices &services)
+    : m_channel(saved), m_inputs(saved, services),
+      m_hasPostprocessor(!isEmptyScript(saved.scripts.postprocessing)
+                         || !isEmptyScript(services.globalScripts.postprocessing)),
+      m_warningPolicy(services.warningPolicy), m_configuration(&services.configurationMap)
+{
+    for (const ConnectorConfig &each : saved.destinations) {
+        if (const ConnectorType *type = services.connectors.find(each.transportName, each.mode))
+            m_properties.try_emplace(each.metaDataId, each.properties, *type);
+    }
+}
+
+bool StoredContentCheck::hasUsableContent(const Message &message, MetaDataId id) const
+{
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    const ConnectorMessage *row = connectorAt(message, id);
+    const bool wasPassedOn = source && source->status == MessageStatus::Transformed
+        && source->encoded;
+    if (!wasPassedOn || !row || !isOpenFailure(*row) || !row->sent || !row->damage.isEmpty())
+        return false;
+
+    // Content that a warning has stopped must not get out this way.
+    return row->sendAttempts > 0 || checkWarnings(row->warnings, m_warningPolicy).ok();
+}
+
+std::optional<StoredContentObstacle> StoredContentCheck::obstacleAt(const Message &message,
+                                                                    MetaDataId id) const
+{
+    using Obstacle = StoredContentObstacle;
+    const ConnectorConfig &destination = *m_channel.connector(id);
+    if (message.importId)
+        return Obstacle::Imported;
+    if (isScriptDestination(destination))
+        return Obstacle::Script;
+    if (!hasUsableContent(message, id) || !m_properties.contains(id))
+        return Obstacle::NoContent;
+
+    // The destination may have had another type then, or have been a script.
+    ConnectorMessage row = *connectorAt(message, id);
+    const auto sent = readSentContent(row.sent->data);
+    if (!sent || sent->name != destination.properties.attribute("class")
+        || sent->flag("useScript", false))
+        return Obstacle::NoContent;
+
+    const StateBeforeSend state = stateBeforeSend(row);
+    row.connectorMap = state.connectorMap;
+    row.channelMap = state.channelMap;
+    row.responseMap = state.responseMap;
+    ScriptMaps maps;
+    maps.configuration = m_configuration->current();
+
+    if (needsUnstoredValues(destination, *sent, {&row, maps}))
+        return Obstacle::MapsNotStored;
+    if (!updateAddress(row, m_properties.at(id), maps).ok())
+        return Obstacle::Address;
+    return std::nullopt;
+}
+
+std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &message,
+                                                              MetaDataId id) const
+{
+    const ConnectorMessage &row = *connectorAt(message, id);
+    std::set<StoredContentConcern> concerns = m_inputs.editsSince(runOf(row).inputs);
+    for (const MetaDataId earlier : precedingInChain(m_channel, id)) {
+        if (hasSeenUndelivered(message, row, earlier))
+            concerns.insert(StoredContentConcern::EarlierUndelivered);
+    }
+    if (m_hasPostprocessor)
+        concerns.insert(StoredContentConcern::PostprocessorSkipped);
+    return concerns;
+}
+
+} // namespace millrace
