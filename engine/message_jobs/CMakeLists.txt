@@ -30,4 +30,5 @@ millrace_add_module(millrace_message_jobs
         reprocess_jobs.cpp
         reprocess_planner.cpp
         reprocess_selection.cpp
+        take_out.cpp
 )

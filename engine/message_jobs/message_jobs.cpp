@@ -7,6 +7,7 @@
 #include "engine/channel/content_removal.h"
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/message_jobs/message_audit.h"
+#include "engine/message_jobs/take_out.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/workspace/channel_repository.h"
 
@@ -175,6 +176,9 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 
+    ASSIGN_OR_RETURN(const QueuedIds queued, selectQueuedToResolve(*reader, request));
+    RETURN_IF_ERROR(failQueued(request.messages.query.channelId, queued, control));
+
     ASSIGN_OR_RETURN(const auto plan, planResolution(*reader, request, ids));
     qint64 count = 0;
     for (const auto &[connectors, messages] : plan) {
@@ -188,6 +192,68 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
 
     control.setCount(count);
     return count;
+}
+
+Result<std::vector<TakenOut>> MessageJobs::takeOutOfQueue(const TakeOutRequest &request,
+                                                          const JobControl &control)
+{
+    const ChannelId &channelId = request.messages.query.channelId;
+    ASSIGN_OR_RETURN(const ChannelConfig config, m_repository.config(channelId));
+    const std::unique_ptr<MessageReader> reader = m_store.openReader();
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
+                     selectMessages(*reader, request.messages, control));
+    if (control.isStopped())
+        return Error{ErrorCode::Stopped, JobControl::reason()};
+
+    ASSIGN_OR_RETURN(const QueuedIds queues, reader->queuedIds(channelId));
+    QueuedIds taken = selectQueued(queues, request, ids);
+    if (request.action == TakeOutRequest::Action::TakeOut) {
+        ASSIGN_OR_RETURN(taken, failQueued(channelId, taken, control));
+    }
+
+    std::vector<TakenOut> results;
+    qint64 count = 0;
+    for (const auto &[destination, messages] : taken) {
+        const ConnectorConfig *connector = config.connector(destination);
+        results.push_back({destination, connector ? connector->name : QString::number(destination),
+                           std::ssize(messages),
+                           countOvertaking(queues.at(destination), messages)});
+        count += std::ssize(messages);
+    }
+    control.setCount(count);
+    return results;
+}
+
+// Runs as a task of the channel, so that no deployment starts another queue on the same rows.
+Result<QueuedIds> MessageJobs::failQueued(const ChannelId &channelId, const QueuedIds &selected,
+                                          const JobControl &control)
+{
+    QueuedIds failed;
+    if (selected.empty())
+        return failed;
+
+    const auto task = [&](Channel *channel) -> Result<void> {
+        const ChannelRepository::ConfigPtr saved = m_repository.trusted(channelId);
+        const ChannelConfig *config = channel ? &channel->config() : saved.get();
+        if (!config)
+            return Error{ErrorCode::Invalid, u"The channel must be reviewed first"_s};
+        if (!channel)
+            RETURN_IF_ERROR(m_store.openChannel(channelId, config->metaDataColumns));
+
+        for (const auto &[destination, ids] : selected) {
+            ASSIGN_OR_RETURN(
+                std::vector<MessageId> done,
+                failQueuedMessages(m_store, *config, channel, destination, ids, control));
+            if (done.empty())
+                continue;
+            control.annotate(u"takenOut (destination %1)"_s.arg(destination),
+                             messageIdRanges(done));
+            failed[destination] = std::move(done);
+        }
+        return {};
+    };
+    RETURN_IF_ERROR(m_deployer.runJob(channelId, u"TakeOutOfQueue"_s, task));
+    return failed;
 }
 
 Result<RemovalCounts> MessageJobs::deleteMessages(const DeleteRequest &request,

@@ -45,7 +45,7 @@ Result<std::vector<MessageId>> selectMessages(MessageReader &reader,
                                               const MessageSelection &selection,
                                               const JobControl &control);
 
-/// Resolves and deletes stored messages in bulk.
+/// Resolves and deletes stored messages in bulk, and changes the queued ones.
 ///
 /// Methods block until they finish or `control` stops them; completed work is not undone. They fail
 /// with NotFound for an unknown channel, or with Io. Thread-safe.
@@ -59,6 +59,9 @@ public:
 
     /// See MessageService::resolve().
     Result<qint64> resolve(const ResolveRequest &request, const JobControl &control);
+    /// See MessageService::takeOutOfQueue().
+    Result<std::vector<TakenOut>> takeOutOfQueue(const TakeOutRequest &request,
+                                                 const JobControl &control);
     /// Deletes messages. While the channel is running, unprocessed ones are kept.
     Result<RemovalCounts> deleteMessages(const DeleteRequest &request, const JobControl &control);
     /// Deletes all messages of a channel. If it is running, fails with Invalid or restarts it, as
@@ -71,6 +74,9 @@ public:
                                       const JobControl &control);
 
 private:
+    Result<QueuedIds> failQueued(const ChannelId &channelId, const QueuedIds &selected,
+                                 const JobControl &control);
+
     ChannelDeployer &m_deployer;
     const ChannelRepository &m_repository;
     MessageStore &m_store;

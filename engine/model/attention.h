@@ -46,6 +46,7 @@ struct AttentionItem
     qint64 failed = 0; ///< Unresolved failures.
     qint64 affected = 0; ///< For Postprocessor, the number of messages. They are not Failed.
     int limitMinutes = 0; ///< For Silence.
+    MessageId firstWaiting = 0; ///< For a failing destination queue, the message at its head.
 
     bool operator==(const AttentionItem &) const = default;
 };

@@ -95,7 +95,8 @@ QString withReasonInBody(const QString &line, const QString &error)
         uR"(^Received error response from HTTP server: [^:]*$)"_s);
     if (!line.contains(bareStatus))
         return line;
-    const QString reason = reasonInBody(error.section(givenUpLeadIn, 0, 0).section(u'\n', 2));
+    const QString ofSend = error.section(givenUpLeadIn, 0, 0).section(takenOutNote, 0, 0);
+    const QString reason = reasonInBody(ofSend.section(u'\n', 2));
     return reason.isEmpty() || line.endsWith(reason) ? line : line + ": "_L1 + reason;
 }
 

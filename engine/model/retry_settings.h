@@ -33,5 +33,7 @@ struct RetrySettings
 /// Begins the paragraph that follows the receiver's words in the error of a message that was given
 /// up.
 inline constexpr auto givenUpLeadIn = "\n\nThe queue gave up after "_L1;
+/// The paragraph that follows them if a user has taken the message out of its queue.
+inline constexpr auto takenOutNote = "\n\nThe message was taken out of the queue."_L1;
 
 } // namespace millrace

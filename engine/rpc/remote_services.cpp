@@ -290,6 +290,10 @@ public:
     {
         return call(__func__, requests);
     }
+    QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(const TakeOutRequest &request) override
+    {
+        return call(__func__, request);
+    }
     QFuture<Result<qint64>> resolve(const ResolveRequest &request) override
     {
         return call(__func__, request);

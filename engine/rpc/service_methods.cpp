@@ -232,7 +232,8 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("errorGroups", &MessageService::errorGroups);
     messages.add("fieldStatistics", &MessageService::fieldStatistics);
     messages.add("planReprocess", &MessageService::planReprocess);
-    messages.add("resolve", &MessageService::resolve);
+    messages.add("resolve", &MessageService::resolve, Status);
+    messages.add("takeOutOfQueue", &MessageService::takeOutOfQueue, Status);
     messages.add("reprocess", &MessageService::reprocess, Status);
     messages.add("reprocessChannels", &MessageService::reprocessChannels, Status);
     messages.add("resumeReprocessing", &MessageService::resumeReprocessing, Status);

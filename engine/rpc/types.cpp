@@ -292,6 +292,7 @@ ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ReprocessRequest::Target, NewMessages, Overwrite);
 ENUM(ResponseCheck, None, Validate);
+ENUM(TakeOutRequest::Action, TakeOut, OnlyCount);
 ENUM(RevisionCause::Kind, Saved, Imported, Files, Reverted, Earlier);
 ENUM(RuleOperator, None, And, Or);
 ENUM(Routing, None, Stored, StoredFailure, UnstoredFailure);
@@ -426,6 +427,8 @@ STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds
        total, results, messages, way);
 STRUCT(SearchGap, kind, channelId, example);
 STRUCT(ResolveRequest, messages, action, note, reach);
+STRUCT(TakeOutRequest, messages, destinations, action);
+STRUCT(TakenOut, metaDataId, destinationName, messages, overtaking);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
        unresolved, first, last);
 STRUCT(FieldStatisticsRequest, queries, maxMessages, baseline);
@@ -490,7 +493,7 @@ STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
-       recovered, isUnreachable, waiting, failed, affected, limitMinutes);
+       recovered, isUnreachable, waiting, failed, affected, limitMinutes, firstWaiting);
 STRUCT(Attention, work, items);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError, nextAttempt,
        refusalsLeft, isHeld, longestIntervalMillis);

@@ -224,6 +224,23 @@ QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
     });
 }
 
+QFuture<Result<std::vector<TakenOut>>> LocalMessageService::takeOutOfQueue(
+    const TakeOutRequest &request)
+{
+    if (request.action == TakeOutRequest::Action::OnlyCount) {
+        return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
+            return m_jobs.takeOutOfQueue(request, JobControl{std::move(stop)});
+        });
+    }
+
+    const auto work = [this, request](const JobControl &control) {
+        return m_jobs.takeOutOfQueue(request, control);
+    };
+    return m_runner.job(
+        u"Queue Take Out Thread"_s,
+        channelAudit(u"Take messages out of queue"_s, request.messages.query.channelId), work);
+}
+
 QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &request)
 {
     const bool resolves = request.action == ResolveRequest::Action::Resolve;

@@ -48,6 +48,7 @@ public:
         const FieldStatisticsRequest &request) override;
     QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) override;
+    QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(const TakeOutRequest &request) override;
     QFuture<Result<qint64>> resolve(const ResolveRequest &request) override;
     QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override;
     QFuture<Result<JobOutcome>> reprocessChannels(

@@ -46,6 +46,9 @@ struct QueueExtent
     QueuePlace highestGivenPlace = 0; ///< Of ConnectorMessage::queuePlace, or 0.
 };
 
+/// The message IDs in the queue of each destination, in the order of that queue.
+using QueuedIds = std::map<MetaDataId, std::vector<MessageId>>;
+
 /// A request to delete messages, or parts of them, from a channel.
 struct MessageRemoval
 {
@@ -186,6 +189,9 @@ public:
     /// Counts the messages that connectorMessages() would return without a limit.
     virtual Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                             MessageStatus status) = 0;
+    /// Lists this server's QUEUED messages, and the PENDING ones, which may be queued again. Takes
+    /// time proportional to their number.
+    virtual Result<QueuedIds> queuedIds(const ChannelId &) { return QueuedIds(); }
     /// Returns the names that a destination had when its QUEUED messages were stored, sorted. Takes
     /// time proportional to their number.
     virtual Result<QStringList> namesInQueue(const ChannelId &, MetaDataId)

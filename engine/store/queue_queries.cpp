@@ -268,6 +268,18 @@ Result<QStringList> namesInQueue(const ChannelRows &channel, MetaDataId metaData
     return names;
 }
 
+Result<QueuedIds> queuedIds(const ChannelRows &channel)
+{
+    const QString sql = u"SELECT id, message_id FROM d_mm%1 WHERE status IN ('P', 'Q') AND id <> 0"
+                        " AND server_id = ? ORDER BY coalesce(queue_place, message_id * %2)"_s.arg(
+                            QString::number(channel.local), QString::number(queuePlacesPerId));
+    ASSIGN_OR_RETURN(QSqlQuery rows, channel.connection.query(sql, {channel.serverId}));
+    QueuedIds queues;
+    while (rows.next())
+        queues[rows.value(0).toInt()].push_back(rows.value(1).toLongLong());
+    return queues;
+}
+
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,
                                              MessageId upTo, int limit)
 {

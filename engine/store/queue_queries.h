@@ -21,6 +21,8 @@ Result<QueueExtent> queueExtent(const ChannelRows &channel, MetaDataId metaDataI
                                 MessageStatus status);
 /// Returns the distinct connector names of the messages in a queue, sorted.
 Result<QStringList> namesInQueue(const ChannelRows &channel, MetaDataId metaDataId);
+/// Implements MessageReader::queuedIds().
+Result<QueuedIds> queuedIds(const ChannelRows &channel);
 /// Returns the unprocessed messages in (`after`, `upTo`] whose source is past RECEIVED. The result
 /// is the first `limit` IDs in ascending order.
 Result<std::vector<MessageId>> unfinishedIds(const ChannelRows &channel, MessageId after,

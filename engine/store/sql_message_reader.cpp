@@ -165,6 +165,12 @@ Result<QueueExtent> SqlMessageReader::queueExtent(const ChannelId &channelId, Me
     return QueueQueries::queueExtent(channel, metaDataId, status);
 }
 
+Result<QueuedIds> SqlMessageReader::queuedIds(const ChannelId &channelId)
+{
+    ASSIGN_OR_RETURN(const Rows channel, rowsOf(channelId));
+    return QueueQueries::queuedIds(channel);
+}
+
 Result<QStringList> SqlMessageReader::namesInQueue(const ChannelId &channelId,
                                                    MetaDataId metaDataId)
 {

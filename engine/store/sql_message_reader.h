@@ -57,6 +57,7 @@ public:
         const ConnectorMessageQuery &query) override;
     Result<QueueExtent> queueExtent(const ChannelId &channelId, MetaDataId metaDataId,
                                     MessageStatus status) override;
+    Result<QueuedIds> queuedIds(const ChannelId &channelId) override;
     Result<QStringList> namesInQueue(const ChannelId &channelId, MetaDataId metaDataId) override;
     Result<std::vector<MessageId>> unfinishedIds(const ChannelId &channelId, MessageId after,
                                                  MessageId upTo, int limit) override;

@@ -470,6 +470,36 @@ Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
     return ExitCode::Done;
 }
 
+Result<ExitCode> takeOut(const CommandLine &line, EngineAccess &engine)
+{
+    const auto selection = messageSelection(line);
+    if (!selection)
+        return misused(selection.error());
+    const auto destinations = connectorNumbers(line, u"--destination"_s);
+    if (!destinations)
+        return misused(destinations.error());
+
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, subscriptionForSelection(line)));
+    TakeOutRequest request{{}, unlessEmpty(*destinations)};
+    ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
+    if (line.has(u"--dry-run"_s))
+        request.action = TakeOutRequest::Action::OnlyCount;
+    ASSIGN_OR_RETURN(const std::vector<TakenOut> queues,
+                     resultWithProgress("Taking out", services.messages.takeOutOfQueue(request)));
+
+    QJsonArray rows;
+    for (const TakenOut &queue : queues) {
+        rows.append(QJsonObject{{u"destination"_s, queue.metaDataId},
+                                {u"messages"_s, queue.messages},
+                                {u"overtaking"_s, queue.overtaking}});
+    }
+    if (queues.empty())
+        printError(u"warning: none of these messages is queued"_s, LogLevel::Warning);
+    printRecord(line, {{u"queues"_s, rows}}, printJson);
+    return ExitCode::Done;
+}
+
 Result<ExitCode> readdress(const CommandLine &line, EngineAccess &engine)
 {
     const auto destinations = connectorNumbers(line, u"--destination"_s);
@@ -745,6 +775,11 @@ void addMessageJobCommands(CommandList &list)
         .channel()
         .option("--password-file", "FILE", "The password of encrypted ZIP files")
         .example("import-messages --channel ADT failed.xml");
+    list.add(Topic::Queue, "take-out", takeOut, "Take messages out of a queue, as failures")
+        .selection()
+        .destinations()
+        .flag("--dry-run", "Only count them, and the messages that would overtake them")
+        .example("take-out --channel ADT --id 42 --destination 1");
     list.add(Topic::Queue, "readdress", readdress,
              "List the queues that still use a former address")
         .channel()

@@ -169,10 +169,15 @@ void DestinationQueue::work(int number, MessageStore &store, std::stop_token sto
             break;
         // Deleting a message does not reach the copy that a thread holds between attempts.
         const bool wasHeld = waits || pause.count() > 0 || message.sendAttempts > 0;
-        if (m_buffer.isWithdrawn(id) || (wasHeld && isDeleted(id, *reader))) {
-            m_buffer.finish(id);
+        const bool isWithdrawn = m_buffer.isWithdrawn(id);
+        if (isWithdrawn || (wasHeld && isDeleted(id, *reader))) {
+            if (isWithdrawn) // The buffer keeps it if the withdrawal has just been canceled.
+                m_buffer.requeue(std::move(message));
+            else
+                m_buffer.finish(id);
             clearFailed(number, id);
             taken.reset();
+            last = {.pause = last.pause}; // A correction in its place need not wait for a retry.
             continue;
         }
         last = {message.placeInQueue(), taken->lap, last.retry};

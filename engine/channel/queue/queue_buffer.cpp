@@ -93,6 +93,11 @@ Result<std::optional<QueueBuffer::Taken>> QueueBuffer::acquire(int number, const
     std::unique_lock lock(m_mutex);
     Bucket &bucket = m_buckets[size_t(number)];
     while (!stop.stop_requested()) {
+        if (m_isPaused) {
+            if (!m_changed.wait_until(lock, stop, deadline, [this] { return !m_isPaused; }))
+                break;
+            continue;
+        }
         if (const auto found = next(bucket); found != bucket.waiting.end()) {
             MILLRACE_CHECK(bucket.covers(found->first)
                            && !m_taken.contains(found->second.messageId));
@@ -226,6 +231,30 @@ void QueueBuffer::readmit(MessageId messageId)
     endWithdrawal(messageId);
 }
 
+bool QueueBuffer::pause(std::stop_token stop)
+{
+    std::unique_lock lock(m_mutex);
+    if (!m_changed.wait(lock, stop, [this] { return !m_isPaused; }))
+        return false;
+    m_isPaused = true;
+    return true;
+}
+
+void QueueBuffer::resume()
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_isPaused = false;
+    }
+    m_changed.notify_all();
+}
+
+bool QueueBuffer::waitUntilIdle(std::stop_token stop)
+{
+    std::unique_lock lock(m_mutex);
+    return m_changed.wait(lock, stop, [this] { return m_taken.empty(); });
+}
+
 qint64 QueueBuffer::size() const
 {
     const std::lock_guard lock(m_mutex);
@@ -247,7 +276,7 @@ bool QueueBuffer::waitUntilEmpty(std::chrono::steady_clock::time_point deadline,
 
 bool QueueBuffer::isDrained() const
 {
-    return m_taken.empty() && waitingCount() == 0 && hasAllRows();
+    return !m_isPaused && m_taken.empty() && waitingCount() == 0 && hasAllRows();
 }
 
 int QueueBuffer::bucketOf(const ConnectorMessage &message) const

@@ -114,6 +114,15 @@ public:
     /// Ends a withdrawal. Adding the message again also ends it.
     void readmit(MessageId messageId);
 
+    /// Stops handing out messages until resume(). The queue does not count as empty meanwhile. If
+    /// it is paused already, this first waits for that to end. Returns false, without pausing, if
+    /// `stop` is requested during that wait.
+    bool pause(std::stop_token stop);
+    /// Ends a successful pause().
+    void resume();
+    /// Blocks until no message is acquired. Returns false if `stop` is requested first.
+    bool waitUntilIdle(std::stop_token stop);
+
     /// Returns the queue length, including acquired messages. If the queue exceeds the buffer, rows
     /// committed during a page read may count twice until it has drained.
     qint64 size() const;
@@ -185,6 +194,7 @@ private:
     std::set<MessageId> m_taken;
     std::set<MessageId> m_withdrawn;
     std::set<MessageId> m_setAside;
+    bool m_isPaused = false;
     qint64 m_unloadedCount = 0; ///< Rows that are only in the database.
     QueuePlace m_highest = 0; ///< The highest place seen or reserved.
     // The state of the page read; only one runs at a time.

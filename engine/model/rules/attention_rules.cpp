@@ -211,6 +211,8 @@ private:
                 : 0;
             item->since = isFailing ? firstFailure : head.received;
             item->waiting = queue.waiting;
+            if (isFailing && queue.store == UndeliveredStore::DestinationQueue)
+                item->firstWaiting = head.id;
             m_items.push_back(*item);
         }
     }
