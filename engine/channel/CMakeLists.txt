@@ -54,6 +54,7 @@ millrace_add_module(millrace_channel
         queue/give_up_limit.cpp
         queue/queue_addresses.cpp
         queue/queue_buffer.cpp
+        queue/queue_correction.cpp
         queue/queue_pause.cpp
         queue/queued_rows.cpp
         queue/source_queue.cpp

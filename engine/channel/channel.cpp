@@ -15,6 +15,7 @@
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/queue/queue_addresses.h"
+#include "engine/channel/queue/queue_correction.h"
 #include "engine/channel/recovery.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
@@ -954,6 +955,17 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
         if (!earlier || earlier->messageId != 0)
             return earlier;
     }
+
+    std::optional<QueueCorrection> correction;
+    if (QueueCorrection::isNeededFor(raw)) {
+        correction.emplace(m_compiled, haltToken());
+        if (std::exchange(turn.route, Route::Direct) == Route::Queue) {
+            turn.permit.release(); // New messages can still join the source queue.
+            RETURN_IF_ERROR(correction->passSourceQueue(m_sourceQueue.buffer()));
+        }
+        RETURN_IF_ERROR(correction->begin(raw));
+    }
+
     const bool overwrites = raw.reprocessing
         && raw.reprocessing->target == Reprocessing::Target::Overwrite;
     Withdrawal withdrawal(m_compiled, overwrites ? raw.reprocessing->messageId : 0,
@@ -966,6 +978,8 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
     auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(), attempt);
+    if (correction)
+        path->setWhenReceived(std::bind_front(&QueueCorrection::addToFirstCommit, &*correction));
     // Delivery commits overlap with the next message. Its own commits follow them, so that waiting
     // for these afterwards rarely blocks.
     std::unique_lock lock(m_mutex);

@@ -14,6 +14,7 @@
 #include "engine/channel/hl7_send_checks.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
+#include "engine/channel/queue/queue_correction.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/script_contexts.h"
@@ -1046,9 +1047,13 @@ void DestinationProcessor::storeDoubt(WriteBatch &batch)
 
 void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQueue::Origin origin)
 {
-    // A repaired message joins the end of the queue. A message that recovery has found PENDING
-    // already has a position there.
-    if (isBeingRepaired(m_message) && !m_message.queuePlace) {
+    // A repaired message joins the end of the queue, unless it replaces one that was waiting. A
+    // message that recovery has found PENDING already has a position there.
+    if (const std::optional<QueuePlace> kept = keptPlaceOf(m_message)) {
+        if (*kept != m_message.placeInQueue())
+            m_message.queuePlace = kept;
+        batch.storeQueuePlace(m_message);
+    } else if (isBeingRepaired(m_message) && !m_message.queuePlace) {
         m_message.queuePlace = m_destination.queue()->buffer().reservePlaceAtEnd(
             m_message.messageId);
         batch.storeQueuePlace(m_message);

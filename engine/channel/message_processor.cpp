@@ -320,6 +320,8 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
             m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
     takeOverFailures(m_compiled, m_source, m_reprocessing, batch);
 
+    if (m_whenReceived)
+        std::exchange(m_whenReceived, {})(m_source, batch);
     batch.insertConnectorMessage(m_source);
     batch.storeQueuePlace(m_source);
     batch.storeEarlierAttempts(m_source);

@@ -47,6 +47,9 @@ public:
     Result<void> create(RawMessage raw);
     /// Returns whether the message is an error already, and so has nothing to wait for in a queue.
     bool hasFailed() const { return !m_inputError.isEmpty(); }
+    /// Adds changes to T1, before the source's connector message is inserted.
+    using WhenReceived = std::function<void(ConnectorMessage &source, WriteBatch &batch)>;
+    void setWhenReceived(WhenReceived function) { m_whenReceived = std::move(function); }
 
     /// Stores and processes the new message. After an error it must not be acknowledged. A halt
     /// leaves it unprocessed and without a response.
@@ -131,6 +134,7 @@ private:
     QString m_inputError; ///< If set, T1 stores the message with this error.
     std::optional<Reprocessing> m_reprocessing;
     std::optional<MessageOrigin> m_origin;
+    WhenReceived m_whenReceived; ///< May be null.
     std::shared_ptr<std::atomic<Routing>> m_routing; ///< See RawMessage::routing.
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;

@@ -6,6 +6,7 @@
 #include "engine/channel/counted_attempt.h"
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_processor.h"
+#include "engine/channel/queue/queue_correction.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/store_outage.h"
 #include "engine/channel/unfinished_message.h"
@@ -94,6 +95,8 @@ public:
 
     Result<void> run(const std::function<void()> &beforeEach)
     {
+        RETURN_IF_ERROR(recoverCorrections(beforeEach));
+
         MessageId last = 0;
         for (;;) {
             if (m_halted.stop_requested())
@@ -132,6 +135,21 @@ public:
     }
 
 private:
+    // These cannot be left to the source queue, because the destination queues start before it.
+    Result<void> recoverCorrections(const std::function<void()> &beforeEach)
+    {
+        const auto read = [this] {
+            return interruptedCorrections(*m_reader, m_compiled.config.id);
+        };
+        ASSIGN_OR_RETURN(const auto corrections, m_compiled.storeOutage->outlast(m_halted, read));
+        for (const ConnectorMessage &source : corrections) {
+            beforeEach();
+            const auto process = [&source](MessageProcessor &path) { return path.process(source); };
+            count(source.messageId, attempt(source, process));
+        }
+        return {};
+    }
+
     Result<std::vector<ConnectorMessage>> receivedAfter(MessageId after, int limit)
     {
         ConnectorMessageQuery query;
@@ -189,7 +207,11 @@ private:
             }
             done = finish(*message);
         }
+        count(id, done);
+    }
 
+    void count(MessageId id, const Result<void> &done)
+    {
         ++m_attempted;
         if (done)
             ++m_recovered;

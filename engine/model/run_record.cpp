@@ -26,6 +26,11 @@ auto storedMembers(StateBeforeSend &state)
                     state.doubt, state.routes);
 }
 
+auto storedMembers(KeptPlace &kept)
+{
+    return std::tie(kept.destination, kept.messageId, kept.place);
+}
+
 auto storedMembers(RunStart &start)
 {
     return std::tie(start.connector, start.time);
@@ -38,7 +43,8 @@ auto storedMembers(RunRecord &run)
                     run.inputs, std::ignore, std::ignore, run.sourceResponses, run.skipped,
                     std::ignore, std::ignore, run.hasInexactMapsAtSend, run.sendsByScript,
                     run.beforeSend, run.addedAttachments, run.replacedAttachments, run.inexactKeys,
-                    run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest);
+                    run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest,
+                    run.keptPlaces);
 }
 
 template<typename T>
@@ -169,7 +175,8 @@ RunRecord recordForNext(const RunRecord &before)
             .storedSends = before.storedSends,
             .takenOver = before.takenOver,
             .inputs = before.inputs,
-            .replacedAttachments = before.replacedAttachments};
+            .replacedAttachments = before.replacedAttachments,
+            .keptPlaces = before.keptPlaces};
 }
 
 bool survivesStorage(const ValueMap &map)
