@@ -648,8 +648,15 @@ void DestinationProcessor::applyGiveUpRule(Response &response)
     GiveUpLimit &limit = m_destination.queue()->giveUpLimit();
     if (response.status == MessageStatus::Sent)
         (void)limit.reset(*m_compiled.store); // If this fails, the queue only holds too early.
-    if (response.status != MessageStatus::Queued || !hasUsedUpRefusals()
-        || !limit.admit(m_message.messageId, *m_compiled.store))
+    if (response.status != MessageStatus::Queued || !hasUsedUpRefusals())
+        return;
+
+    // That a reprocessed message is refused says nothing new about the receiver, so it does not
+    // count. But one that has never left a held queue stays there, like the rest of the backlog.
+    const bool counts = runOf(m_message).replaces.empty();
+    const bool staysQueued = counts ? !limit.admit(m_message.messageId, *m_compiled.store)
+                                    : limit.isReached() && keptPlaceOf(m_message);
+    if (staysQueued)
         return;
 
     const int refusals = runOf(m_message).refusals;
@@ -658,7 +665,7 @@ void DestinationProcessor::applyGiveUpRule(Response &response)
         response.error = response.statusMessage;
     response.error += givenUpLeadIn
         + (refusals == 1 ? u"1 refusal."_s : u"%1 refusals."_s.arg(refusals));
-    if (limit.isReached()) {
+    if (counts && limit.isReached()) {
         Log::warning("channel", u"Three messages in a row were given up, so the queue holds"_s,
                      {{"channel", m_compiled.config.name},
                       {"connector", QString::number(m_message.metaDataId)}});

@@ -26,7 +26,7 @@ public:
     Result<void> load(MessageReader &reader);
     /// Records that a message is about to be given up. Returns false if it must stay queued,
     /// because the limit is reached or the store has failed. A message that is recorded already,
-    /// before a crash or its repair, does not count twice.
+    /// before a crash, does not count twice.
     bool admit(MessageId id, MessageStore &store);
     /// Starts over, as after an accepted message. Fails with the store's error.
     Result<void> reset(MessageStore &store);
