@@ -22,6 +22,7 @@ bool isSchedulingSetting(const PropertyTree &group, const PropertyTree &setting)
     if (group.name == "pluginProperties") {
         const QByteArray path = group.name + '/' + setting.name + '/';
         return QByteArrayView(RetrySettings::giveUpKey).startsWith(path)
+            || QByteArrayView(RetrySettings::statusesKey).startsWith(path)
             || QByteArrayView(RetrySettings::longestIntervalKey).startsWith(path);
     }
     return group.name.endsWith("ConnectorProperties")

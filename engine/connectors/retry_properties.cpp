@@ -12,13 +12,48 @@ namespace millrace {
 
 namespace {
 
+// Others, such as 401, 404 and 415, are usually the answer to any message.
+constexpr char defaultRefusalStatuses[] = "400, 409, 410, 412, 413, 422";
+
+// Returns nothing unless `text` is a list of error statuses. An empty text means the default.
+std::optional<std::vector<int>> parseRefusalStatuses(QByteArray text)
+{
+    if (text.trimmed().isEmpty())
+        text = defaultRefusalStatuses;
+
+    std::vector<int> statuses;
+    for (const QByteArray &word : text.replace(',', ' ').simplified().split(' ')) {
+        const int status = word.toInt();
+        if (status < 400 || status > 599)
+            return std::nullopt;
+        statuses.push_back(status);
+    }
+    return statuses;
+}
+
+std::optional<QString> validateRefusalStatuses(const QByteArray &text)
+{
+    if (parseRefusalStatuses(text))
+        return std::nullopt;
+    return u"This must be a list of statuses from 400 to 599, separated by commas."_s;
+}
+
+bool isRefusalStatus(int status, const PropertyTree &properties)
+{
+    if (status < 400)
+        return false;
+    const auto statuses = parseRefusalStatuses(properties.value(RetrySettings::statusesKey));
+    return statuses && std::ranges::count(*statuses, status) > 0;
+}
+
 // A connector has the element only while it is in use, so that other channels stay as OIE writes
 // them.
 void addRetrySetting(ConnectorType &type, PropertySpec spec)
 {
     spec.shownWhenKey = "destinationConnectorProperties/queueEnabled";
     spec.shownWhenValues = {"true"};
-    spec.validate = numberBetween(0, INT_MAX);
+    if (!spec.validate)
+        spec.validate = numberBetween(0, INT_MAX);
     spec.rank = PropertyRank::Rare;
     type.optionalElements.push_back({spec.key.left(spec.key.lastIndexOf('/')), spec.key, {}});
     type.properties.push_back(std::move(spec));
@@ -36,6 +71,23 @@ void addGiveUpSetting(ConnectorType &type)
          .label = SpecText::tr("Give up after refusals"),
          .help = SpecText::tr("A message that the receiver has refused this often fails, and "
                               "later ones pass it. An outage never counts. 0 means never.")});
+}
+
+void addHttpGiveUpSettings(ConnectorType &type)
+{
+    addGiveUpSetting(type);
+    addRetrySetting(
+        type,
+        {.key = RetrySettings::statusesKey,
+         .kind = PropertyKind::Text,
+         .defaultValue = defaultRefusalStatuses,
+         .label = SpecText::tr("Statuses that are refusals"),
+         .help = SpecText::tr("The HTTP statuses with which the receiver refuses one message, "
+                              "separated by commas. All others are retried without limit."),
+         .validate = validateRefusalStatuses});
+    type.showWhile({RetrySettings::statusesKey}, [](const PropertyTree &properties) {
+        return RetrySettings::from(properties).giveUpAfter > 0;
+    });
 }
 
 void addLongestIntervalSetting(ConnectorType &type)
@@ -68,11 +120,9 @@ void addLongestIntervalSetting(ConnectorType &type)
     };
 }
 
-RetryAdvice retryAdviceOf(const HttpResponse &response)
+RetryAdvice retryAdviceOf(const HttpResponse &response, const PropertyTree &properties)
 {
-    // Others, such as 401, 404 and 415, would be the answer to any message.
-    constexpr int refusals[] = {400, 409, 410, 413, 422};
-    const bool isRefusal = std::ranges::count(refusals, response.statusCode) > 0;
+    const bool isRefusal = isRefusalStatus(response.statusCode, properties);
     const bool asksForLogin = isRefusal
         && (hasHeader(response.headers, "WWW-Authenticate") || hasPasswordField(response.body));
     return {.refusesMessage = isRefusal && !asksForLogin,

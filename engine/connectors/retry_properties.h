@@ -11,10 +11,13 @@ namespace millrace {
 
 /// Offers "Give up after refusals", for a destination that reports RetryAdvice::refusesMessage.
 void addGiveUpSetting(ConnectorType &type);
+/// Like addGiveUpSetting(), and also offers the list of statuses that retryAdviceOf() uses.
+void addHttpGiveUpSettings(ConnectorType &type);
 /// Offers "Longest retry interval", which any destination can have.
 void addLongestIntervalSetting(ConnectorType &type);
 
 /// Returns what the status and the headers of `response` say about repeating its request.
-RetryAdvice retryAdviceOf(const HttpResponse &response);
+/// `properties` are those of the deployed connector, so an edit also applies to queued messages.
+RetryAdvice retryAdviceOf(const HttpResponse &response, const PropertyTree &properties);
 
 } // namespace millrace

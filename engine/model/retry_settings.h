@@ -14,6 +14,8 @@ namespace millrace {
 struct RetrySettings
 {
     static constexpr char giveUpKey[] = "pluginProperties/millrace.GiveUp/refusals";
+    /// The HTTP statuses that count as refusals, which the connector reads.
+    static constexpr char statusesKey[] = "pluginProperties/millrace.Refusals/httpStatuses";
     static constexpr char longestIntervalKey[] =
         "pluginProperties/millrace.Backoff/longestIntervalMillis";
 

@@ -402,7 +402,7 @@ ConnectorType HttpSender::descriptor()
     };
 
     type.addAction(testConnectionAction("host"), testHttpConnection);
-    addGiveUpSetting(type);
+    addHttpGiveUpSettings(type);
     addTlsSettings(type, {TlsRole::Client});
     addOAuthSettings(type);
     type.showWhile({"dataTypeBinary"}, [](const PropertyTree &settings) {
@@ -585,7 +585,7 @@ Response HttpSender::outcomeOf(const HttpRequest &request, Exchange exchanged,
     response.failure = result;
 
     // After a redirect, the answer is to another request, and may be from a gateway.
-    RetryAdvice advice = retryAdviceOf(*answer);
+    RetryAdvice advice = retryAdviceOf(*answer, properties());
     advice.refusesMessage &= initial.statusCode / 100 != 3
         && !isTableUnset(context(), message, {"headers", "useHeadersVariable", "headersVariable"})
         && !isTableUnset(context(), message,

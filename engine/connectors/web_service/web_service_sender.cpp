@@ -362,7 +362,7 @@ ConnectorType WebServiceSender::descriptor()
     };
 
     addWebServiceActions(type);
-    addGiveUpSetting(type);
+    addHttpGiveUpSettings(type);
     addTlsSettings(type, {TlsRole::Client});
     return type;
 }
@@ -434,7 +434,7 @@ Response WebServiceSender::invoke(const OutgoingMessage &message, const std::sto
     m_clients.put(std::move(http));
     const Budget::Suspension suspension; // The message is delivered, even if the channel halts now.
 
-    RetryAdvice advice = retryAdviceOf(*answer);
+    RetryAdvice advice = retryAdviceOf(*answer, properties());
     advice.refusesMessage &= !startsLikeHtml(answer->body); // A web page is from a gateway.
     advice.refusesMessage &= !isTableUnset(context(), message,
                                            {"headers", "isUseHeadersVariable", "headersVariable"});
