@@ -54,6 +54,23 @@ bool isWholeMessageOfWriter(const ConnectorMessage &source)
         && !runOf(source).imitatesChannelWriter && !source.sourceMap.contains(MapKey::batchId);
 }
 
+// Metadata mode stores no source map. There, the origin shows that the Channel Writer has sent the
+// messages `routed`, unless a script of that connector or a batch may have made some of them.
+bool areAllFromWriter(const std::vector<MessageSummary> &routed, const MessageSummary &sender,
+                      MetaDataId writer)
+{
+    const auto row = std::ranges::find(sender.connectors, writer, &ConnectorSummary::metaDataId);
+    if (row == sender.connectors.end() || row->routes > 0)
+        return false;
+
+    const auto hasNoSuccessor = [](const MessageSummary &message) {
+        return std::ranges::none_of(message.connectors, [](const ConnectorSummary &each) {
+            return isTakenOver(each.resolvedBy);
+        });
+    };
+    return std::ranges::count_if(routed, hasNoSuccessor) <= std::max(1, row->sendAttempts);
+}
+
 Result<std::vector<EarlierPart>> readFailedParts(MessageReader &reader, const EarlierRoutes &routes,
                                                  MessageOrigin sender, const ChannelId &target)
 {
@@ -67,6 +84,7 @@ Result<std::vector<EarlierPart>> readFailedParts(MessageReader &reader, const Ea
 
         ASSIGN_OR_RETURN(const auto routed,
                          Relatives::routedBy(reader, sender, target, stored->receivedDate));
+        const bool isFromWriter = areAllFromWriter(routed, *stored, sender.metaDataId);
         for (const MessageSummary &each : routed) {
             if (each.receivedDate >= routes.before || each.outcome() != MessageOutcome::Failed)
                 continue;
@@ -76,9 +94,12 @@ Result<std::vector<EarlierPart>> readFailedParts(MessageReader &reader, const Ea
             if (!content && content.error().code == ErrorCode::NotFound)
                 continue; // It has been deleted since it was listed.
             RETURN_IF_ERROR(content);
-            if (const ConnectorMessage *source = connectorAt(*message, sourceMetaDataId))
-                parts.push_back({each.messageId, isWholeMessageOfWriter(*source),
-                                 digestOfPart(*content, *source)});
+            const ConnectorMessage *source = connectorAt(*message, sourceMetaDataId);
+            if (!source)
+                continue;
+            const bool isWhole = source->sourceMap.isEmpty() ? isFromWriter
+                                                             : isWholeMessageOfWriter(*source);
+            parts.push_back({each.messageId, isWhole, digestOfPart(*content, *source)});
         }
     }
     std::ranges::sort(parts, {}, &EarlierPart::id);
