@@ -145,9 +145,9 @@ Result<int> DatabaseConnection::update(const PropertyTree &properties, const QBy
         QString::fromUtf8(statement.constData(), statement.size()), parameters);
     if (count)
         return count;
-    // The drivers fail with Invalid if the server has rejected the statement.
-    m_updateFailure = count.error().code == ErrorCode::Invalid ? SendResult::Refused
-                                                               : SendResult::MayHaveArrived;
+    const bool isRejected = count.error().code == ErrorCode::Invalid
+        || count.error().code == ErrorCode::Conflict;
+    m_updateFailure = isRejected ? SendResult::Refused : SendResult::MayHaveArrived;
     close(); // It may be broken, or inside a failed transaction.
     return count;
 }

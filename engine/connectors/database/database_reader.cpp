@@ -139,7 +139,7 @@ void logDroppedRows(const ConnectorContext &context, const RowSource::Rows &rows
 bool concernsOneRow(const Error &error)
 {
     return error.code == ErrorCode::Invalid || error.code == ErrorCode::Script
-        || error.code == ErrorCode::Exhausted;
+        || error.code == ErrorCode::Exhausted || error.code == ErrorCode::Conflict;
 }
 
 } // namespace

@@ -4,8 +4,10 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/sql_template.h"
 #include "engine/connectors/database/database_settings.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/model/retry_settings.h"
 
 namespace millrace {
 
@@ -36,6 +38,12 @@ ConnectorType DatabaseWriter::descriptor()
     type.expectsPayload = true;
     type.createDestination = create;
     addDatabaseFeatures(type);
+
+    // A script may have run other statements before the one that fails.
+    addGiveUpSetting(type);
+    type.showWhile({RetrySettings::giveUpKey}, [](const PropertyTree &properties) {
+        return !properties.flag("useScript", false);
+    });
     return type;
 }
 
@@ -64,6 +72,7 @@ Response DatabaseWriter::send(const OutgoingMessage &message, std::stop_token st
     const Result<int> count = connection->update(*message.properties, message.value("query"),
                                                  values, stop);
     if (!count) {
+        message.advise({.refusesMessage = count.error().code == ErrorCode::Conflict});
         return sendFailure(MessageStatus::Queued, connection->updateFailure(),
                            context().config().transportName, u"Error writing to database"_s,
                            count.error().message);

@@ -384,6 +384,16 @@ final class JdbcSession {
         }
     }
 
+    /** Returns whether a value does not fit its type or a constraint. */
+    boolean isAboutData(Throwable failure) {
+        if (!(failure instanceof SQLException))
+            return false;
+        SQLException rejection = (SQLException) failure;
+        String state = String.valueOf(rejection.getSQLState());
+        boolean isTooLargeForOracle = state.equals("72000") && rejection.getErrorCode() == 12899;
+        return state.startsWith("22") || state.startsWith("23") || isTooLargeForOracle;
+    }
+
     /** The text may contain passwords. */
     String describe(Throwable failure) {
         boolean isExplained = failure instanceof SQLException
