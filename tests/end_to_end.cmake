@@ -101,6 +101,7 @@ add_e2e_test(operations/operations)
 add_e2e_test(operations/signals)
 add_e2e_test(operations/time_zone)
 add_e2e_test(operations/undelivered)
+add_e2e_test(queues/blocked_queues)
 add_e2e_test(queues/journaled_queues)
 add_e2e_test(queues/large_backlog --fill-store $<TARGET_FILE:fill_store>)
 add_e2e_test(recovery/durability --shim $<TARGET_FILE:disk_shim>)
@@ -153,6 +154,9 @@ set_tests_properties(postgres_faults PROPERTIES SKIP_RETURN_CODE 77)
 add_postgres_test(cases cases tools/run_cases.py --only storage)
 add_postgres_test(durability e2e/recovery e2e/recovery/durability.py --suite postgres)
 # CI runs all checks of these on SQLite, and here those that depend most on the database.
+add_postgres_test(blocked_queues e2e/queues e2e/queues/blocked_queues.py --sample
+    a_message_that_is_taken_out_is_an_ordinary_failure
+    a_copy_passes_its_place_on)
 add_postgres_test(incidents e2e/repairs e2e/repairs/incidents.py --sample
     simultaneous_repairs_send_once
     a_user_resolves_a_failure_with_a_note

@@ -22,6 +22,7 @@ WITH_ENGINE = """
     trace --channel lab --id 1; errors --all-channels; fields --channel lab
     reprocess --channel lab --all --dry-run; reprocess --channel lab --id 1 --resend
     resolve --channel lab --all --note done; readdress --channel lab; volume --channel lab
+    take-out --channel lab --all --dry-run
     retry --channel lab --destination 1; connector-action --channel lab --connector 1
     export --channel lab; export-messages --channel lab --all messages.xml
     check-history --channel next; import-messages --channel next messages.xml

@@ -324,6 +324,7 @@ def use_messages(w, message):
         *("status", "timings", "volume", "queues", "jobs", "errors --all-channels"),
         *("messages --all-channels", "trace --channel lab --id 1", "fields --channel lab"),
         *("retry --channel lab --destination 2", "readdress --channel lab"),
+        "take-out --channel lab --all --dry-run",
         "reprocess --channel lab --id 2 --dry-run",
         "resolve --channel lab --id 2 --note done",
         "import-messages --channel lab messages.xml",
