@@ -4716,6 +4716,14 @@
         <translation>Eine Nachricht, die der Empfänger so oft abgelehnt hat, schlägt fehl, und spätere überholen sie. Ein Ausfall zählt nie. 0 bedeutet nie.</translation>
     </message>
     <message>
+        <source>Statuses that are refusals</source>
+        <translation>Statuscodes für Ablehnungen</translation>
+    </message>
+    <message>
+        <source>The HTTP statuses with which the receiver refuses one message, separated by commas. All others are retried without limit.</source>
+        <translation>Die HTTP-Statuscodes, mit denen der Empfänger eine einzelne Nachricht ablehnt, durch Kommas getrennt. Bei allen anderen wird unbegrenzt wiederholt.</translation>
+    </message>
+    <message>
         <source>Longest retry interval</source>
         <translation>Längste Wartezeit</translation>
     </message>
