@@ -9,7 +9,7 @@ import xml.etree.ElementTree as ET
 from unittest import mock
 
 from certificates import Authority, tls_plugin
-from harness import FAST_POLLING, QUEUED, check, expect, until
+from harness import FAST_POLLING, QUEUED, check, expect, plugins, until
 
 PASSWORD = "s3cr;et"
 HOSTILE = "O'Zoë\\'); -- ? <&> \U0001f600\r\n" + "x" * 9000
@@ -324,10 +324,24 @@ def verifies_tls(box, start):
         ), result
 
 
+def gives_up_only_refused_values(box, db):
+    settings = QUEUED | plugins(GiveUp={"refusals": 1})
+    writer = db.writer("INSERT INTO g VALUES (${message.rawData})", **settings)
+    box.serve(box.channel("in", destination=writer))
+    box.send("in", b"1")
+    until(lambda: last_destination(box, "in")["sendAttempts"] > 1, "a retry without the table")
+
+    db.sql("CREATE TABLE g (id INTEGER PRIMARY KEY)")
+    box.send_all("in", ["1", "no number", "2"])
+    box.wait_for("in", sent=2, error=2, queued=0)
+    expect(db.sql("SELECT id FROM g ORDER BY id"), ["1", "2"])
+
+
 def register(start, *extra):
     """Registers the common checks and `extra` ones for the Database subclass `start`."""
     for function in (
         keeps_values,
+        gives_up_only_refused_values,
         generates_statements,
         serves_scripts,
         loses_no_row_when_killed,
