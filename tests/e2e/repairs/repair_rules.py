@@ -417,5 +417,23 @@ def an_import_says_how_many_attachments_are_missing(box):
     assert b"2 attachments that the messages refer to are not" in said, said
 
 
+@check
+def a_resend_closes_only_the_writers_message_in_metadata_mode(box):
+    peer = Peer(box, Http)
+    settings = {"messageStorageMode": "METADATA"}
+    target = box.channel("audit", destination=http_sender(peer), settings=settings)
+    writer = "Channel Writer", "VmDispatcher", {"channelId": "audit"}
+    step = "if (msg == 'also by script') " + ROUTE
+    box.serve(target, chain(box, destination(box, writer, step=step)))
+
+    peer.answer = reply(500)
+    box.send_all("out", ["plain", "also by script"])
+    peer.answer = reply(200)
+    reprocess(box, "--resend")
+    with Session(box.data) as session:
+        for name, failed in ("out", [2]), ("audit", [3, 2]):
+            expect([m["messageId"] for m in session.summaries(name, outcomes=["Failed"])], failed)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
