@@ -1,17 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests that a guess never closes a failure, and the stage at which a repair restarts."""
+"""Tests that a guess never closes a failure, and what a repair keeps of the earlier run."""
 
 import http.client
-import json
 import pathlib
 import sys
 import threading
-import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port
-from harness import DESTINATION, SOURCE, check, expect, main, until
+from harness import SOURCE, check, expect, main, until
+from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer, warnings
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
 
@@ -19,68 +18,8 @@ ROUTE = "router.routeMessage('audit', msg);"
 SPLIT = "String(msg).split(',').forEach(function (part) { router.routeMessage('out', part); });"
 
 
-def element(kind, tag, text):
-    made = ET.XML(
-        f"<com.mirth.connect.plugins.{kind}><sequenceNumber>0</sequenceNumber>"
-        f"<enabled>true</enabled><{tag}/></com.mirth.connect.plugins.{kind}>"
-    )
-    made.find(tag).text = str(text)
-    return made
-
-
-def destination(box, connector, step=None, response=None, file=None, rule=None):
-    """Returns a destination with these scripts. `file` is that of an External Script."""
-    made = ET.parse(box.channel("scratch", destination=connector)).find(DESTINATION.rstrip("/"))
-    for place, kind, tag, text in (
-        ("transformer", "javascriptstep.JavaScriptStep", "script", step),
-        ("responseTransformer", "javascriptstep.JavaScriptStep", "script", response),
-        ("transformer", "scriptfilestep.ExternalScriptStep", "scriptPath", file),
-        ("filter", "javascriptrule.JavaScriptRule", "script", rule),
-    ):
-        if text:
-            made.find(place + "/elements").append(element(kind, tag, text))
-    return made
-
-
-def chain(box, *destinations, **members):
-    """Returns the file of the channel "out", whose destinations are named D1, D2 and so on."""
-    file = box.channel("out", **members)
-    channel = ET.parse(file)
-    for number, each in enumerate(destinations, 1):
-        each.find("metaDataId").text, each.find("name").text = str(number), f"D{number}"
-    channel.find("destinationConnectors")[:] = destinations
-    channel.find("nextMetaDataId").text = str(len(destinations) + 1)
-    channel.write(file)
-    return file
-
-
-def script_writer(script):
-    return "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
-
-
-def reprocess(box, *options, name="out"):
-    return json.loads(box.output("reprocess", "--channel", name, "--all", *options))
-
-
-def warnings(box, *options):
-    return box.run("reprocess", "--channel", "out", "--all", *options).stderr.decode()
-
-
-def reasons(box):
-    return [each["reason"] for each in reprocess(box, "--dry-run")["restarts"]]
-
-
 def held_back(box):
     return reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"]
-
-
-def outcomes(box, name="out"):
-    return [each["outcome"] for each in box.engine.messages(name)]
-
-
-def accept(*peers, body=b""):
-    for peer in peers:
-        peer.answer, peer.received = reply(200, body), []
 
 
 @check
@@ -173,9 +112,9 @@ def a_later_destination_gets_the_new_response_of_an_earlier_one(box):
 
     accept(lookup, middle, last, body=b"4711")
     box.run("reprocess", "--channel", "out", "--id", 2, "--destination", 1)
-    reprocess(box)
+    reprocess(box, "--process-again")
     expect((last.received, middle.received), ([b"4711 x kept yes"] * 2, []))
-    expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"] * 2, 2))
+    expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"] * 2, 4))
 
 
 @check
@@ -192,11 +131,11 @@ def a_later_destination_gets_what_an_earlier_queue_has_found_out_since(box):
         )
     )
     box.send_all("out", "a")
-    reprocess(box)
+    reprocess(box, "--process-again")
 
     accept(lookup, last, body=b"42")
     box.wait_for("out", queued=0)
-    reprocess(box)
+    reprocess(box, "--process-again")
     expect(last.received, [b"42"])
 
 
@@ -229,31 +168,7 @@ def a_repair_after_a_resend_in_place_brings_no_old_values_back(box):
 
 
 @check
-def only_a_change_to_its_inputs_restarts_a_stage(box):
-    down, up = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
-
-    def serve(sender, step=ROUTE, **settings):
-        settings["postprocessingScript"] = "router.routeMessage('audit', 'post'); return;"
-        box.serve(box.channel("audit"), box.channel("out", None, sender, step, settings))
-
-    serve(http_sender(down))
-    box.send_all("out", "a")
-    serve(http_sender(down, retryIntervalMillis=7), description="New")
-    expect(reasons(box), ["send-failed"])
-    serve(http_sender(down), ROUTE + "1;")
-    expect(reasons(box), ["source-changed"])
-    expect(reprocess(box, "--dry-run")["routedAgain"], {"audit": 2})
-
-    serve(http_sender(up))
-    expect(
-        (reasons(box), reprocess(box, "--dry-run")["routedAgain"]), (["destination-changed"], {})
-    )
-    reprocess(box)
-    expect((up.received, outcomes(box), len(outcomes(box, "audit"))), ([b"a"], ["delivered"], 2))
-
-
-@check
-def an_external_script_belongs_to_its_connector(box):
+def an_external_script_belongs_to_its_channel(box):
     peer, script = Peer(box, Http, reply(500)), box.folder / "step.js"
     script.write_text("$c('v', 'wrong');")
     box.serve(chain(box, destination(box, http_sender(peer, content="${v}"), file=script)))
@@ -262,7 +177,9 @@ def an_external_script_belongs_to_its_connector(box):
     script.write_text("$c('v', 'right');")
     box.serve()
     accept(peer)
-    expect((reprocess(box)["scriptsRanAgain"], peer.received), (0, [b"right"]))
+    expect(reprocess(box, "--dry-run")["storedContent"]["concerns"], {"channel-edited": 1})
+    reprocess(box, "--process-again")
+    expect(peer.received, [b"right"])
 
 
 @check
@@ -291,7 +208,7 @@ def a_stage_that_runs_again_replaces_its_attachments(box):
     box.send_all("out", "a")
     for versions in ("s1", "d2"), ("s2", "d2"):
         serve(*versions)
-        reprocess(box)
+        reprocess(box, "--process-again")
     reprocess(box, "--resend")
     expect(peer.received, [b"s1,d1", b"s1,d2", b"s2,d2", b"s2,d2"])
 
@@ -359,7 +276,7 @@ def a_killed_repair_does_not_repeat_stored_content_or_forget_the_rest(box):
     until(lambda: box.engine.messages("out")[0]["processed"], "the failures")
 
     first.answer = b""
-    box.spawn("reprocess", "--channel", "out", "--all")
+    box.spawn("reprocess", "--channel", "out", "--all", "--stored-content")
     assert arrived.wait(60)
     box.kill()
     accept(first, last)
@@ -376,7 +293,7 @@ def a_killed_repair_does_not_repeat_stored_content_or_forget_the_rest(box):
         "--note",
         "It has arrived",
     )
-    reprocess(box)
+    box.run("reprocess", "--resume", 1)
     expect((first.received, last.received, outcomes(box)), ([], [b"a"], ["resolved"]))
 
 

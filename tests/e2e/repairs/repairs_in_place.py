@@ -12,7 +12,6 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from harness import DESTINATION, SOURCE, check, expect, main, until
 from scripted_peers import Http, Peer, http_sender, reply
-from session import Session
 
 ROUTE = "router.routeMessage('audit', msg);"
 ANSWERS = {
@@ -106,30 +105,6 @@ def stored_content_is_sent_again_without_the_scripts(box):
 
 
 @check
-def the_scripts_run_again_after_a_change_and_the_plan_says_so(box):
-    peer = refusing(box, step="$c('ward', $cfg('ward'));", content="${ward}")
-
-    def script_runs(*options):
-        return reprocess(box, "--dry-run", *options)["scriptsRunAgain"]["messageIds"]
-
-    def save(method, value):
-        with Session(box.data) as session:
-            session.call("configuration." + method, value, None)
-
-    expect((script_runs(), script_runs("--overwrite")), ([], [1]))
-    save("saveLookupTables", [{"name": "Wards", "values": [["a", "b"]]}])
-    expect(script_runs(), [1])
-    save("saveLookupTables", [])
-    expect(script_runs(), [])
-    save("saveConfigurationMap", [{"key": "ward", "value": "3A"}])
-    assert (
-        b"the scripts run again for 1" in box.run("reprocess", "--channel", "out", "--all").stderr
-    )
-    expect((peer.received, outcomes(box)), ([b"3A"], ["delivered"]))
-    expect(len(box.engine.messages("out")[0]["earlierAttempts"]), 1)
-
-
-@check
 def a_script_that_sends_gets_its_objects_back(box):
     script = (
         f"if (!$g('ready')) throw 'down'; FileUtil.write('{box.folder}/sent', true, $('doc').b);"
@@ -153,10 +128,10 @@ def a_failure_whose_repair_is_filtered_stays_open(box):
     for connector in SOURCE, DESTINATION:
         file = box.channel("out", destination=http_sender(peer))
         box.serve(with_filter(file, connector, "return false;"))
-        expect(reprocess(box)["filtered"], 1)
+        expect(reprocess(box, "--process-again")["filtered"], 1)
         expect((outcomes(box), unresolved(box)), (["failed"], 1))
     box.serve(box.channel("out", destination=http_sender(peer)))
-    reprocess(box)
+    reprocess(box, "--process-again")
     expect((peer.received, outcomes(box)), ([b"a"], ["delivered"]))
 
 

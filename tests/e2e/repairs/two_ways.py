@@ -1,0 +1,217 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the choice between sending the stored content and processing a message again."""
+
+import http.client
+import json
+import pathlib
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from harness import check, expect, main
+from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer, warnings
+from scripted_peers import Http, Peer, http_sender, reply
+from session import Session
+
+ROUTE = "router.routeMessage('audit', msg);"
+AFTER_SUCCESS = "return $r('d1').getStatus() == Status.SENT;"
+
+
+class Paths(Http):
+    """Records the path of each request instead of its body."""
+
+    def handle(self):
+        path = self.rfile.readline().split()[1]
+        self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
+        self.server.received.append(path)
+        self.wfile.write(self.server.answer)
+
+
+def sender_to(peer, path, **settings):
+    name, kind, properties = http_sender(peer, **settings)
+    return name, kind, properties | {"host": properties["host"].rstrip("/") + path}
+
+
+def stored_plan(box):
+    return reprocess(box, "--dry-run")["storedContent"]
+
+
+def expect_question(box):
+    said = box.run("reprocess", "--channel", "out", "--all", code=2).stderr.decode()
+    assert " --stored-content\n" in said and " --process-again\n" in said, said
+
+
+@check
+def neither_way_sends_the_global_value_of_another_message(box):
+    first, last = Peer(box, Http), Peer(box, Http)
+    second = destination(box, http_sender(last, content="${mrn}:${message.rawData}"))
+    box.serve(chain(box, destination(box, http_sender(first)), second, step="$gc('mrn', msg);"))
+    for way in "stored-content", "process-again":
+        first.answer = last.answer = reply(500)
+        box.send_all("out", "abc")
+        accept(first, last)
+        expect_question(box)
+        expect(first.received + last.received, [])
+
+        reprocess(box, "--" + way)
+        expect(last.received, [b"a:a", b"b:b", b"c:c"])
+        attempts = box.engine.messages("out")[-1]["earlierAttempts"]
+        expect([each["way"] for each in attempts], [way] * 2)
+
+
+@check
+def what_has_waited_for_the_success_runs_or_is_named(box):
+    first, waiting, other = Peer(box, Http, reply(500)), Peer(box, Http), Peer(box, Http)
+    forward = "if ($r('d1').getStatus() == Status.SENT) router.routeMessage('audit', 'x'); return;"
+    file = chain(
+        box,
+        destination(box, http_sender(first)),
+        destination(box, http_sender(waiting), rule=AFTER_SUCCESS),
+        destination(box, http_sender(other), rule="return false;"),
+        settings={"postprocessingScript": forward},
+    )
+    box.serve(box.channel("audit"), file)
+    box.send_all("out", "a")
+    accept(first, waiting, other)
+    expect(stored_plan(box)["concerns"], {"follower-skipped": 1, "postprocessor-skipped": 1})
+
+    reprocess(box, "--process-again")
+    expect((first.received, waiting.received, other.received), ([b"a"], [b"a"], []))
+    expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"], 1))
+
+
+@check
+def a_filtered_destination_that_a_copy_has_served_is_left_alone(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
+    second = destination(box, http_sender(last), rule="return $('reprocessed') == true;")
+    box.serve(chain(box, destination(box, http_sender(first)), second))
+    box.send_all("out", "a")
+    reprocess(box, "--resend", "--destination", 2)
+    accept(first)
+    reprocess(box, "--process-again")
+    expect((first.received, last.received), ([b"a"], [b"a"]))
+
+
+@check
+def each_kind_of_edit_is_named_and_decides_nothing(box):
+    down, up = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
+
+    def serve(sender, **settings):
+        box.serve(box.channel("audit"), box.channel("out", None, sender, ROUTE, settings))
+
+    serve(http_sender(down, content="${UUID}"))
+    box.send_all("out", "a")
+    serve(http_sender(down, content="${UUID}", retryIntervalMillis=7), description="New")
+    for method, value, concern in (
+        ("saveLookupTables", {"name": "Wards", "values": [["a", "b"]]}, "lookup-table-edited"),
+        ("saveConfigurationMap", {"key": "ward", "value": "3A"}, "configuration-map-edited"),
+    ):
+        expect(reprocess(box, "--dry-run")["way"], "stored-content")
+        with Session(box.data) as session:
+            session.call("configuration." + method, [value], None)
+            expect(stored_plan(box)["concerns"], {concern: 1})
+            session.call("configuration." + method, [], None)
+
+    regenerating = dict.fromkeys(
+        ["queueEnabled", "regenerateTemplate", "includeFilterTransformer"], True
+    )
+    serve(http_sender(up, content="edited", **regenerating))
+    expect(stored_plan(box)["concerns"], {"channel-edited": 1})
+    expect(reprocess(box, "--dry-run")["processAgain"]["routed"], {"audit": 1})
+    reprocess(box, "--stored-content")
+    box.wait_for("out", sent=1)
+    expect((up.received, len(outcomes(box, "audit"))), (down.received, 1))
+
+
+@check
+def an_address_is_current_unless_it_needs_a_global_map(box):
+    peer = Peer(box, Paths, reply(500))
+
+    def serve(path):
+        step = "$gc('shared', 's' + msg); $c('own', 'o' + msg);"
+        box.serve(box.channel("out", None, sender_to(peer, path), step))
+
+    serve("/${shared}")
+    box.send_all("out", "ab")
+    box.serve()
+    reprocess(box)
+    expect(peer.received, [b"/sa", b"/sb"] * 2)
+
+    accept(peer)
+    serve("/new/${shared}")
+    expect(stored_plan(box)["obstacles"], {"address": 2})
+    expect((reprocess(box, "--stored-content")["leftOpen"], outcomes(box)), (2, ["failed"] * 2))
+    serve("/${own}")
+    reprocess(box, "--stored-content")
+    expect(peer.received, [b"/oa", b"/ob"])
+
+
+@check
+def a_queue_is_not_readdressed_with_the_global_value_of_another_message(box):
+    old, new = Peer(box, Paths, reply(503)), Peer(box, Paths, reply(200))
+    for peer, text in (old, "a"), (new, "b"):
+        sender = sender_to(peer, "/${mrn}", queueEnabled=True, retryIntervalMillis=20)
+        box.serve(box.channel("out", None, sender, "$gc('mrn', msg);"))
+        box.send_all("out", text)
+
+    result = box.run("readdress", "--channel", "out", "--destination", 1, code=1)
+    expect(json.loads(result.stdout)["failed"], 1)
+    box.run("reprocess", "--channel", "out", "--id", 1, "--include", "waiting")
+    box.wait_for("out", sent=2)
+    expect(new.received, [b"/a", b"/b"])
+
+
+@check
+def stored_content_is_impossible_where_the_send_reads_more(box):
+    peer = Peer(box, Http, reply(500))
+    file = chain(
+        box,
+        destination(box, http_sender(peer)),
+        destination(box, http_sender(peer, useHeadersVariable=True, headersVariable="h")),
+        destination(box, script_writer("throw 'down';")),
+        destination(box, http_sender(peer), "throw 'broken';"),
+        step="$gc('h', Maps.map('X-Patient', '' + msg));",
+    )
+    box.serve(file)
+    box.send_all("out", "a")
+    accept(peer)
+    expect(stored_plan(box)["obstacles"], {"maps-not-stored": 1, "script": 1, "no-content": 1})
+    expect_question(box)
+
+    result = reprocess(box, "--stored-content")
+    expect((result["done"], result["leftOpen"], peer.received), (1, 1, [b"a"]))
+    plan = reprocess(box, "--dry-run")
+    expect((plan["way"], plan["processAgain"]["skippedEarlier"]), ("process-again", {"1": 1}))
+
+
+@check
+def one_job_repairs_the_failures_and_copies_the_rest_in_order(box):
+    archive, lab = Peer(box, Http, reply(200)), Peer(box, Http)
+    box.serve(chain(box, *(destination(box, http_sender(each)) for each in (archive, lab))))
+    for text, status in ("a", 200), ("b", 500), ("c", 200), ("d", 504):
+        lab.answer = reply(status)
+        box.send_all("out", text)
+
+    accept(archive, lab)
+    reprocess(box, "--resend", "--stored-content")
+    expect((b"".join(archive.received), b"".join(lab.received)), (b"abcd", b"abc"))
+    expect(outcomes(box)[:4], ["delivered"] * 3 + ["failed"])
+
+
+@check
+def a_resend_holds_back_earlier_tries_even_if_they_are_resolved(box):
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("out", None, http_sender(peer), settings={"responseVariable": "d1"}))
+    box.send_all("out", "aaa")
+    accept(peer)
+    reprocess(box)
+    box.run("resolve", "--channel", "out", "--id", 1, "--note", "Tried again")
+    replacements = reprocess(box, "--dry-run")["possiblyReplaced"]["replacements"]
+    expect(replacements, [{"messageId": 2, "by": 3, "sent": True}])
+
+    assert "2 messages are held back" in warnings(box, "--resend")
+    expect(peer.received, [b"a"] * 2)
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
