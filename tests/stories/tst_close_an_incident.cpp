@@ -119,22 +119,23 @@ private Q_SLOTS:
         QCOMPARE(editor->line(), 2);
     }
 
-    void repairsAllInSixActions()
+    void repairsAllInSevenActions()
     {
         m_person->press(Qt::Key_End, Qt::ShiftModifier); // 1
         m_person->type(u"var year = born.substring(0, 4);"_s); // 2
         m_person->press(Qt::Key_Left, Qt::AltModifier); // 3
         QVERIFY(waitForIdle() && browser());
         m_person->press(Qt::Key_R, Qt::ControlModifier); // 4
-        QVERIFY(m_person->click("which2")); // 5
+        QVERIFY(m_person->choose("reprocessScope", u"All that failed this way"_s)); // 5, 6
         QVERIFY(waitForIdle());
         QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, in"_s), qPrintable(plan()));
-        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(),
-                 u"Save, deploy and repair 150 messages"_s);
+        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150 messages"_s);
+        QCOMPARE(m_person->see<QAbstractButton>("deployFirst")->text(),
+                 u"Save and deploy the changes first"_s);
         m_person->keepScreen("incident-2-plan");
-        QVERIFY(m_person->click("jobStart")); // 6
+        QVERIFY(m_person->click("jobStart")); // 7
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
-                                  u"150 messages repaired."_s, pollTimeoutMs);
+                                  u"150 messages reprocessed."_s, pollTimeoutMs);
         expectEachSentOnce();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, Column::Outcome), u"Delivered"_s, pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(list()->rowCount(), 6, pollTimeoutMs);
@@ -151,10 +152,10 @@ private Q_SLOTS:
         m_person = std::make_unique<SimulatedUser>(engine());
         QVERIFY(m_person->click("rail.messages"));
         QVERIFY(waitForIdle() && browser());
-        QVERIFY(m_person->click("repair") && m_person->click("which1") && waitForIdle());
-        QVERIFY2(plan().startsWith(u"Sends nothing. Left out: "_s)
-                     && plan().endsWith(u" without a failure."_s),
-                 qPrintable(plan()));
+        QVERIFY(m_person->click("reprocess"));
+        QVERIFY(m_person->choose("reprocessScope", u"All messages of these channels"_s)
+                && waitForIdle());
+        QCOMPARE(plan(), u"Sends nothing."_s);
         QVERIFY(!m_person->find("jobStart")->isEnabled());
         QVERIFY(m_person->click("jobCancel"));
         expectEachSentOnce();

@@ -494,7 +494,7 @@ class EveryPageFitsTest : public QObject
         m_window->navigateTo({PageId::Messages, m_ids[0]});
         QVERIFY(waitForIdle());
         for (const QString &job :
-             {u"repair"_s, u"resend"_s, u"export"_s, u"import"_s, u"delete"_s}) {
+             {u"reprocess"_s, u"takeOut"_s, u"export"_s, u"import"_s, u"delete"_s}) {
             QAction *action = commands->find(u"messages."_s + job);
             QVERIFY(action);
             if (action->isEnabled()) // Without messages, it is not.

@@ -219,12 +219,12 @@ void tst_FindAFailure::reprocess()
     QVERIFY(waitForIdle());
     QCOMPARE(browser->shownMessage(), m_failed);
     QVERIFY(m_person->clickItem(browser->table(), browser->table()->model()->index(0, 0)));
-    QVERIFY(m_person->click("repair") && waitForIdle());
+    QVERIFY(m_person->click("reprocess") && waitForIdle());
     m_person->keepScreen("failure-6-reprocess");
     QVERIFY(m_person->click("jobStart"));
     const MessageBar *bar = browser->messageActions()->bar();
     QVERIFY(waitForIdle());
-    QCOMPARE(bar->text().trimmed(), u"1 message repaired."_s);
+    QCOMPARE(bar->text().trimmed(), u"1 message reprocessed."_s);
     m_person->keepScreen("failure-7-reprocessed");
     QVERIFY(m_person->write("filterLine", u"id:%1"_s.arg(m_failed)));
     m_person->press(Qt::Key_Return);

@@ -174,9 +174,10 @@ class TestShareAScreen : public QObject
         QTreeWidget *attachments = panes->details()->attachments()->list();
         attachments->setCurrentItem(attachments->topLevelItem(0));
         look(u"attachment"_s);
-        QVERIFY(m_window->run(u"messages.editAndResend"_s));
-        look(u"resend"_s);
-        m_window->find<QDialog>("sendDialog")->close();
+        QVERIFY(m_window->run(u"messages.reprocess"_s));
+        m_window->find<QAbstractButton>("editFirst")->click();
+        look(u"edited-copy"_s);
+        QVERIFY(m_window->click(m_window->find("jobCancel")));
         browser->setFilterText(QString::fromLatin1(name));
         QVERIFY(waitForIdle() && m_window->run(u"messages.export"_s));
         look(u"search"_s);
@@ -244,7 +245,7 @@ private Q_SLOTS:
         fillWorkspace();
         walk();
         for (const char *stop :
-             {"message-1", "message-2", "message-3", "attachment", "resend", "search",
+             {"message-1", "message-2", "message-3", "attachment", "edited-copy", "search",
               "nothing-found", "preview", "compare-2", "compare-3", "broker", "sender", "log",
               "globalMaps", "all-List", "all-Errors", "all-Fields"})
             QVERIFY2(m_seen.contains(QLatin1String(stop)), stop);

@@ -519,7 +519,7 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(attempts() > before, pollTimeoutMs);
         QVERIFY(act(direct + u" › Pharmacy"_s));
         user.keepScreen("night-2-repair");
-        QVERIFY(browser()->messageActions()->panel()->isVisible());
+        QVERIFY(browser()->messageActions()->form());
         QCOMPARE(QString::number(browser()->table()->model()->rowCount()), failed);
 
         // Dragging across the repeated hour lists the messages of its bars.

@@ -58,7 +58,7 @@ class tst_UndoABadDeployment : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void correctsTheWrongMessagesInEightActions()
+    void correctsTheWrongMessagesInNineActions()
     {
         const int messageCount = std::max(100, qEnvironmentVariableIntValue("MILLRACE_MESSAGES"));
         QTemporaryDir receiver;
@@ -107,24 +107,27 @@ private Q_SLOTS:
         QVERIFY(person.clickItem(revisions, revisions->model()->index(1, 0))); // 2
         QVERIFY(person.click("tool.history.revert") && waitForIdle()); // 3
         person.press(Qt::Key_Left, Qt::AltModifier); // 4
-        QVERIFY(person.click("resend")); // 5
-        QVERIFY(person.click("which1")); // 6
-        QVERIFY(person.click("onlyChanged")); // 7
+        QVERIFY(person.click("reprocess")); // 5
+        QVERIFY(person.choose("reprocessScope", u"All messages of the channel"_s)); // 6, 7
+        QVERIFY(person.click("onlyChanged")); // 8
         const auto *start = person.see<QPushButton>("jobStart");
         QVERIFY(start);
         person.keepScreen("deployment-2-plan");
-        QCOMPARE(start->text(), u"Deploy and resend %1 messages"_s.arg(wrong.size()));
+        QCOMPARE(start->text(), u"Reprocess %1 messages"_s.arg(wrong.size()));
         QCOMPARE(person.find<QAbstractButton>("difference0")->text(),
                  u"FT1-10 (%1)"_s.arg(wrong.size()));
-        QVERIFY(person.click("jobStart")); // 8
+        QVERIFY(person.click("jobStart")); // 9
         QTRY_COMPARE_WITH_TIMEOUT(browser->messageActions()->bar()->text().section(u'.', 0, 0),
-                                  u"%1 messages resent"_s.arg(wrong.size()), pollTimeoutMs);
+                                  u"%1 messages reprocessed"_s.arg(wrong.size()), pollTimeoutMs);
         QCOMPARE(received().sliced(messageCount), wrong);
 
         // Nothing is left to correct.
-        QVERIFY(person.click("resend") && person.click("which1") && person.click("onlyChanged"));
+        QVERIFY(person.click("reprocess")
+                && person.choose("reprocessScope", u"All messages of the channel"_s)
+                && person.click("onlyChanged"));
         QVERIFY(waitForIdle());
         QVERIFY(person.find<QLabel>("jobMeaning")->text().startsWith(u"Sends nothing."_s));
+        QVERIFY(person.chooseFromMenu("reprocessOptions", {u"Earlier jobs"_s}) && waitForIdle());
         QCOMPARE(person.find<QLabel>("progressOfJob1")->text(),
                  u"Done: %1 accepted"_s.arg(wrong.size()));
         person.keepScreen("deployment-3-done");
@@ -133,7 +136,8 @@ private Q_SLOTS:
         QVERIFY(person.click("jobCancel"));
         browser->setFilterText(u"\"FT1|1|2|\""_s);
         QCOMPARE(person.see<QLabel>("searchResult")->text(), u"1 found"_s);
-        QVERIFY(person.click("resend") && waitForIdle() && person.click("jobStart"));
+        QVERIFY(person.click("reprocess") && person.click("group-delivered")
+                && person.click("jobStart"));
         QVERIFY(waitForIdle());
         QCOMPARE(person.see<QLabel>("searchResult")->text(), u"2 found"_s);
         QCOMPARE(browser->shownMessage(), browser->table()->currentMessage());

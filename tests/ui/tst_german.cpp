@@ -268,8 +268,8 @@ void tst_German::screens_data()
            "steps/0/transformer steps/1/response connectorText/1/template tests/saved "
            "tests/history trace/1"_s.split(u' ');
     for (const char *screen :
-         {"start", "messages", "repair", "compare", "export", "panel/log", "panel/problems", "send",
-          "channel/summary/dataTypes", "channel/summary/attachments"})
+         {"start", "messages", "reprocess", "compare", "export", "panel/log", "panel/problems",
+          "send", "channel/summary/dataTypes", "channel/summary/attachments"})
         QTest::newRow(screen) << QStringList{QString::fromLatin1(screen)};
 }
 
@@ -283,7 +283,7 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
     } else if (page == QLatin1String("send")) {
         m_window->navigateTo(targetAt(u"dashboard"_s, {}, {id}));
         m_window->registry()->run(u"channel.sendMessage"_s);
-    } else if (page == QLatin1String("repair") || page == QLatin1String("compare")
+    } else if (page == QLatin1String("reprocess") || page == QLatin1String("compare")
                || page == QLatin1String("export") || page == QLatin1String("messages")) {
         m_window->navigateTo({PageId::Messages, id});
         QVERIFY(waitForIdle());

@@ -113,9 +113,6 @@ Q_SIGNALS:
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void storageRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
-    /// Requests the Send Message dialog with a stored message's raw content and source map.
-    void resendRequested(const QString &channelId, const QByteArray &content,
-                         const millrace::ValueMap &sourceMap, millrace::MessageId original);
     void messagesRequested(const std::vector<millrace::ChannelId> &ids);
     void editRequested(const QString &channelId);
     void renameRequested(const QString &channelId);

@@ -21,6 +21,7 @@ millrace_add_module(millrace_ui_core AUTOMOC COLD
         path_mappings.cpp
         save_bar.cpp
         script_target.cpp
+        source_map_editor.cpp
         state_model.cpp
         undelivered_feed.cpp
         value_text.cpp

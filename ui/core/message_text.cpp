@@ -317,4 +317,17 @@ QString messageNote(const MessageSummary &message)
     return {};
 }
 
+QString reprocessWayLabel(ReprocessWay way)
+{
+    return way == ReprocessWay::StoredContent ? MessageTextTr::tr("Send the stored content")
+                                              : MessageTextTr::tr("Process again");
+}
+
+QString nextAttemptLabel(ReprocessWay way)
+{
+    return way == ReprocessWay::StoredContent
+        ? MessageTextTr::tr("Then tried with the stored content")
+        : MessageTextTr::tr("Then processed again");
+}
+
 } // namespace millrace::ui

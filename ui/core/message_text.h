@@ -56,5 +56,9 @@ QString attemptsText(int attempts);
 QString connectorNote(const ConnectorSummary &connector);
 /// Returns a label such as "May have arrived".
 QString sendResultLabel(SendResult result);
+/// Returns "Send the stored content" or "Process again".
+QString reprocessWayLabel(ReprocessWay way);
+/// Says how a message was sent again after an EarlierAttempt, as in "Then processed again".
+QString nextAttemptLabel(ReprocessWay way);
 
 } // namespace millrace::ui

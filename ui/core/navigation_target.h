@@ -125,7 +125,7 @@ struct MessagesPlace
     std::optional<QString> filter = {}; ///< It can hold patient data, so it is never saved.
     std::optional<QString> scope = {}; ///< The channels to search; see SearchScopeButton.
     MessageId message = 0;
-    bool startsRepair = false; ///< Also opens Repair for the matches. This is never saved.
+    bool opensReprocess = false; ///< Also opens Reprocess for the matches. This is never saved.
     bool operator==(const MessagesPlace &) const = default;
 };
 

@@ -247,8 +247,8 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
                     messagesOf(item));
     if (item.failed > 0 && item.isUnreachable && item.kind == ItemKind::Failures) {
         NavigationTarget target = messagesOf(item);
-        std::get<MessagesPlace>(target.place).startsRepair = true;
-        return open(tr("Repair…"), target);
+        std::get<MessagesPlace>(target.place).opensReprocess = true;
+        return open(tr("Reprocess…"), target);
     }
     if (item.failed > 0 || item.affected > 0)
         return open(tr("Show messages"), messagesOf(item));

@@ -59,14 +59,6 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         m_sendDialog->takeShownSample();
     });
 
-    connect(&commands, &ChannelCommands::resendRequested, this,
-            [this](const QString &id, const QByteArray &content, const ValueMap &sourceMap,
-                   MessageId original) {
-                openSendDialog(id);
-                m_sendDialog->setContent(content, tr("message %1").arg(grouped(original)),
-                                         sourceMap);
-                m_sendDialog->setOriginal(original);
-            });
     connect(&commands, &ChannelCommands::messagesRequested, this,
             [this](const std::vector<ChannelId> &ids) {
                 Q_EMIT navigationRequested(ids.size() == 1 ? targetForMessages(ids.front())

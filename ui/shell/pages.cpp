@@ -123,8 +123,6 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.channels, location.subject, parent);
     page->browser()->setStorageService(context.services.storage);
     page->browser()->setSearchKey(context.services.recoveryKey);
-    QObject::connect(page->browser(), &MessageBrowser::resendRequested, &context.commands,
-                     &ChannelCommands::resendRequested);
     page->browser()->messageActions()->setUnsavedWork(
         {context.hasUnsavedEdits, context.saveAndDeploy});
     connectSaveAsTest(context, page);

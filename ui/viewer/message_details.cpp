@@ -307,6 +307,8 @@ void MessageDetails::fillErrors()
                           tr("Earlier attempt"), shortTime(attempt.time)};
         if (attempt.metaDataId != sourceMetaDataId)
             parts += sendResultLabel(attempt.sendResult);
+        if (attempt.way)
+            parts += nextAttemptLabel(*attempt.way);
         cursor.insertBlock(gap);
         cursor.insertText(parts.join(u" · "_s), heading);
         cursor.insertBlock(QTextBlockFormat());

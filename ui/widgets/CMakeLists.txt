@@ -19,6 +19,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         focus_target.cpp
         header_state.cpp
         key_cap.cpp
+        line_ends.cpp
         link_button.cpp
         mask_switch.cpp
         message_bar.cpp

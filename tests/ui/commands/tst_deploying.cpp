@@ -87,8 +87,10 @@ private Q_SLOTS:
         QVERIFY(addLibraries(window) && typeCode(window, u"codeTemplates"_s, u"used"_s));
         QVERIFY(window.open(u"messages"_s, {u"message"_s, u"1"_s}));
         const auto deployAndReprocess = [&window](const QString &answer) {
-            if (!window.run(u"messages.resend"_s) || !window.find("deployFirst"))
+            if (!window.run(u"messages.reprocess"_s) || !waitForIdle()
+                || !window.find("deployFirst"))
                 return false;
+            window.find<QAbstractButton>("group-delivered")->click();
             return waitForIdle() && window.click(window.find("jobStart"))
                 && window.clickLink(answer);
         };

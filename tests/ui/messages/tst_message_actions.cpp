@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests Message Browser actions on a real engine: reprocess, edit and resend, export, import,
+// Tests Message Browser actions on a real engine: reprocess, export, import,
 // delete, saved searches and filter menus.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
@@ -33,6 +33,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QRegularExpression>
@@ -110,7 +111,7 @@ private Q_SLOTS:
     void formClosesWhenOtherMessagesAreChosen();
     void deletesAllThatMatch();
     void deletesOneQueueAndSaysSo();
-    void resendsTheRawContent();
+    void keepsAnEditThatWasNotSent();
     void filtersByCells();
     void filtersByFields();
     void savesSearches();
@@ -132,6 +133,22 @@ private:
         click(button);
         QVERIFY(waitForIdle());
     }
+    void openForCopies()
+    {
+        choose("reprocess");
+        choose("group-delivered");
+    }
+    void chooseAllMatches()
+    {
+        find<QComboBox>("reprocessScope")->setCurrentIndex(1);
+        QVERIFY(waitForIdle());
+    }
+    void toggle(const char *action)
+    {
+        find<QAction>(action)->trigger();
+        QVERIFY(waitForIdle());
+    }
+    QString scopeText() const { return find<QComboBox>("reprocessScope")->currentText(); }
     void focusTable();
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers);
     QString barText() const { return m_browser->messageActions()->bar()->text(); }
@@ -206,27 +223,26 @@ void tst_MessageActions::reprocessesAsNewMessages()
     select({0, 1});
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
-    QVERIFY(m_browser->messageActions()->panel()->isVisible());
-    QCOMPARE(find<QRadioButton>("which0")->text(), u"The 2 selected messages"_s);
-    QVERIFY(find<QRadioButton>("which0")->isChecked());
+    QVERIFY(m_browser->messageActions()->form());
+    QCOMPARE(scopeText(), u"The 2 selected messages"_s);
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
-    QCOMPARE(meaning(), u"Sends nothing. Left out: 2 without a failure."_s);
-    QVERIFY(!find<QWidget>("how0") && !find<QWidget>("destination1"));
-    click("resend");
+    QCOMPARE(meaning(), u"Sends nothing."_s);
+    QVERIFY(!find<QWidget>("process-again")->isVisible());
+    click("group-delivered");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 4."_s);
-    QCOMPARE(startText(), u"Resend 2 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
     QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
-    click("destination2");
+    toggle("destination2");
     QVERIFY(waitForIdle());
     QVERIFY2(!meaning().contains(u"to nothing"_s), qPrintable(meaning()));
     find<QPushButton>("jobStart")->setFocus();
     press(Qt::Key_Space, {});
-    QVERIFY(m_browser->messageActions()->panel()->isHidden());
+    QVERIFY(!m_browser->messageActions()->form());
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"2 messages resent."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QCOMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
@@ -251,7 +267,7 @@ void tst_MessageActions::newOnesAreThoseOfThisRun()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 6);
     select({3, 5}); // messages 3 and 1
-    choose("resend");
+    openForCopies();
     click("jobStart");
     clickLink(u"Show the results"_s);
     QVERIFY(waitForIdle());
@@ -267,15 +283,15 @@ void tst_MessageActions::reprocessesInPlace()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     select({0});
-    click("resend");
-    QCOMPARE(find<QRadioButton>("which0")->text(), u"Message 2"_s);
-    click("how1");
+    openForCopies();
+    QCOMPARE(scopeText(), u"Message 2"_s);
+    toggle("overwrite");
     QVERIFY(meaning().contains(u"permanently replaced"_s));
-    choose("which1");
-    QCOMPARE(startText(), u"Resend 2 messages"_s);
+    chooseAllMatches();
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"2 messages resent."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(m_engine->messages().loadMessage(m_channel, 3).result().error().code,
@@ -301,7 +317,7 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     select({0});
-    choose("resend");
+    openForCopies();
     QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
     click("jobStart");
     QVERIFY(waitForIdle());
@@ -310,12 +326,14 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     clickLink(u"Deploy the channel"_s);
     QVERIFY(waitForIdle());
     QVERIFY(barText().startsWith(u"The channel is deployed."_s));
-    clickLink(u"Resend…"_s);
+    clickLink(u"Reprocess…"_s);
+    QVERIFY(waitForIdle());
+    choose("group-delivered");
     QVERIFY(!meaning().contains(u"deploy it first"_s));
     QVERIFY(waitForIdle());
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"1 message resent."_s);
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
 }
 
 void tst_MessageActions::savePreprocessor(const char *script)
@@ -334,17 +352,18 @@ void tst_MessageActions::deploysAndReprocesses()
     savePreprocessor("return message.replace('GIVEN', 'MENDED');");
     QVERIFY(waitForIdle());
     select({0});
-    choose("resend");
+    openForCopies();
     choose("deployFirst");
-    QCOMPARE(startText(), u"Resend message 1"_s);
+    QCOMPARE(startText(), u"Reprocess message 1"_s);
     QVERIFY(meaning().contains(u"without the changes"_s));
     choose("deployFirst");
-    QCOMPARE(startText(), u"Deploy and resend message 1"_s);
+    QVERIFY(meaning().contains(u"is deployed again"_s));
     ui::test::keepScreen(*m_browser, u"messages-deploy-first"_s);
     click("jobStart");
     QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
     QVERIFY(m_browser->panes()->pane(3)->text()->toPlainText().contains(u"MENDED"_s));
     press(Qt::Key_R, Qt::ControlModifier);
+    QVERIFY(waitForIdle());
     QVERIFY(find<QCheckBox>("deployFirst")->isHidden());
 }
 
@@ -358,13 +377,15 @@ void tst_MessageActions::reportsRepeatedFailure()
     select({0});
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
-    QVERIFY2(meaning().contains(u"The scripts run again"_s), qPrintable(meaning()));
+    QVERIFY(find<QRadioButton>("process-again")->isChecked());
+    QVERIFY(!find<QRadioButton>("stored-content")->isEnabled());
     choose("jobStart");
     QCOMPARE(model()->rowCount(), 1);
-    QCOMPARE(barText().trimmed(), u"1 message tried again. It ended with an error."_s);
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed. It ended with an error."_s);
     QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
     QTRY_VERIFY_WITH_TIMEOUT(
         find<QTextBrowser>("errors")->toPlainText().contains(u"Earlier attempt"_s), pollTimeoutMs);
+    QVERIFY(find<QTextBrowser>("errors")->toPlainText().contains(u"Then processed again"_s));
     ui::test::keepScreen(*m_browser, u"messages-failed-again"_s);
 }
 
@@ -387,14 +408,17 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("count-possibly-replaced")->text(), u"2"_s);
-    QCOMPARE(startText(), u"Repair 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QVERIFY(find<QLabel>("note-possibly-replaced")
+                ->text()
+                .contains(u"Message 2 came again as 3, which has not been sent"_s));
     ui::test::keepScreen(*m_browser, u"messages-possibly-replaced"_s);
     choose("group-possibly-replaced");
-    QCOMPARE(startText(), u"Repair 3 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
 
     choose("resolvePossiblyReplaced");
     QCOMPARE(barText().trimmed(), u"2 messages resolved."_s);
-    QCOMPARE(startText(), u"Repair 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
     QVERIFY(!find<QCheckBox>("group-possibly-replaced")->isVisible());
 }
 
@@ -439,15 +463,14 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(
         model()->index(1, model()->columnOf(MessageTableModel::Column::Note)).data().toString(),
         u"Pharmacy may have it: It failed"_s);
-    click("repair");
-    QVERIFY(find<QRadioButton>("which1")->isChecked()); // The user has selected no row.
-    QCOMPARE(find<QRadioButton>("which1")->text(), u"These 5"_s);
+    click("reprocess");
+    QCOMPARE(scopeText(), u"All 5 of this search"_s); // The user has selected no row.
     const auto startAfter = [this](const char *button) {
         click(button);
         return waitForIdle() ? startText() : QString();
     };
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Repair 3 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
     QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
     QCOMPARE(
@@ -455,19 +478,19 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
         u"For 2 of the chosen messages, a newer one with the same MRN has been delivered since."_s);
     QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 1 message"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Repair 3 messages"_s);
-    QCOMPARE(startAfter("group-may-have-arrived"), u"Repair 5 messages"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
-    QCOMPARE(startAfter("group-not-sent"), u"Repair 3 messages"_s);
+    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
 
     // Looking at a group does not change what is sent.
-    QCOMPARE(startAfter("show-may-have-arrived"), u"Repair 3 messages"_s);
+    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3 messages"_s);
     QCOMPARE(m_browser->filterText(), u"id:2,4"_s);
     QCOMPARE(model()->rowCount(), 2);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"3 messages repaired. Left out: 2."_s);
+    QCOMPARE(barText().trimmed(), u"3 messages reprocessed. Left out: 2."_s);
 }
 
 void tst_MessageActions::exportsEncryptedArchive()
@@ -504,14 +527,14 @@ void tst_MessageActions::escapeAndDisabledDestinations()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     select({0});
-    click("resend");
-    click("destination1");
-    click("destination2");
+    openForCopies();
+    toggle("destination1");
+    toggle("destination2");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
     QVERIFY(meaning().contains(u"Select at least one"_s));
-    find<QRadioButton>("how0")->setFocus();
+    find<QWidget>("reprocessScope")->setFocus();
     press(Qt::Key_Escape, {});
-    QVERIFY(m_browser->messageActions()->panel()->isHidden());
+    QVERIFY(!m_browser->messageActions()->form());
     QCOMPARE(QApplication::focusWidget(), m_browser->table());
     QCOMPARE(model()->rowCount(), 1);
 }
@@ -531,10 +554,10 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 20);
-    click("resend");
-    choose("which1"); // all of them
+    openForCopies();
+    chooseAllMatches();
     click("jobStart");
-    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Resending… 5 %"_s), qPrintable(barText()),
+    QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Reprocessing… 5 %"_s), qPrintable(barText()),
                               pollTimeoutMs);
     clickLink(u"Cancel"_s);
     QVERIFY(gate.remove());
@@ -545,15 +568,16 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QCOMPARE(barText().trimmed(), canceled);
 
     // Starting it again would leave out what the job has sent.
-    click("resend");
-    choose("which1");
-    QCOMPARE(startText(), u"Resend %1 messages"_s.arg(40 - stored));
+    openForCopies();
+    chooseAllMatches();
+    QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
-    QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
-    ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
     click("leaveOutResent");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Resend 20 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 20 messages"_s);
+    toggle("messages.jobs");
+    QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
+    ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
     click("resumeJob1");
     QVERIFY(waitForIdle());
     QCOMPARE(m_engine->messages().messageIds(m_channel, 0, 1000).result()->size(), 40u);
@@ -573,9 +597,9 @@ void tst_MessageActions::saysWhyNothingWouldBeSent()
     QVERIFY(waitForIdle());
     DeleteRequest everything;
     everything.messages.query.channelId = m_channel;
-    click("repair");
+    click("reprocess");
     QVERIFY(m_engine->messages().deleteMessages(everything).result());
-    click("which1");
+    chooseAllMatches();
     QVERIFY(waitForIdle());
     QCOMPARE(meaning(), u"Sends nothing. No stored message is in the chosen scope."_s);
 }
@@ -588,13 +612,14 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
     open();
     m_browser->setView(MessageBrowser::View::Errors);
     QVERIFY(waitForIdle());
-    click("repair");
+    click("reprocess");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Repair 2 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     auto *groups = find<QAbstractItemView>("errorGroups");
+    groups->setFocus();
     groups->setCurrentIndex(groups->model()->index(1, 0));
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Repair 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
 }
 
 void tst_MessageActions::saysWhatWasNotSearched()
@@ -740,7 +765,7 @@ void tst_MessageActions::formClosesWhenOtherMessagesAreChosen()
         [this] { m_browser->showMessage(1); },
     };
     const MessageActions *actions = m_browser->messageActions();
-    for (const MessageActions::Command command : {Delete, Export, Resend}) {
+    for (const MessageActions::Command command : {Delete, Export}) {
         for (const std::function<void()> &change : changes) {
             focusTable();
             select({0});
@@ -752,6 +777,16 @@ void tst_MessageActions::formClosesWhenOtherMessagesAreChosen()
             QVERIFY(waitForIdle());
         }
     }
+
+    // Reprocess stays beside the messages until the user searches for others.
+    focusTable();
+    select({0});
+    choose("reprocess");
+    select({1});
+    QVERIFY(actions->form());
+    QCOMPARE(scopeText(), u"Message 3"_s);
+    m_browser->setFilterText(u"id:2"_s);
+    QVERIFY(!actions->form());
 }
 
 void tst_MessageActions::deletesAllThatMatch()
@@ -808,18 +843,26 @@ void tst_MessageActions::deletesOneQueueAndSaysSo()
     QCOMPARE(model()->rowCount(), 3);
 }
 
-void tst_MessageActions::resendsTheRawContent()
+void tst_MessageActions::keepsAnEditThatWasNotSent()
 {
     send(7, 7);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_channel).result());
     open();
-    QSignalSpy resend(m_browser.get(), &MessageBrowser::resendRequested);
     QVERIFY(waitForIdle());
-    QCOMPARE(m_browser->shownMessage(), MessageId(1));
-    m_browser->table()->setFocus();
-    press(Qt::Key_R, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(resend.count(), 1);
-    QCOMPARE(resend[0][0].toString(), m_channel);
-    QCOMPARE(resend[0][1].toByteArray(), adt(7));
+    choose("reprocess");
+    choose("editFirst");
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
+    QVERIFY(find<QPlainTextEdit>("copyText")->find(u"FAM7"_s));
+    QTest::keyClicks(find<QPlainTextEdit>("copyText"), u"OTHER"_s);
+    m_browser->setFilterText(u"MSH"_s);
+    choose("jobStart");
+
+    clickLink(u"Deploy the channel"_s);
+    QVERIFY(waitForIdle());
+    choose("jobStart");
+    const Result<Message> copy = m_engine->messages().loadMessage(m_channel, 2).result();
+    QVERIFY(copy && !m_browser->messageActions()->form());
+    QCOMPARE(copy->connectorMessages.front().raw->data, adt(7).replace("FAM7", "OTHER"));
 }
 
 void tst_MessageActions::openTableMenu(MessageTableModel::Column column, int row)
@@ -856,7 +899,8 @@ void tst_MessageActions::filtersByCells()
     QCOMPARE(m_browser->filterText(), u"id:3.."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
-    QVERIFY2(offered.contains(u"Repair"_s) && offered.contains(u"Up to 3"_s), qPrintable(offered));
+    QVERIFY2(offered.contains(u"Reprocess"_s) && offered.contains(u"Up to 3"_s),
+             qPrintable(offered));
     inNextMenu(named(u"Only on that day"_s));
     openTableMenu(MessageTableModel::Column::Received, 0);
     QVERIFY2(m_browser->filterText().startsWith(u"id:3.. on:20"_s),
@@ -945,11 +989,11 @@ void tst_MessageActions::nothingToDoWithoutMessages()
     QVERIFY(!model()->isLoading());
     ui::test::keepScreen(*m_browser, u"messages-empty"_s);
     using Command = MessageActions::Command;
-    for (const Command command : {Command::Repair, Command::Resend, Command::EditAndResend,
-                                  Command::Export, Command::Delete})
+    for (const Command command :
+         {Command::Reprocess, Command::TakeOut, Command::Resolve, Command::Export, Command::Delete})
         QVERIFY(!m_browser->messageActions()->action(command)->isEnabled());
     QVERIFY(m_browser->messageActions()->action(Command::Import)->isEnabled());
-    QVERIFY(!find<QAbstractButton>("repair")->isEnabled());
+    QVERIFY(!find<QAbstractButton>("reprocess")->isEnabled());
     for (const QAction *action : m_browser->messageActions()->actions()) {
         QVERIFY(!action->shortcut().isEmpty());
         QVERIFY(!action->toolTip().isEmpty());

@@ -254,12 +254,14 @@ private Q_SLOTS:
             QVERIFY(browser->panes()->pane(5)->height() >= browser->panes()->pane(4)->height());
 
             const QRect list = table->geometry();
-            QVERIFY(m_window->click(m_window->find("repair")));
+            QVERIFY(m_window->click(m_window->find("reprocess")));
             keepScreen(**m_window, name + u"-job"_s);
-            QVERIFY(m_window->find("jobPanel") && !browser->panes()->isVisible());
-            QCOMPARE(table->geometry(), list);
+            QVERIFY(m_window->find("reprocessForm") && browser->panes()->isVisible());
+            QCOMPARE(table->geometry().topLeft(), list.topLeft());
+            QVERIFY(browser->width() <= m_window->page()->width());
             QVERIFY(browser->height() <= m_window->page()->height());
-            QVERIFY(m_window->press(Qt::Key_Escape) && browser->panes()->isVisible());
+            QVERIFY(m_window->press(Qt::Key_Escape) && !m_window->find("reprocessForm"));
+            QCOMPARE(table->geometry(), list);
         }
     }
 
@@ -276,8 +278,8 @@ private Q_SLOTS:
         browser->table()->setFocus();
         QCOMPARE(topic(), u"reference/message_browser.md"_s);
 
-        QVERIFY(m_window->click(m_window->find("repair")));
-        QCOMPARE(topic(), u"reference/repairing.md#repair"_s);
+        QVERIFY(m_window->click(m_window->find("reprocess")));
+        QCOMPARE(topic(), u"reference/repairing.md#reprocess"_s);
         QVERIFY(m_window->press(Qt::Key_Escape));
 
         m_window->find("messageViews")->setFocus();

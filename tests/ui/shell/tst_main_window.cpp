@@ -965,29 +965,31 @@ void tst_MainWindow::resendsWithTheSourceMap()
     QVERIFY(browser);
     QVERIFY(waitForIdle());
     QCOMPARE(browser->shownMessage(), MessageId(1));
-    browser->messageActions()->action(MessageActions::Command::EditAndResend)->trigger();
+    browser->messageActions()->action(MessageActions::Command::Reprocess)->trigger();
+    find<QAbstractButton>("editFirst")->click();
     QVERIFY(waitForIdle());
-    auto *dialog = find<SendDialog>("sendDialog");
-    QVERIFY(dialog);
-    QVERIFY(find<QLabel>("sendWhat")->text().contains(u"source map"_s));
-    auto *editor = find<QPlainTextEdit>("sendText");
+    auto *editor = find<QPlainTextEdit>("copyText");
     editor->moveCursor(QTextCursor::End);
     QTest::keyClicks(editor, u"PV1|1"_s);
-    click(find<QWidget>("sendButton"));
+    click(find<QWidget>("jobStart"));
     QVERIFY(waitForIdle());
-    QVERIFY(find<MessageBar>("sendOutcome")->isVisible());
     const Result<Message> sent = await(m_workspace->engine().messages().loadMessage(id, 2));
     QVERIFY(sent.ok());
     const ConnectorMessage &source = sent->connectorMessages.front();
     QCOMPARE(source.raw->data, original.content + "PV1|1");
     QCOMPARE(source.sourceMap.value(u"originalFilename"_s).toText(), u"adt77.hl7"_s);
     QCOMPARE(sent->originalId, std::optional<MessageId>(1));
-    // Another message has nothing of it.
+
+    // In Send message, a source map goes only with the content that it was loaded with.
+    m_window->registry()->run(u"channel.sendMessage"_s);
+    auto *dialog = find<SendDialog>("sendDialog");
+    QVERIFY(dialog);
+    dialog->setContent(original.content, u"stored"_s, original.sourceMap);
+    editor = find<QPlainTextEdit>("sendText");
     editor->selectAll();
     QTest::keyClick(editor, Qt::Key_Delete);
     QTest::keyClicks(editor, u"MSH|2"_s);
     QVERIFY(!find<QLabel>("sendWhat")->text().contains(u"source map"_s));
-    // Nor has one that is pasted over it.
     dialog->setContent("MSH|3\r", u"stored"_s, original.sourceMap);
     QVERIFY(find<QLabel>("sendWhat")->text().contains(u"source map"_s));
     QApplication::clipboard()->setText(u"MSH|4"_s);

@@ -14,6 +14,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         millrace_ui_viewer
     SOURCES
         compare_page.cpp
+        copy_editor.cpp
         earlier_jobs.cpp
         error_groups_view.cpp
         field_columns.cpp
@@ -30,8 +31,10 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
-        repair_choices.cpp
+        reprocess_form.cpp
+        reprocess_groups.cpp
         reprocess_plan_text.cpp
+        reprocess_ways.cpp
         search_results_model.cpp
         search_scope_button.cpp
         search_status.cpp

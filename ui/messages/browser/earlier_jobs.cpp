@@ -3,7 +3,8 @@
 
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
-#include "ui/messages/browser/repair_choices.h"
+#include "ui/core/message_text.h"
+#include "ui/messages/browser/reprocess_groups.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/link_button.h"
@@ -50,11 +51,10 @@ QString jobStateText(const ReprocessJob &job)
 
 QString jobTitle(const ReprocessJob &job)
 {
-    const bool repairs = job.recipients == ReprocessRequest::Recipients::Undelivered;
+    const QString title = job.way ? reprocessWayLabel(*job.way) : EarlierJobs::tr("Reprocess");
     if (job.destinationNames.isEmpty())
-        return repairs ? EarlierJobs::tr("Repair") : EarlierJobs::tr("Resend");
-    return (repairs ? EarlierJobs::tr("Repair to %1") : EarlierJobs::tr("Resend to %1"))
-        .arg(job.destinationNames.join(u", "_s));
+        return title;
+    return title + u" · "_s + job.destinationNames.join(u", "_s);
 }
 
 bool canStillChange(const ReprocessJob &job)
@@ -65,9 +65,8 @@ bool canStillChange(const ReprocessJob &job)
 
 } // namespace
 
-EarlierJobs::EarlierJobs(MessageService &service, const JobScope &scope, Place place,
-                         QWidget *parent)
-    : QWidget(parent), m_service(service), m_scope(scope), m_place(place),
+EarlierJobs::EarlierJobs(MessageService &service, const JobScope &scope, QWidget *parent)
+    : QWidget(parent), m_service(service), m_scope(scope),
       m_header(new PaneHeader(tr("Earlier jobs"))), m_notice(new ColorLabel(Token::Text2))
 {
     setObjectName(u"earlierJobs"_s);
@@ -79,8 +78,6 @@ EarlierJobs::EarlierJobs(MessageService &service, const JobScope &scope, Place p
     m_notice->setTextFormat(Qt::PlainText);
     m_notice->setWordWrap(true);
     m_notice->setMargin(scaled(12, this));
-    if (place == Place::BelowForm)
-        hide();
 
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(500);
@@ -110,14 +107,14 @@ void EarlierJobs::load()
     std::vector<ChannelId> channels;
     for (const MessageQuery &query : m_scope.matching)
         channels.push_back(query.channelId);
-    const auto jobs = m_service.reprocessJobs(channels, m_place == Place::Alone ? 30 : 3);
+    constexpr int finishedJobs = 30;
+    const auto jobs = m_service.reprocessJobs(channels, finishedJobs);
     m_loading = QFuture<void>(jobs);
     whenReady(this, jobs, [this](const Result<std::vector<ReprocessJob>> &found) {
         showJobs(found ? *found : std::vector<ReprocessJob>());
-        m_notice->setText(found ? tr("No messages have been repaired or resent yet.")
+        m_notice->setText(found ? tr("No messages have been reprocessed yet.")
                                 : found.error().message);
         m_notice->setVisible(m_jobs.empty());
-        setVisible(m_place == Place::Alone || !found || !m_jobs.empty());
     });
 }
 
@@ -174,7 +171,7 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
     row.cancel->setObjectName(u"cancelJob%1"_s.arg(job.id));
     row.show->setObjectName(u"showJob%1"_s.arg(job.id));
     connect(row.resume, &QAbstractButton::clicked, this,
-            [this, id = job.id] { Q_EMIT resumeRequested(id); });
+            [this, job] { Q_EMIT resumeRequested(job); });
     connect(row.cancel, &QAbstractButton::clicked, this, [this, id = job.id] {
         // It fails only if the job has just ended, which the row then shows.
         whenReady(this, m_service.cancelReprocessing(id), [this](const Result<void> &) { load(); });

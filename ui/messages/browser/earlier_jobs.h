@@ -21,7 +21,7 @@ class ColorLabel;
 class LinkButton;
 class PaneHeader;
 
-/// Lists the unfinished repairs and resends of a browser's channels and the latest finished ones,
+/// Lists the unfinished reprocessing jobs of a browser's channels and the latest finished ones,
 /// and keeps their results up to date. A failure to read them is shown in its place. UI thread
 /// only.
 class EarlierJobs : public QWidget
@@ -29,12 +29,8 @@ class EarlierJobs : public QWidget
     Q_OBJECT
 
 public:
-    /// Whether the list has the panel to itself. Otherwise it is shorter, and hidden while empty.
-    enum class Place { BelowForm, Alone };
-
     /// `service` must outlive this object.
-    EarlierJobs(MessageService &service, const JobScope &scope, Place place,
-                QWidget *parent = nullptr);
+    EarlierJobs(MessageService &service, const JobScope &scope, QWidget *parent = nullptr);
     ~EarlierJobs() override { m_loading.cancel(); }
 
     PaneHeader *header() const { return m_header; }
@@ -42,7 +38,7 @@ public:
     static QString progressText(const ReprocessJob &job);
 
 Q_SIGNALS:
-    void resumeRequested(qint64 jobId);
+    void resumeRequested(const millrace::ReprocessJob &job);
     /// The user wants the list to show the messages that match `filter`.
     void filterRequested(const QString &filter);
 
@@ -61,7 +57,6 @@ private:
 
     MessageService &m_service;
     const JobScope m_scope;
-    const Place m_place;
     QFuture<void> m_loading;
     QTimer m_refresh;
     std::vector<ReprocessJob> m_jobs;

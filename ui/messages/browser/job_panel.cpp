@@ -7,8 +7,6 @@
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_jobs.h"
-#include "ui/messages/browser/repair_choices.h"
-#include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -23,7 +21,6 @@
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
 #include <QGridLayout>
@@ -32,20 +29,14 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QScrollArea>
 #include <QToolButton>
 
 namespace millrace::ui {
 
 namespace {
 
-constexpr int destinationColumns = 4;
-constexpr int destinationRows = 3; // Additional rows scroll.
-constexpr double widestName = 200;
-
 // Button IDs of the radio groups.
-enum Which { Selected, Matching, SameCause };
-enum How { NewMessages, Overwrite }; // Resend.
+enum Which { Selected, Matching, SameCause }; // As in JobScope::Extent.
 enum Resolution { Resolved, Reopened };
 enum ExportScope { WholeMessages, SingleContent, OieMessages }; // Export.
 
@@ -88,8 +79,7 @@ QWidget *inRow(QWidget *first, QWidget *second)
 QString helpHeadingOf(JobPanel::Job job)
 {
     switch (job) {
-    case JobPanel::Job::Repair: return u"Repair"_s;
-    case JobPanel::Job::Resend: return u"Resend"_s;
+    case JobPanel::Job::TakeOut:
     case JobPanel::Job::Resolve: return u"Closing a failure"_s;
     case JobPanel::Job::Delete: return u"Deleting"_s;
     case JobPanel::Job::Export:
@@ -113,15 +103,10 @@ JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
 void JobPanel::clear()
 {
     m_counting.reset();
-    m_planning.cancel();
     delete m_body;
     m_body = nullptr;
     m_which = m_how = nullptr;
-    m_destinations.clear();
-    m_clearCounters = m_entireMessages = m_includeCredentials = m_deploysFirst = m_runsScripts =
-        nullptr;
-    m_onlyChanged = nullptr;
-    m_choices = nullptr;
+    m_clearCounters = m_entireMessages = m_includeCredentials = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = m_note = nullptr;
     m_meaning = m_undelivered = nullptr;
@@ -140,26 +125,22 @@ QVBoxLayout *JobPanel::createBody(const QString &title)
     return frame;
 }
 
-void JobPanel::addEarlierJobs(QVBoxLayout *frame, EarlierJobs *jobs)
-{
-    frame->addWidget(jobs);
-    connect(jobs, &EarlierJobs::filterRequested, this, &JobPanel::filterRequested);
-    connect(jobs, &EarlierJobs::resumeRequested, this, [this](qint64 id) {
-        dismiss();
-        Q_EMIT resumeRequested(id);
-    });
-}
-
 void JobPanel::openEarlierJobs(const JobScope &scope)
 {
     setProperty("helpKeyword", u"Jobs"_s);
     QVBoxLayout *frame = createBody(tr("Earlier jobs"));
-    auto *jobs = new EarlierJobs(m_messageService, scope, EarlierJobs::Place::Alone);
+    auto *jobs = new EarlierJobs(m_messageService, scope);
     auto *close = new LinkButton(tr("Close"));
     close->setObjectName(u"jobCancel"_s);
     connect(close, &QAbstractButton::clicked, this, &JobPanel::dismiss);
     jobs->header()->addButton(close);
-    addEarlierJobs(frame, jobs);
+    connect(jobs, &EarlierJobs::filterRequested, this, &JobPanel::filterRequested);
+    connect(jobs, &EarlierJobs::resumeRequested, this, [this](const ReprocessJob &job) {
+        dismiss();
+        Q_EMIT resumeRequested(job);
+    });
+
+    frame->addWidget(jobs);
     frame->addStretch(1);
     show();
     Q_EMIT opened();
@@ -168,20 +149,14 @@ void JobPanel::openEarlierJobs(const JobScope &scope)
 
 void JobPanel::setSameCause(const MessageQuery &query)
 {
-    if (isHidden() || !m_which || m_which->button(SameCause)->isHidden()
-        || (m_scope.sameCause->channelId == query.channelId
-            && m_scope.sameCause->causes == query.causes && m_scope.sameCauseElsewhere.empty()))
-        return;
-    m_scope.sameCause = query;
-    m_scope.sameCauseElsewhere.clear();
-    describe();
+    const bool isOffered = !isHidden() && m_which && !m_which->button(SameCause)->isHidden();
+    if (isOffered && m_scope.replaceSameCause(query))
+        describe();
 }
 
 void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 {
     m_job = job;
-    m_openedAt = QDateTime::currentMSecsSinceEpoch();
-    m_awaitsFirstPlan = true;
     m_scope = scope;
     const JobChannel state = scope.channel(channel);
     m_channel = state.config;
@@ -189,13 +164,12 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     m_files.clear();
     setProperty("helpKeyword", helpHeadingOf(job));
     static constexpr const char *titles[] = {
-        QT_TR_NOOP("Repair"),          QT_TR_NOOP("Resend"),
-        QT_TR_NOOP("Delete messages"), QT_TR_NOOP("Export messages"),
-        QT_TR_NOOP("Import messages"), QT_TR_NOOP("Resolve failures")};
+        QT_TR_NOOP("Take out of queue"), QT_TR_NOOP("Delete messages"),
+        QT_TR_NOOP("Export messages"), QT_TR_NOOP("Import messages"),
+        QT_TR_NOOP("Resolve failures")};
     const QString title = tr(titles[int(job)]);
     QVBoxLayout *frame = createBody(title);
-    m_header = new PaneHeader(title);
-    frame->addWidget(m_header);
+    frame->addWidget(new PaneHeader(title));
     auto *column = new QVBoxLayout;
     frame->addLayout(column);
     column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
@@ -213,8 +187,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     if (job != Job::Import)
         addScope();
     switch (job) {
-    case Job::Repair:
-    case Job::Resend: addReprocess(); break;
+    case Job::TakeOut: addQueueWarning(); break;
     case Job::Delete: addDelete(); break;
     case Job::Export: addExport(); break;
     case Job::Import: addImport(); break;
@@ -225,9 +198,6 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     if (m_undelivered)
         addRow({}, m_undelivered);
     addButtons();
-    if (reprocesses())
-        addEarlierJobs(frame,
-                       new EarlierJobs(m_messageService, scope, EarlierJobs::Place::BelowForm));
     frame->addStretch(1);
     describe();
     show();
@@ -280,112 +250,24 @@ QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectNa
 
 void JobPanel::addScope()
 {
-    int count = 0;
-    for (const auto &[channel, ids] : m_scope.selected)
-        count += int(ids.size());
-    m_selectedCount = count;
-    const QString selected = count == 1
-        ? tr("Message %1").arg(grouped(m_scope.selected.begin()->second.front()))
-        : tr("The %1 selected messages").arg(grouped(count));
-    const QString all = m_scope.filter.isEmpty()
-        ? (m_scope.hasSeveralChannels ? tr("All messages of these channels")
-                                      : tr("All messages of the channel"))
-        : !m_scope.isCounted ? tr("All that match")
-        : m_scope.found == 1 ? tr("The one that matches")
-                             : tr("These %1").arg(grouped(m_scope.found));
-    m_which = addChoices(tr("Scope"), u"which"_s, {selected, all, tr("All that failed this way")});
-    const bool repairs = reprocesses() || m_job == Job::Resolve;
-    m_which->button(Selected)->setHidden(count == 0);
+    using Extent = JobScope::Extent;
+    m_which = addChoices(tr("Scope"), u"which"_s,
+                         {m_scope.label(Extent::Selected), m_scope.label(Extent::Matching),
+                          m_scope.label(Extent::SameCause)});
+    const bool offersCause = m_scope.sameCause && m_job == Job::Resolve;
+    m_which->button(Selected)->setHidden(m_scope.selected.empty());
     m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && m_job == Job::Delete);
-    m_which->button(SameCause)->setHidden(!m_scope.sameCause || !repairs);
-    if (count == 0)
-        m_which->button(m_scope.sameCause && repairs ? SameCause : Matching)->setChecked(true);
-    else if (m_job == Job::Repair && m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
-        m_which->button(Matching)->setChecked(true);
+    m_which->button(SameCause)->setHidden(!offersCause);
+    if (m_scope.selected.empty())
+        m_which->button(offersCause ? SameCause : Matching)->setChecked(true);
 }
 
-void JobPanel::addReprocess()
+void JobPanel::addQueueWarning()
 {
-    m_choices = new RepairChoices(m_scope);
-    m_choices->hide();
-    connect(m_choices, &RepairChoices::changed, this, &JobPanel::describe);
-    connect(m_choices, &RepairChoices::filterRequested, this, &JobPanel::filterRequested);
-    connect(m_choices, &RepairChoices::resolveRequested, this, &JobPanel::resolveRequested);
-    addRow({}, m_choices);
-
-    if (m_job == Job::Resend) {
-        addResendChoices();
-    } else {
-        m_runsScripts = new QCheckBox(tr("Always run all scripts again"));
-        m_runsScripts->setObjectName(u"runScripts"_s);
-        m_runsScripts->setToolTip(tr("Makes the content anew, even where the stored one could be "
-                                     "sent. Use it after a change to data that scripts read."));
-        connect(m_runsScripts, &QCheckBox::toggled, this, &JobPanel::describe);
-        addRow({}, m_runsScripts);
-    }
-    m_deploysFirst = new QCheckBox;
-    m_deploysFirst->setObjectName(u"deployFirst"_s);
-    m_deploysFirst->setChecked(true);
-    connect(m_deploysFirst, &QCheckBox::toggled, this, &JobPanel::describe);
-    addRow({}, m_deploysFirst);
-    m_undelivered = new ColorLabel(Token::Error);
-    m_undelivered->setObjectName(u"jobWarning"_s);
+    m_undelivered = new ColorLabel(Token::Warning);
+    m_undelivered->setObjectName(u"jobOvertaking"_s);
     m_undelivered->setWordWrap(true);
-}
-
-void JobPanel::addResendChoices()
-{
-    m_how = addChoices(
-        tr("As"), u"how"_s,
-        {tr("New messages, linked to the originals"), tr("Overwrite existing messages")});
-    addDestinations();
-    m_onlyChanged = new QCheckBox(tr("Only messages whose output would now differ"));
-    m_onlyChanged->setObjectName(u"onlyChanged"_s);
-    m_onlyChanged->setToolTip(tr("Runs each message in a preview, and sends it again to the "
-                                 "destinations that would get something else"));
-    connect(m_onlyChanged, &QCheckBox::toggled, this, &JobPanel::describe);
-    addRow({}, m_onlyChanged);
-}
-
-void JobPanel::addDestinations()
-{
-    // The destinations of one channel say nothing about those of another.
-    if (m_channel.destinations.size() < 2 || m_scope.hasSeveralChannels)
-        return;
-
-    // Many destinations scroll, so that the panel neither crowds out the table nor widens the page.
-    auto *boxes = new QWidget;
-    auto *layout = new QGridLayout(boxes);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setHorizontalSpacing(scaled(16, this));
-    layout->setVerticalSpacing(scaled(4, this));
-    layout->setColumnStretch(destinationColumns, 1);
-    for (const ConnectorConfig &destination : m_channel.destinations) {
-        auto *box = new QCheckBox(
-            fontMetrics().elidedText(destination.name, Qt::ElideMiddle, scaled(widestName, this)));
-        box->setToolTip(destination.name);
-        box->setObjectName(u"destination%1"_s.arg(destination.metaDataId));
-        box->setAccessibleName(tr("Destination %1").arg(destination.name));
-        box->setChecked(destination.enabled);
-        box->setEnabled(destination.enabled);
-        connect(box, &QCheckBox::toggled, this, &JobPanel::describe);
-        const int at = int(m_destinations.size());
-        layout->addWidget(box, at / destinationColumns, at % destinationColumns);
-        m_destinations.emplace_back(destination.metaDataId, box);
-    }
-
-    auto *scroll = new QScrollArea;
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->viewport()->setAutoFillBackground(false);
-    scroll->setWidget(boxes);
-    boxes->setAutoFillBackground(false);
-    const int rows = std::min(destinationRows, layout->rowCount());
-    scroll->setFixedHeight(rows * m_destinations.front().second->sizeHint().height()
-                           + (rows - 1) * layout->verticalSpacing());
-    addRow(tr("Destinations"), scroll);
+    m_undelivered->setTextFormat(Qt::PlainText);
 }
 
 void JobPanel::addResolve()
@@ -396,9 +278,11 @@ void JobPanel::addResolve()
     m_note->setAccessibleName(tr("Note"));
     m_note->setPlaceholderText(tr("How it was resolved, such as “Sent by fax”"));
     hideWhileMasked(m_note, [] { return true; });
-    connect(m_note, &QLineEdit::textChanged, this, &JobPanel::describe);
+    connect(m_note, &QLineEdit::textChanged, this,
+            [this] { m_meaning->setText(describeResolve()); });
     connect(m_note, &QLineEdit::returnPressed, this, &JobPanel::start);
     addRow(tr("Note"), m_note);
+    addQueueWarning();
 }
 
 void JobPanel::addDelete()
@@ -565,9 +449,9 @@ bool JobPanel::worksOnSelection() const
 QString JobPanel::messagesText() const
 {
     if (worksOnSelection())
-        return m_selectedCount == 1
+        return m_scope.selectedCount() == 1
             ? tr("message %1").arg(grouped(m_scope.selected.begin()->second.front()))
-            : counted(m_selectedCount);
+            : counted(m_scope.selectedCount());
     if (m_which->checkedId() == SameCause)
         return tr("all that failed this way");
     if (m_scope.filter.isEmpty())
@@ -575,33 +459,9 @@ QString JobPanel::messagesText() const
     return m_scope.isCounted ? counted(m_scope.found) : tr("all messages that match");
 }
 
-std::vector<MessageSelection> JobPanel::selections() const
+JobScope::Extent JobPanel::extent() const
 {
-    std::vector<MessageSelection> selections;
-    if (worksOnSelection()) {
-        for (const auto &[channel, ids] : m_scope.selected) {
-            selections.push_back({{}, ids});
-            selections.back().query.channelId = channel;
-        }
-    } else if (m_which->checkedId() == SameCause) {
-        selections.push_back({*m_scope.sameCause});
-        for (const MessageQuery &query : m_scope.sameCauseElsewhere)
-            selections.push_back({query});
-    } else {
-        for (const MessageQuery &query : m_scope.matching)
-            selections.push_back({query});
-    }
-    return selections;
-}
-
-std::vector<MetaDataId> JobPanel::chosenDestinations() const
-{
-    std::vector<MetaDataId> chosen;
-    for (const auto &[id, box] : m_destinations) {
-        if (box->isChecked())
-            chosen.push_back(id);
-    }
-    return chosen;
+    return JobScope::Extent(m_which->checkedId());
 }
 
 void JobPanel::describe()
@@ -610,165 +470,85 @@ void JobPanel::describe()
         return;
     m_start->setEnabled(true);
     switch (m_job) {
-    case Job::Repair:
-    case Job::Resend: planReprocess(); break;
-    case Job::Resolve: m_meaning->setText(describeResolve()); break;
+    case Job::TakeOut: m_meaning->setText(describeTakeOut()); break;
+    case Job::Resolve:
+        m_meaning->setText(describeResolve());
+        countQueued();
+        break;
     case Job::Delete: m_meaning->setText(describeDelete()); break;
     case Job::Export: m_meaning->setText(describeExport()); break;
     case Job::Import: m_meaning->setText(describeImport()); break;
     }
 }
 
-std::vector<ReprocessRequest> JobPanel::reprocessRequests() const
+std::vector<TakeOutRequest> JobPanel::takeOutRequests() const
 {
-    const bool toAll = std::ranges::all_of(m_destinations, [](const auto &choice) {
-        return choice.second->isChecked() || !choice.second->isEnabled();
-    });
-    using Request = ReprocessRequest;
-    const bool repairs = m_job == Job::Repair;
-    const bool overwrites = repairs ? m_runsScripts->isChecked() : m_how->checkedId() == Overwrite;
-    std::vector<Request> requests;
-    for (const MessageSelection &messages : selections()) {
-        requests.push_back(
-            {messages, toAll ? std::nullopt : std::optional(chosenDestinations()),
-             overwrites ? Request::Target::Overwrite : Request::Target::NewMessages,
-             repairs                          ? Request::Recipients::Undelivered
-                 : m_onlyChanged->isChecked() ? Request::Recipients::Changed
-                                              : Request::Recipients::All,
-             m_deploysFirst->isChecked() ? Request::Version::Saved : Request::Version::Deployed});
-        m_choices->applyTo(requests.back());
+    std::vector<TakeOutRequest> requests;
+    for (const MessageSelection &messages : m_scope.seenSelections(extent())) {
+        TakeOutRequest request{messages};
+        // In the list of one queue, a selected message stays in its other queues.
+        const auto listed = std::ranges::find(m_scope.matching, messages.query.channelId,
+                                              &MessageQuery::channelId);
+        if (m_job == Job::TakeOut && listed != m_scope.matching.end()
+            && !listed->connectors.empty())
+            request.destinations = listed->connectors;
+        requests.push_back(request);
     }
     return requests;
 }
 
-void JobPanel::refreshPlan()
+// Says what would leave which queue. Nothing can be taken out until all channels have answered.
+void JobPanel::countQueued()
 {
-    if (!isHidden() && reprocesses())
-        describe();
-}
-
-void JobPanel::planReprocess()
-{
-    m_planning.cancel();
-    m_plans.reset();
     m_counting = std::make_unique<QObject>();
-    m_planning = m_messageService.planReprocess(reprocessRequests());
-    whenReady(m_counting.get(), m_planning,
-              [this](const Result<std::vector<ReprocessPlan>> &plans) {
-                  if (!plans) {
-                      m_start->setEnabled(false);
-                      m_meaning->setText(plans.error().message);
-                      return;
-                  }
-                  m_plans = *plans;
-                  m_choices->setPlans(*plans);
-                  m_choices->setHidden(m_choices->isEmpty());
-                  showPlans();
-                  // The focus has been waiting at the scope, unless the user has moved on.
-                  if (std::exchange(m_awaitsFirstPlan, false) && m_start->isEnabled()
-                      && m_which->checkedButton()->hasFocus())
-                      m_start->setFocus(Qt::OtherFocusReason);
-              });
-    showPlans();
-}
+    m_undelivered->hide();
+    const bool isOneWaiting = worksOnSelection() && m_scope.selectedCount() == 1
+        && m_scope.isSelectionOnlyWaiting;
+    if (m_job == Job::Resolve && (m_how->checkedId() != Resolved || !isOneWaiting))
+        return;
 
-std::vector<ChannelId> JobPanel::channelsToReprocess() const
-{
-    std::vector<ChannelId> ids;
-    if (const std::vector<MessageSelection> chosen = selections(); chosen.size() == 1)
-        return {chosen.front().query.channelId};
-    for (const ReprocessPlan &plan : m_plans.value_or(std::vector<ReprocessPlan>())) {
-        if (plan.messages > 0)
-            ids.push_back(plan.channelId);
-    }
-    return ids;
-}
+    std::vector<TakeOutRequest> requests = takeOutRequests();
+    const auto remaining = std::make_shared<size_t>(requests.size());
+    const auto lines = std::make_shared<QStringList>();
+    const auto add = [this, remaining, lines](const ChannelId &channel,
+                                              const Result<std::vector<TakenOut>> &queues) {
+        // A channel that was never deployed has no messages.
+        if (!queues && queues.error().code != ErrorCode::NotFound)
+            return m_meaning->setText(queues.error().message);
+        for (const TakenOut &queue : queues ? *queues : std::vector<TakenOut>()) {
+            *lines +=
+                tr("Takes %1 out of the queue of “%2”. Later messages that will overtake: %3.")
+                    .arg(counted(int(queue.messages)),
+                         m_scope.destinationName(channel, queue.metaDataId),
+                         grouped(queue.overtaking));
+        }
+        if (--*remaining > 0)
+            return;
 
-std::vector<ChannelId> JobPanel::channelsToDeploy() const
-{
-    std::vector<ChannelId> ids = channelsToReprocess();
-    std::erase_if(ids, [this](const ChannelId &id) {
-        const JobChannel channel = m_scope.channel(id);
-        return !channel.isRunning || !(channel.isOutdated || channel.hasUnsavedEdits);
-    });
-    return ids;
-}
-
-void JobPanel::showPlans()
-{
-    const std::vector<ChannelId> changed = channelsToDeploy();
-    const bool saves = std::ranges::any_of(
-        changed, [this](const ChannelId &id) { return m_scope.channel(id).hasUnsavedEdits; });
-    const bool deploys = !changed.empty() && m_deploysFirst->isChecked();
-    m_deploysFirst->setText(saves ? tr("Save and deploy the changes first")
-                                  : tr("Deploy the saved version first"));
-    m_deploysFirst->setHidden(changed.empty());
-    qint64 count = 0;
-    for (const ReprocessPlan &plan : m_plans.value_or(std::vector<ReprocessPlan>()))
-        count += plan.messages;
-    const bool repairs = m_job == Job::Repair;
-    const QString plain = repairs ? tr("Repair %1") : tr("Resend %1");
-    const QString action = !deploys ? plain
-        : saves ? (repairs ? tr("Save, deploy and repair %1") : tr("Save, deploy and resend %1"))
-                : (repairs ? tr("Deploy and repair %1") : tr("Deploy and resend %1"));
-    const bool namesOne = worksOnSelection() && m_selectedCount == 1;
-    const QString messages = m_plans && !namesOne ? counted(int(count)) : messagesText();
-    m_header->title()->setText(plain.arg(messages));
-    m_start->setText(action.arg(messages));
-    const bool lacksDestination = !m_destinations.empty() && chosenDestinations().empty();
-    const bool lacksEdits = !repairs && m_onlyChanged->isChecked() && deploys && saves;
-    // Nothing is sent before the user has seen what that is.
-    const bool canStart = !lacksDestination && !lacksEdits && count > 0;
-    if (m_start->hasFocus() && !canStart)
-        m_which->checkedButton()->setFocus(Qt::OtherFocusReason);
-    m_start->setEnabled(canStart);
-
-    QStringList lines{lacksDestination ? tr("Select at least one destination.")
-                          : m_plans    ? reprocessPlanText(*m_plans, m_scope)
-                                       : tr("Finding out what would go where…")};
-    if (lacksEdits)
-        lines = {tr("Save the changes first. Only a saved version can be compared.")};
-    // Unsaved edits are not in the plan, but change what the stored content was made with.
-    if (repairs && count > 0)
-        lines += deploys && saves ? editedRepairText(*m_plans, m_scope)
-                                  : repairStagesText(*m_plans, m_scope);
-    if (!repairs && m_how->checkedId() == Overwrite)
-        lines += tr("Each message is resent under its existing ID. Its previous results are "
-                    "permanently replaced.");
-    for (const ChannelId &id : channelsToReprocess()) {
-        if (const JobChannel channel = m_scope.channel(id); !channel.isRunning)
-            lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
-    }
-    const auto isLaterChannel = [chosen = selections()](const ReprocessPlan &plan) {
-        return plan.messages > 0
-            && std::ranges::none_of(chosen, [&plan](const MessageSelection &each) {
-                   return each.query.channelId == plan.channelId;
-               });
+        m_undelivered->setText(lines->isEmpty() ? tr("None of them is in a destination's queue.")
+                                                : lines->join(u'\n'));
+        // Resolving never takes a message out of several queues.
+        m_undelivered->setVisible(m_job == Job::TakeOut || lines->size() == 1);
+        if (m_job == Job::TakeOut)
+            m_start->setEnabled(!lines->isEmpty());
     };
-    if (m_plans && std::ranges::any_of(*m_plans, isLaterChannel))
-        lines += tr(
-            "A later channel repairs what it received. Use Resend to apply a change made here.");
-    if (!changed.empty()) {
-        lines += deploys ? tr("The channel has changed since it was deployed. It is deployed and "
-                              "started again, so new messages get the changes too.")
-                         : tr("The version that was deployed earlier runs, without the changes.");
+
+    for (TakeOutRequest &request : requests) {
+        request.action = TakeOutRequest::Action::OnlyCount;
+        whenReady(m_counting.get(), m_messageService.takeOutOfQueue(request),
+                  [add, channel = request.messages.query.channelId](
+                      const Result<std::vector<TakenOut>> &queues) { add(channel, queues); });
     }
-    m_meaning->setText(lines.join(u'\n'));
-    m_undelivered->setText(m_plans ? reprocessPlanWarning(*m_plans) : QString());
-    m_undelivered->setHidden(m_undelivered->text().isEmpty());
 }
 
-void JobPanel::startReprocess()
+QString JobPanel::describeTakeOut()
 {
-    std::vector<ReprocessRequest> requests = reprocessRequests();
-    const std::vector<ChannelId> concerned = channelsToReprocess();
-    std::erase_if(requests, [&concerned](const ReprocessRequest &request) {
-        return std::ranges::count(concerned, request.messages.query.channelId) == 0;
-    });
-    const auto toDeploy = m_deploysFirst->isChecked() ? channelsToDeploy()
-                                                      : std::vector<ChannelId>();
-    dismiss();
-    Q_EMIT reprocessRequested(requests, toDeploy);
+    m_start->setText(tr("Take out of queue"));
+    m_start->setEnabled(false);
+    countQueued();
+    return tr(
+        "A message that is taken out becomes a failure, which you can reprocess or resolve later. "
+        "To correct it without changing the order, use Reprocess instead.");
 }
 
 QString JobPanel::describeResolve()
@@ -777,10 +557,19 @@ QString JobPanel::describeResolve()
     m_note->setEnabled(resolves);
     m_start->setText((resolves ? tr("Resolve %1") : tr("Reopen %1")).arg(messagesText()));
     m_start->setEnabled(!resolves || !m_note->text().trimmed().isEmpty());
-    const QString meaning = resolves
-        ? tr("Nothing is sent. These failures are no longer counted, and a repair "
-             "leaves them out. Statuses and statistics stay as they are.")
+    if (resolves && worksOnSelection() && m_scope.isSelectionOnlyWaiting) {
+        if (m_scope.selectedCount() == 1)
+            return tr("The message is taken out of its queue, and is not sent there.");
+        return tr("A message that a queue is retrying is taken out, and is not sent there. Those "
+                  "that have not been tried stay in the queue.");
+    }
+
+    QString meaning = resolves
+        ? tr("Nothing is sent. These failures are no longer counted, and Reprocess "
+             "can only copy them. Their statuses and statistics stay as they are.")
         : tr("Failures that a user has resolved count as failed again.");
+    if (resolves && m_scope.mayHaveQueued)
+        meaning += u' ' + tr("Waiting messages stay in their queues.");
     if (m_which->checkedId() != SameCause || m_scope.sameCauseElsewhere.empty())
         return meaning;
     QStringList others;
@@ -969,16 +758,15 @@ void JobPanel::start()
     const QString path = m_path ? m_path->text().trimmed() : QString();
     const QString password = m_password ? m_password->text() : QString();
     switch (m_job) {
-    case Job::Repair:
-    case Job::Resend: return startReprocess();
+    case Job::TakeOut:
+        dismiss();
+        Q_EMIT takeOutRequested(takeOutRequests());
+        return;
     case Job::Resolve: {
         using enum ResolveRequest::Action;
         std::vector<ResolveRequest> requests;
-        for (MessageSelection &messages : selections()) {
+        for (MessageSelection &messages : m_scope.seenSelections(extent())) {
             const bool resolves = m_how->checkedId() == Resolved;
-            // A failure that has arrived while the user wrote the note must not be closed unseen.
-            std::optional<Timestamp> &before = messages.query.receivedBefore;
-            before = std::min(before.value_or(m_openedAt + 1), m_openedAt + 1);
             requests.push_back({std::move(messages), resolves ? Resolve : Reopen, m_note->text()});
         }
         dismiss();
@@ -1031,7 +819,6 @@ void JobPanel::dismiss()
     if (isHidden())
         return;
     m_counting.reset();
-    m_planning.cancel();
     hide();
     Q_EMIT dismissed();
 }

@@ -4,6 +4,8 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
 
+#include <QCoreApplication>
+
 #include <functional>
 #include <map>
 
@@ -12,17 +14,36 @@ namespace millrace::ui {
 /// What a job needs to know about a channel.
 struct JobChannel
 {
+    struct Destination
+    {
+        QString name;
+        QString endpoint = {}; ///< See ConnectorSnapshot::endpoint.
+    };
+
     ChannelConfig config; ///< The saved version.
+    /// Those that are enabled in the saved or the deployed version.
+    std::map<MetaDataId, Destination> destinations;
     bool isRunning = false; ///< Whether the channel is deployed and not stopped.
     bool isOutdated = false; ///< Whether it runs something other than its saved version.
     bool hasUnsavedEdits = false; ///< In the channel, or in code that it uses.
 };
 
-/// The messages that a job can apply to, captured when the panel opens.
+/// The messages that a job can apply to, captured when its form opens.
 struct JobScope
 {
+    Q_DECLARE_TR_FUNCTIONS(JobScope)
+
+public:
+    /// Which of the messages the user chooses.
+    enum class Extent { Selected, Matching, SameCause };
+
+    Timestamp capturedAt = 0;
     std::map<ChannelId, std::vector<MessageId>> selected;
     bool isSelectionAutomatic = false; ///< Whether the browser has selected its first row itself.
+    bool isSelectionOnlyWaiting = false; ///< Whether some of it is queued, and none has failed.
+    /// Whether the user's selection, or else the list, may have a message in a destination's queue.
+    bool mayHaveQueued = false;
+    bool mayHaveFailures = false; ///< Likewise for open or resolved failures.
     std::vector<MessageQuery> matching; ///< The table's queries, one for each channel.
     QString filter; ///< The filter text of `matching`; empty for all messages.
     int found = 0; ///< The number of matches found so far.
@@ -39,6 +60,17 @@ struct JobScope
     {
         return std::ranges::count(matching, id, &MessageQuery::channelId) > 0;
     }
+    int selectedCount() const;
+    /// Returns a text such as "The 3 selected messages".
+    QString label(Extent extent) const;
+    /// Returns one selection for each channel.
+    std::vector<MessageSelection> selections(Extent extent) const;
+    /// Like selections(), without the messages that have arrived since the form was opened.
+    std::vector<MessageSelection> seenSelections(Extent extent) const;
+    /// Replaces `sameCause` if it is set, and returns whether that has changed anything.
+    bool replaceSameCause(const MessageQuery &query);
+    /// Returns the name of a destination, after that of its channel unless it is the browser's own.
+    QString destinationName(const ChannelId &channelId, MetaDataId id) const;
 };
 
 /// Returns the queries for the failures in `channels`, other than `own`, that are like `failed`:

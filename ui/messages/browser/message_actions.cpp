@@ -4,8 +4,9 @@
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_jobs.h"
-#include "ui/messages/browser/repair_choices.h"
+#include "ui/messages/browser/reprocess_groups.h"
 #include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
@@ -41,17 +42,15 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
 {
     m_channel = channel;
     m_bar->setObjectName(u"jobBar"_s);
-    addAction(Command::Repair, tr("&Repair…"), u"reprocess"_s, QKeySequence(Qt::CTRL | Qt::Key_R),
-              tr("Send failed messages to the destinations that lack them"));
-    addAction(Command::Resend, tr("Rese&nd…"), u"reprocess"_s,
-              QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_N),
-              tr("Run copies of messages through the channel, whether or not they have failed"));
+    addAction(Command::Reprocess, tr("&Reprocess…"), u"reprocess"_s,
+              QKeySequence(Qt::CTRL | Qt::Key_R),
+              tr("Send messages again, or edit one and send it"));
+    addAction(Command::TakeOut, tr("Take out of queue…"), u"minus"_s,
+              QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_U),
+              tr("Stop retrying a message, so that those behind it are sent"));
     addAction(Command::Resolve, tr("Mark as resolved…"), u"check"_s,
               QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
               tr("Close a failure with a note, without sending anything"));
-    addAction(Command::EditAndResend, tr("Edit and re&send…"), u"send"_s,
-              QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
-              tr("Change the raw content and send it as a new message"));
     addAction(Command::Preview, tr("&Open in preview"), u"code"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
               tr("Edit the channel with this message as the sample"));
@@ -69,13 +68,9 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
               tr("Delete messages permanently"));
     addAction(Command::Jobs, tr("Earlier jobs"), u"reprocess"_s,
               QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_J),
-              tr("List the repairs and resends, and resume an unfinished one"));
-    connect(m_panel, &JobPanel::resumeRequested, this, &MessageActions::resume);
-    connect(m_panel, &JobPanel::reprocessRequested, this,
-            [this](const std::vector<ReprocessRequest> &requests,
-                   const std::vector<ChannelId> &toDeploy) {
-                deployThen(toDeploy, [this, requests] { reprocess(requests); });
-            });
+              tr("List the reprocessing jobs, and resume an unfinished one"));
+    connect(m_panel, &JobPanel::resumeRequested, this, &MessageActions::resumeOrAsk);
+    connect(m_panel, &JobPanel::takeOutRequested, this, &MessageActions::takeOut);
     connect(m_panel, &JobPanel::resolveRequested, this, &MessageActions::resolve);
     connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
     connect(m_panel, &JobPanel::deleteAllRequested, this, &MessageActions::deleteAll);
@@ -90,9 +85,9 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 {
     auto *action = new QAction(icon(iconName), text, m_browser);
     static constexpr const char *ids[] = {
-        "messages.repair",  "messages.resend",     "messages.resolve", "messages.editAndResend",
-        "messages.preview", "messages.saveAsTest", "messages.trace",   "messages.export",
-        "messages.import",  "messages.delete",     "messages.jobs"};
+        "messages.reprocess",  "messages.takeOut", "messages.resolve", "messages.preview",
+        "messages.saveAsTest", "messages.trace",   "messages.export",  "messages.import",
+        "messages.delete",     "messages.jobs"};
     action->setObjectName(QLatin1String(ids[int(command)]));
     action->setShortcut(key);
     action->setShortcutContext(Qt::WidgetWithChildrenShortcut);
@@ -106,13 +101,16 @@ void MessageActions::update(Message message)
 {
     const JobScope scope = m_scope();
     const bool hasAny = !scope.selected.empty() || scope.found > 0;
-    for (const Command command : {Command::Repair, Command::Resend, Command::Resolve})
-        action(command)->setEnabled(hasAny || scope.sameCause);
+    action(Command::Reprocess)->setEnabled(hasAny || scope.sameCause);
+    action(Command::TakeOut)->setEnabled(hasAny && scope.mayHaveQueued);
+    action(Command::Resolve)
+        ->setEnabled((hasAny && (scope.mayHaveFailures || scope.isSelectionOnlyWaiting))
+                     || scope.sameCause);
     const bool isInOneChannel = scope.selected.size() == 1 && scope.selected.contains(m_channel);
     action(Command::Export)->setEnabled(hasAny);
     action(Command::Delete)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
     action(Command::Import)->setVisible(!scope.hasSeveralChannels);
-    for (const Command command : {Command::EditAndResend, Command::Preview, Command::SaveAsTest})
+    for (const Command command : {Command::Preview, Command::SaveAsTest})
         action(command)->setEnabled(message == Message::Shown);
 }
 
@@ -130,22 +128,54 @@ JobScope MessageActions::currentScope() const
 void MessageActions::trigger(Command command)
 {
     switch (command) {
-    case Command::Repair:
-    case Command::Resend:
-        m_lastWay = command;
-        m_panel->open(command == Command::Repair ? JobPanel::Job::Repair : JobPanel::Job::Resend,
-                      currentScope(), m_channel);
-        break;
-    case Command::Resolve: m_panel->open(JobPanel::Job::Resolve, currentScope(), m_channel); break;
-    case Command::Export: m_panel->open(JobPanel::Job::Export, currentScope(), m_channel); break;
-    case Command::Import: m_panel->open(JobPanel::Job::Import, currentScope(), m_channel); break;
-    case Command::Delete: m_panel->open(JobPanel::Job::Delete, currentScope(), m_channel); break;
+    case Command::Reprocess: openForm(); break;
+    case Command::TakeOut: openPanel(JobPanel::Job::TakeOut); break;
+    case Command::Resolve: openPanel(JobPanel::Job::Resolve); break;
+    case Command::Export: openPanel(JobPanel::Job::Export); break;
+    case Command::Import: openPanel(JobPanel::Job::Import); break;
+    case Command::Delete: openPanel(JobPanel::Job::Delete); break;
     case Command::Jobs: m_panel->openEarlierJobs(currentScope()); break;
-    case Command::EditAndResend: Q_EMIT resendRequested(); break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
     case Command::Trace: Q_EMIT traceRequested(); break;
     }
+}
+
+void MessageActions::openPanel(JobPanel::Job job)
+{
+    m_panel->open(job, currentScope(), m_channel);
+}
+
+void MessageActions::openForm()
+{
+    m_panel->dismiss();
+    if (form() && m_form->isEditing()) {
+        return m_bar->show(MessageBar::Kind::Info, tr("A message is being edited."),
+                           tr("Send it or cancel the form first."));
+    }
+
+    delete m_form;
+    m_form = new ReprocessForm(m_messageService, currentScope(), m_browser);
+    connect(m_form, &ReprocessForm::reprocessRequested, this,
+            [this](const std::vector<ReprocessRequest> &requests,
+                   const std::vector<ChannelId> &toDeploy) {
+                deployThen(toDeploy, [this, requests] { reprocess(requests); });
+            });
+    connect(m_form, &ReprocessForm::sendRequested, this,
+            [this](const ChannelId &channel, const RawMessage &copy,
+                   const std::vector<ChannelId> &toDeploy) {
+                deployThen(toDeploy, [this, sender = QPointer(m_form), channel, copy] {
+                    sendCopy(sender, channel, copy);
+                });
+            });
+    connect(m_form, &ReprocessForm::resolveRequested, this, &MessageActions::resolve);
+    connect(m_form, &ReprocessForm::filterRequested, this, &MessageActions::filterRequested);
+    connect(m_form, &ReprocessForm::earlierJobsRequested, action(Command::Jobs), &QAction::trigger);
+    connect(this, &MessageActions::done, m_form, [this] {
+        if (form())
+            m_form->plan();
+    });
+    Q_EMIT formOpened(m_form);
 }
 
 void MessageActions::browse(JobPanel::Job job, bool isFolder)
@@ -277,9 +307,12 @@ void MessageActions::deployInTurn(std::vector<ChannelId> channels,
 void MessageActions::showFailure(const Error &error)
 {
     const auto offerAgain = [this] {
+        if (form()) {
+            m_form->plan();
+            return m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
+        }
         m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                    {{m_lastWay == Command::Repair ? tr("Repair…") : tr("Resend…"),
-                      [this] { trigger(m_lastWay); }}});
+                    {{tr("Reprocess…"), [this] { openForm(); }}});
     };
     std::vector<MessageBar::Link> links;
     if (error.code == ErrorCode::Stopped && !m_scope().hasSeveralChannels) {
@@ -319,7 +352,6 @@ void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
     const bool resolves = requests.front().action == ResolveRequest::Action::Resolve;
     runAll<qint64>(
         tr("Saving…"), jobs, [this, resolves](const std::vector<Result<qint64>> &counts) {
-            m_panel->refreshPlan();
             qint64 sum = 0;
             for (const Result<qint64> &count : counts) {
                 // A channel that was never deployed has no messages.
@@ -327,20 +359,94 @@ void MessageActions::resolve(const std::vector<ResolveRequest> &requests)
                     return showFailure(count.error());
                 sum += count ? *count : 0;
             }
-            m_bar->show(MessageBar::Kind::Good,
+            m_bar->show(sum > 0 ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
                         (resolves ? tr("%1 resolved.") : tr("%1 reopened.")).arg(counted(sum)));
+        });
+}
+
+void MessageActions::takeOut(const std::vector<TakeOutRequest> &requests)
+{
+    using Queues = std::vector<TakenOut>;
+    QList<QFuture<Result<Queues>>> jobs;
+    for (const TakeOutRequest &request : requests)
+        jobs += m_messageService.takeOutOfQueue(request);
+
+    runAll<Queues>(tr("Taking out of the queue…"), jobs,
+                   [this](const std::vector<Result<Queues>> &results) {
+                       QStringList parts;
+                       for (const Result<Queues> &queues : results) {
+                           if (!queues && queues.error().code != ErrorCode::NotFound)
+                               return showFailure(queues.error());
+                           for (const TakenOut &queue : queues ? *queues : Queues())
+                               parts += tr("%1 taken out of the queue of “%2”.")
+                                            .arg(counted(queue.messages), queue.destinationName);
+                       }
+                       if (parts.isEmpty())
+                           m_bar->show(MessageBar::Kind::Warning,
+                                       tr("None of these messages is queued anymore."));
+                       else
+                           m_bar->show(MessageBar::Kind::Good, parts.join(u' '));
+                   });
+}
+
+void MessageActions::sendCopy(ReprocessForm *sender, const ChannelId &channel,
+                              const RawMessage &copy)
+{
+    // During a deployment, the user may have canceled the form or submitted it once more.
+    if (!sender || sender->isHidden() || !sender->isEnabled())
+        return;
+
+    sender->setEnabled(false);
+    m_bar->show(MessageBar::Kind::Info, tr("Reprocessing…"));
+    whenReady(sender, m_messageService.send(channel, copy),
+              [this, sender, channel](const Result<SendOutcome> &sent) {
+                  sender->setEnabled(true);
+                  if (!sent)
+                      return showFailure(sent.error());
+
+                  sender->dismiss();
+                  showCopy(channel, sent->messageId);
+                  if (channel == m_channel)
+                      Q_EMIT messageCreated(sent->messageId);
+                  Q_EMIT done();
+              });
+}
+
+// Only the stored copy says what has become of it.
+void MessageActions::showCopy(const ChannelId &channel, MessageId id)
+{
+    whenReady(
+        this, m_messageService.loadMessage(channel, id),
+        [this, channel, id](const Result<millrace::Message> &copy) {
+            const auto show = [&](MessageBar::Kind kind, const QString &text) {
+                const QString filter = filterFor(channel, {.count = 1, .ids = {id}}, m_scope());
+                m_bar->show(
+                    kind, tr("The edited copy is message %1.").arg(grouped(id)), text,
+                    {{tr("Show the results"), [this, filter] { Q_EMIT filterRequested(filter); }}});
+            };
+            switch (copy ? copy->outcome() : MessageOutcome::Unconfirmed) {
+            case MessageOutcome::Delivered:
+                return show(MessageBar::Kind::Good, tr("It was delivered."));
+            case MessageOutcome::Failed:
+                return show(MessageBar::Kind::Error, tr("It ended with an error."));
+            case MessageOutcome::Filtered:
+                return show(MessageBar::Kind::Warning, tr("It was filtered."));
+            case MessageOutcome::Waiting: return show(MessageBar::Kind::Info, tr("It was queued."));
+            default: return show(MessageBar::Kind::Info, {});
+            }
         });
 }
 
 void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
 {
     std::vector<ChannelId> channels;
-    for (const ReprocessRequest &request : requests)
-        channels.push_back(request.messages.query.channelId);
-    const bool repairs = requests.front().isRepair();
-    const bool isNew = !repairs && requests.front().target == ReprocessRequest::Target::NewMessages;
-    runReprocessing(repairs ? Command::Repair : Command::Resend,
-                    requests.size() > 1 ? m_messageService.reprocessChannels(requests)
+    for (const ReprocessRequest &request : requests) {
+        if (request.isRepair()) // Each channel has one of these.
+            channels.push_back(request.messages.query.channelId);
+    }
+    const bool isNew = !requests.back().isRepair()
+        && requests.back().target == ReprocessRequest::Target::NewMessages;
+    runReprocessing(requests.size() > 1 ? m_messageService.reprocessChannels(requests)
                                         : m_messageService.reprocess(requests.front()),
                     channels, [this, isNew, channels](const JobOutcome &outcome) {
                         if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
@@ -349,28 +455,38 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
                     });
 }
 
-void MessageActions::resume(qint64 jobId)
+void MessageActions::resume(qint64 jobId, std::optional<ReprocessWay> way)
 {
-    runReprocessing(std::nullopt, m_messageService.resumeReprocessing(jobId), {});
+    runReprocessing(m_messageService.resumeReprocessing(jobId, way), {});
 }
 
-void MessageActions::runReprocessing(std::optional<Command> command,
-                                     const QFuture<Result<JobOutcome>> &job,
+void MessageActions::resumeOrAsk(const ReprocessJob &job)
+{
+    if (!job.needsWay())
+        return resume(job.id);
+
+    std::vector<MessageBar::Link> links;
+    for (const ReprocessWay way : {ReprocessWay::StoredContent, ReprocessWay::ProcessAgain})
+        links.push_back({reprocessWayLabel(way), [this, id = job.id, way] { resume(id, way); }});
+    m_bar->show(MessageBar::Kind::Warning, tr("How should this job of an earlier version go on?"),
+                tr("The stored content may predate an edit. Processing again repeats the effects "
+                   "of all scripts."),
+                std::move(links));
+}
+
+void MessageActions::runReprocessing(const QFuture<Result<JobOutcome>> &job,
                                      const std::vector<ChannelId> &channels,
                                      const std::function<void(const JobOutcome &)> &succeeded)
 {
-    const auto ended = [this, command, succeeded](const JobOutcome &outcome) {
-        showReprocessed(command, outcome);
+    const auto ended = [this, succeeded](const JobOutcome &outcome) {
+        showReprocessed(outcome);
         if (succeeded)
             succeeded(outcome);
     };
-    run<JobOutcome>(command == Command::Repair ? tr("Repairing…")
-                        : command              ? tr("Resending…")
-                                               : tr("Resuming…"),
-                    job, ended, [this, job, channels] {
-                        if (job.progressMaximum() > 0) // Otherwise it was still being planned.
-                            showCanceledJob(channels);
-                    });
+    run<JobOutcome>(tr("Reprocessing…"), job, ended, [this, job, channels] {
+        if (job.progressMaximum() > 0) // Otherwise it was still being planned.
+            showCanceledJob(channels);
+    });
 }
 
 // A canceled future has no result that would name its job.
@@ -384,7 +500,7 @@ void MessageActions::showCanceledJob(const std::vector<ChannelId> &channels)
                                                                       &ReprocessJob::updated);
                   if (job.state == ReprocessJob::State::Canceled) {
                       m_bar->show(MessageBar::Kind::Info, EarlierJobs::progressText(job), {},
-                                  {{tr("Resume"), [this, id = job.id] { resume(id); }}});
+                                  {{tr("Resume"), [this, job] { resumeOrAsk(job); }}});
                   }
               });
 }
@@ -403,16 +519,9 @@ void MessageActions::showResultsOf(qint64 jobId)
               });
 }
 
-void MessageActions::showReprocessed(std::optional<Command> command, const JobOutcome &outcome)
+void MessageActions::showReprocessed(const JobOutcome &outcome)
 {
-    const bool isRepaired = command == Command::Repair
-        && outcome.endedInError + outcome.filtered + outcome.waiting == 0;
-    const QString done = isRepaired  ? tr("%1 repaired.")
-        : command == Command::Resend ? tr("%1 resent.")
-                                     : tr("%1 tried again.");
-    QString text = done.arg(counted(outcome.done));
-    if (!command && outcome.scriptsRanAgain > 0)
-        text += u' ' + tr("The scripts ran again for %1.").arg(counted(outcome.scriptsRanAgain));
+    QString text = tr("%1 reprocessed.").arg(counted(outcome.done));
     if (outcome.endedInError > 0)
         text += u' '
             + (outcome.done == 1
@@ -422,6 +531,10 @@ void MessageActions::showReprocessed(std::optional<Command> command, const JobOu
         text += u' ' + tr("Filtered, and not delivered: %1.").arg(grouped(outcome.filtered));
     if (outcome.waiting > 0)
         text += u' ' + tr("Waiting in a queue: %1.").arg(grouped(outcome.waiting));
+    if (outcome.leftOpen > 0)
+        text += u' '
+            + tr("Still undelivered, because the stored content cannot be sent: %1.")
+                  .arg(grouped(outcome.leftOpen));
     if (outcome.skipped > 0)
         text += u' ' + tr("Left out: %1.").arg(grouped(outcome.skipped));
     const qint64 id = outcome.jobId;
@@ -439,10 +552,12 @@ void MessageActions::showReprocessed(std::optional<Command> command, const JobOu
     std::vector<MessageBar::Link> links;
     if (outcome.done > 0)
         links.push_back({tr("Show the results"), [this, id] { showResultsOf(id); }});
-    m_bar->show(outcome.endedInError > 0   ? MessageBar::Kind::Error
-                    : outcome.filtered > 0 ? MessageBar::Kind::Warning
-                                           : MessageBar::Kind::Good,
-                text, {}, std::move(links));
+    MessageBar::Kind kind = MessageBar::Kind::Good;
+    if (outcome.endedInError > 0)
+        kind = MessageBar::Kind::Error;
+    else if (outcome.filtered + outcome.leftOpen > 0 || outcome.done == 0)
+        kind = MessageBar::Kind::Warning;
+    m_bar->show(kind, text, {}, std::move(links));
 }
 
 void MessageActions::deleteMessages(const DeleteRequest &request)

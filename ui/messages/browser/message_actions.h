@@ -4,6 +4,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "ui/messages/browser/job_panel.h"
+#include "ui/messages/browser/reprocess_form.h"
 
 #include <QAction>
 #include <QFuture>
@@ -16,10 +17,11 @@ namespace millrace::ui {
 
 class MessageBar;
 
-/// The Message Browser's commands: repair, resend, resolve, trace, export, import and delete.
+/// The Message Browser's commands: reprocess, resolve, export and delete, among others.
 ///
-/// A command opens panel() for confirmation and then starts a job in the engine, which continues
-/// even if the browser is closed. Progress, results and errors appear in bar(). UI thread only.
+/// A command opens form() or panel() for confirmation and then starts a job in the engine, which
+/// continues even if the browser is closed. Progress, results and errors appear in bar(). UI thread
+/// only.
 class MessageActions : public QObject
 {
     Q_OBJECT
@@ -27,10 +29,9 @@ class MessageActions : public QObject
 public:
     /// Identifies one of the actions.
     enum class Command {
-        Repair,
-        Resend,
+        Reprocess,
+        TakeOut,
         Resolve,
-        EditAndResend,
         Preview,
         SaveAsTest,
         Trace,
@@ -50,6 +51,8 @@ public:
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
     QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
     JobPanel *panel() const { return m_panel; }
+    /// Returns the Reprocess form, or null unless it is open.
+    ReprocessForm *form() const { return m_form && !m_form->isHidden() ? m_form : nullptr; }
     MessageBar *bar() const { return m_bar; }
     /// Sets the channel that exports, imports and deletions apply to.
     void setChannel(const ChannelId &channel) { m_channel = channel; }
@@ -70,11 +73,11 @@ public:
     void update(Message message);
 
 Q_SIGNALS:
-    /// The user wants to edit the displayed message and send it as a new one.
-    void resendRequested();
+    /// The browser has to show the new `form` beside the messages.
+    void formOpened(millrace::ui::ReprocessForm *form);
     /// The user wants to see the trace of the displayed message.
     void traceRequested();
-    /// Resending a single message has created the message `id`.
+    /// Copying a single message has created the message `id`.
     void messageCreated(millrace::MessageId id);
     /// A job may have changed messages, so the browser should reload.
     void done();
@@ -97,16 +100,21 @@ private:
              std::function<void(const T &)> succeeded, std::function<void()> canceled = {},
              Effect effect = Effect::ChangesMessages);
     JobScope currentScope() const;
+    void openForm();
+    void openPanel(JobPanel::Job job);
+    void sendCopy(ReprocessForm *sender, const ChannelId &channel, const RawMessage &copy);
+    void showCopy(const ChannelId &channel, MessageId id);
+    void takeOut(const std::vector<TakeOutRequest> &requests);
     void reprocess(const std::vector<ReprocessRequest> &requests);
     void resolve(const std::vector<ResolveRequest> &requests);
     /// Waits for jobs of several channels, and passes their results in the same order.
     template<typename T>
     void runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
                 std::function<void(const std::vector<Result<T>> &)> ended);
-    void resume(qint64 jobId);
-    /// Runs a repair or resend of `channels`, or of any channels if that is empty. `command` is
-    /// unset for a job that is resumed.
-    void runReprocessing(std::optional<Command> command, const QFuture<Result<JobOutcome>> &job,
+    void resume(qint64 jobId, std::optional<ReprocessWay> way = {});
+    void resumeOrAsk(const ReprocessJob &job);
+    /// Shows a job that reprocesses in `channels`, or in any channels if that is empty.
+    void runReprocessing(const QFuture<Result<JobOutcome>> &job,
                          const std::vector<ChannelId> &channels,
                          const std::function<void(const JobOutcome &)> &succeeded = {});
     /// Shows how far the last job that was canceled has got, and offers to resume it.
@@ -117,7 +125,7 @@ private:
     void exportMessages(const ExportRequest &request);
     void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
-    void showReprocessed(std::optional<Command> command, const JobOutcome &outcome);
+    void showReprocessed(const JobOutcome &outcome);
     void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
     void deployInTurn(std::vector<ChannelId> channels, const QStringList &acceptedQueues,
                       const std::function<void()> &next);
@@ -128,10 +136,10 @@ private:
     ChannelId m_channel;
     const std::function<JobScope()> m_scope;
     UnsavedWork m_unsaved;
-    Command m_lastWay = Command::Repair; ///< Repair or Resend, whichever was opened last.
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;
+    ReprocessForm *m_form = nullptr; ///< Each use gets a new one.
     MessageBar *m_bar;
 };
 

@@ -4,7 +4,6 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/run_record.h"
 #include "engine/search/field_search.h"
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
@@ -37,6 +36,7 @@
 #include <QActionGroup>
 #include <QApplication>
 #include <QClipboard>
+#include <QDateTime>
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -64,6 +64,31 @@ constexpr int refreshPauseMillis = 250;
 QString idTerm(MessageId id)
 {
     return u"id:%1"_s.arg(id);
+}
+
+JobChannel jobChannelOf(ChannelService &service, const ChannelId &id)
+{
+    JobChannel channel;
+    channel.config.id = id;
+    if (const Result<ChannelConfig> config = service.channelConfig(id))
+        channel.config = *config;
+    for (const ConnectorConfig &destination : channel.config.destinations) {
+        if (destination.enabled)
+            channel.destinations[destination.metaDataId] = {destination.name};
+    }
+
+    for (const ChannelSnapshot &snapshot : service.snapshots()) {
+        if (snapshot.id != id)
+            continue;
+        channel.isRunning = snapshot.state == ChannelState::Started
+            || snapshot.state == ChannelState::Paused;
+        channel.isOutdated = snapshot.isChangedSinceDeployed();
+        for (const ConnectorSnapshot &connector : snapshot.connectors) {
+            if (connector.enabled && connector.metaDataId != sourceMetaDataId)
+                channel.destinations[connector.metaDataId] = {connector.name, connector.endpoint};
+        }
+    }
+    return channel;
 }
 
 } // namespace
@@ -121,7 +146,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
     m_body->addWidget(m_splitter);
-    layout->addWidget(m_body, 1);
+    layout->addWidget(buildFormArea(), 1);
     layout->addWidget(m_sharingBar); // Above the list, it would move the rows under the pointer.
     buildReports();
     connect(m_splitter, &QSplitter::splitterMoved, this,
@@ -196,8 +221,10 @@ MessageBrowser::~MessageBrowser()
 
 void MessageBrowser::setChannels(const std::vector<ChannelId> &ids)
 {
-    if (std::exchange(m_searchedIds, ids) != ids)
+    if (std::exchange(m_searchedIds, ids) != ids) {
         m_actions->panel()->dismiss();
+        closeForm();
+    }
     loadChannel();
     runFilter();
 }
@@ -248,12 +275,52 @@ QWidget *MessageBrowser::buildViewer()
     m_viewer->addWidget(m_panes);
     m_viewer->addWidget(area);
     connect(panel, &JobPanel::opened, this, [this, area] {
+        closeForm();
         if (view() == View::Fields)
             setView(View::List);
         m_viewer->setCurrentWidget(area);
     });
     connect(panel, &JobPanel::dismissed, this, [this] { m_viewer->setCurrentWidget(m_panes); });
     return m_viewer;
+}
+
+// The Reprocess form opens beside the messages, so that the user can read them meanwhile.
+QWidget *MessageBrowser::buildFormArea()
+{
+    auto *area = new QSplitter;
+    area->setChildrenCollapsible(false);
+    area->addWidget(m_body);
+    area->setStretchFactor(0, 1);
+    connect(m_actions, &MessageActions::formOpened, this, [this, area](ReprocessForm *form) {
+        m_formLine = m_ranLine;
+        area->addWidget(form);
+        form->show();
+        const int formWidth = std::max(scaled(450, this), width() * 3 / 10);
+        area->setSizes({width() - formWidth, formWidth});
+        form->setFocus(Qt::OtherFocusReason);
+        connect(form, &ReprocessForm::dismissed, this, [this] {
+            if (view() == View::Errors)
+                m_errorGroups->setFocus(Qt::OtherFocusReason);
+            else
+                m_table->setFocus(Qt::OtherFocusReason);
+        });
+    });
+    return area;
+}
+
+// Only the user discards an edit.
+void MessageBrowser::closeForm()
+{
+    if (ReprocessForm *form = m_actions->form(); form && !form->isEditing())
+        form->dismiss();
+}
+
+// An open form would still apply to the messages of the earlier search.
+void MessageBrowser::leaveSearch(const QString &next)
+{
+    m_actions->panel()->dismiss();
+    if (next.trimmed() != m_formLine)
+        closeForm();
 }
 
 void MessageBrowser::buildReports()
@@ -348,8 +415,11 @@ void MessageBrowser::showCurrentGroup()
     if (const ErrorGroup *group = m_errorGroups->currentGroup()) {
         enterChannel(group->channelId);
         loadMessage(group->newestId);
-        if (const std::optional<MessageQuery> query = sameCauseQuery())
+        if (const std::optional<MessageQuery> query = sameCauseQuery()) {
             m_actions->panel()->setSameCause(*query);
+            if (m_actions->form() && m_errorGroups->hasFocus()) // The user has chosen the group.
+                m_actions->form()->setSameCause(*query);
+        }
     } else if (view() == View::Errors) {
         m_loader->clear({});
     }
@@ -431,10 +501,9 @@ void MessageBrowser::connectSearchBar()
         m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
     });
 
-    // An open form would still apply to the messages of the earlier search.
     const auto searchAgain = [this] {
         const bool isTyping = m_filterLine->hasFocus();
-        m_actions->panel()->dismiss();
+        leaveSearch(m_filterLine->text());
         if (isTyping)
             m_filterLine->setFocus(Qt::OtherFocusReason);
         runFilter();
@@ -477,36 +546,25 @@ void MessageBrowser::connectActions()
     menu->addSeparator();
     menu->addAction(m_compare);
     for (const Command command :
-         {Command::Resolve, Command::Jobs, Command::EditAndResend, Command::Preview,
-          Command::SaveAsTest, Command::Trace, Command::Export, Command::Import})
+         {Command::TakeOut, Command::Resolve, Command::Jobs, Command::Preview, Command::SaveAsTest,
+          Command::Trace, Command::Export, Command::Import})
         menu->addAction(m_actions->action(command));
     menu->addSeparator();
     menu->addAction(m_actions->action(Command::Delete));
     m_actions->action(Command::Delete)->setShortcutContext(Qt::WidgetShortcut);
     m_table->addAction(m_actions->action(Command::Delete));
-    for (const Command command : {Command::Repair, Command::Resend}) {
-        QAction *action = m_actions->action(command);
-        auto *button = new QPushButton(QString(action->text()).remove(u'&'));
-        button->setObjectName(action->objectName().section(u'.', 1));
-        button->setToolTip(action->toolTip());
-        button->setFocusPolicy(Qt::TabFocus);
-        connect(button, &QPushButton::clicked, action, &QAction::trigger);
-        connect(action, &QAction::enabledChanged, button, &QWidget::setEnabled);
-        m_searchBar->appendWidget(button);
-    }
+
+    QAction *reprocess = m_actions->action(Command::Reprocess);
+    auto *button = new QPushButton(reprocess->text().remove(u'&'));
+    button->setObjectName(u"reprocess"_s);
+    button->setToolTip(reprocess->toolTip());
+    button->setFocusPolicy(Qt::TabFocus);
+    connect(button, &QPushButton::clicked, reprocess, &QAction::trigger);
+    connect(reprocess, &QAction::enabledChanged, button, &QWidget::setEnabled);
+    m_searchBar->appendWidget(button);
     connect(m_table, &QAbstractItemView::pressed, this, [this] { m_selectedFirst.clear(); });
     m_searchBar->appendWidget(more);
 
-    connect(m_actions, &MessageActions::resendRequested, this, [this] {
-        const ConnectorMessage *source = m_panes->message()
-            ? findConnector(*m_panes->message(), sourceMetaDataId)
-            : nullptr;
-        if (!source || !source->raw)
-            return;
-        ValueMap sourceMap = source->sourceMap;
-        removeRunEntries(sourceMap);
-        Q_EMIT resendRequested(m_channelId, source->raw->data, sourceMap, shownMessage());
-    });
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
         Q_EMIT scriptRequested(m_channelId, connector, location);
     };
@@ -552,12 +610,13 @@ void MessageBrowser::connectActions()
             });
     connect(m_actions, &MessageActions::filterRequested, m_filterLine,
             [this](const QString &terms) {
+                setView(View::List);
                 m_filterLine->setText(terms);
                 runFilter();
             });
     connect(m_actions, &MessageActions::done, this, &MessageBrowser::jobEnded);
-    // A form applies to the rows that were selected when it opened. Without the focus, the change
-    // is not the user's, and comes from a refresh or from one of the form's own links.
+    // A panel applies to the rows that were selected when it opened. Without the focus, the change
+    // is not the user's, and comes from a refresh or from one of its own links.
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         if (m_table->hasFocus())
             m_actions->panel()->dismiss();
@@ -886,6 +945,11 @@ JobScope MessageBrowser::jobScope()
     JobScope scope;
     if (view() == View::List)
         scope.selected = m_table->selectionByChannel();
+    // The first message of a long queue is shown although its row has not been loaded.
+    if (view() == View::List && scope.selected.empty() && shownMessage()
+        && !rowOf(shownMessage()).isValid())
+        scope.selected[m_channelId] = {shownMessage()};
+    scope.capturedAt = QDateTime::currentMSecsSinceEpoch();
     scope.isSelectionAutomatic = scope.selected == m_selectedFirst;
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;
@@ -904,25 +968,50 @@ JobScope MessageBrowser::jobScope()
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
+    addOutcomesTo(scope);
     scope.searchAllChannels = [this](const QString &filter) {
         Q_EMIT widerSearchRequested(filter);
     };
 
     scope.channel = [&service = m_channelService](const ChannelId &id) {
-        JobChannel channel;
-        channel.config.id = id;
-        if (const Result<ChannelConfig> config = service.channelConfig(id))
-            channel.config = *config;
-        for (const ChannelSnapshot &snapshot : service.snapshots()) {
-            if (snapshot.id != id)
-                continue;
-            channel.isRunning = snapshot.state == ChannelState::Started
-                || snapshot.state == ChannelState::Paused;
-            channel.isOutdated = snapshot.isChangedSinceDeployed();
-        }
-        return channel;
+        return jobChannelOf(service, id);
     };
     return scope;
+}
+
+void MessageBrowser::addOutcomesTo(JobScope &scope) const
+{
+    bool hasOpenFailure = false;
+    const auto add = [&](const auto &connectors, MessageOutcome outcome) {
+        hasOpenFailure |= outcome == MessageOutcome::Failed;
+        scope.mayHaveFailures |= hasOpenFailure || outcome == MessageOutcome::Resolved;
+        for (const auto &connector : connectors) {
+            scope.mayHaveQueued |= connector.status == MessageStatus::Queued;
+            scope.mayHaveFailures |= connector.status == MessageStatus::Error;
+        }
+    };
+    const auto addRow = [&](const QModelIndex &row) {
+        if (const MessageSummary *message = m_model->summary(row))
+            add(message->connectors, message->outcome());
+        else
+            scope.mayHaveQueued = scope.mayHaveFailures = true;
+    };
+
+    const QModelIndexList rows = m_table->selectionModel()->selectedRows();
+    for (const QModelIndex &row : rows)
+        addRow(row.parent().isValid() ? row.parent() : row);
+    if (const Message *shown = m_panes->message(); shown && rows.isEmpty())
+        add(shown->connectorMessages, shown->outcome());
+    scope.isSelectionOnlyWaiting = scope.mayHaveQueued && !hasOpenFailure;
+    if (!scope.selected.empty() && !scope.isSelectionAutomatic)
+        return;
+
+    if (!scope.isCounted) {
+        scope.mayHaveQueued = scope.mayHaveFailures = true;
+        return;
+    }
+    for (int row = 0; row < m_model->rowCount(); ++row)
+        addRow(m_model->index(row, 0));
 }
 
 void MessageBrowser::connectTable()
@@ -1057,6 +1146,8 @@ void MessageBrowser::refresh()
 void MessageBrowser::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
+    if (ReprocessForm *form = m_actions->form()) // The channel may have been edited meanwhile.
+        form->plan();
     if (m_refreshWaits)
         refresh();
 }
@@ -1089,10 +1180,10 @@ void MessageBrowser::rowsArrived()
     if (view() != View::List)
         return;
 
-    if (!m_model->isLoading() && std::exchange(m_repairsMatches, false)
+    if (!m_model->isLoading() && std::exchange(m_reprocessesMatches, false)
         && m_model->rowCount() > 0) {
         m_selectFirst = false; // Without a selection, the job applies to all matches.
-        m_actions->action(MessageActions::Command::Repair)->trigger();
+        m_actions->action(MessageActions::Command::Reprocess)->trigger();
     }
 
     if (rowOf(m_toFollow).isValid())
@@ -1142,6 +1233,7 @@ void MessageBrowser::showMessage(MessageId id)
     setView(View::List);
     const QModelIndex row = rowOf(id);
     if (row.isValid()) {
+        m_selectedFirst.clear();
         m_table->setCurrentIndex(row);
         m_table->scrollTo(row);
         return;
@@ -1162,7 +1254,7 @@ void MessageBrowser::setFilter(const std::vector<MessageStatus> &statuses,
 
 void MessageBrowser::setFilterText(const QString &line)
 {
-    m_actions->panel()->dismiss();
+    leaveSearch(line);
     setView(View::List);
     m_filterLine->setText(line);
     if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
@@ -1172,11 +1264,11 @@ void MessageBrowser::setFilterText(const QString &line)
         m_panes->setDestination(connectors.front());
 }
 
-void MessageBrowser::repairMatches()
+void MessageBrowser::reprocessMatches()
 {
     runFilter();
     m_table->clearSelection();
-    m_repairsMatches = true;
+    m_reprocessesMatches = true;
 }
 
 QString MessageBrowser::filterText() const

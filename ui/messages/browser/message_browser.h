@@ -88,8 +88,8 @@ public:
     /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
-    /// Opens Repair for all matches, once the filter has found some.
-    void repairMatches();
+    /// Opens Reprocess for all matches, once the filter has found some.
+    void reprocessMatches();
 
     MessageTableView *table() const { return m_table; }
     MessagePanes *panes() const { return m_panes; }
@@ -105,9 +105,6 @@ Q_SIGNALS:
     void shownChanged();
     /// statusText() may have changed.
     void statusTextChanged();
-    /// The user wants to edit `content`, that of message `original`, and send it as a new message.
-    void resendRequested(const QString &channelId, const QByteArray &content,
-                         const millrace::ValueMap &sourceMap, millrace::MessageId original);
     /// The user wants to compare two messages.
     void comparisonRequested(const QString &firstChannel, millrace::MessageId first,
                              const QString &secondChannel, millrace::MessageId second);
@@ -137,7 +134,11 @@ private:
     void showEmpty();
     void updateActions();
     JobScope jobScope();
+    void addOutcomesTo(JobScope &scope) const;
     QWidget *buildViewer();
+    QWidget *buildFormArea();
+    void closeForm();
+    void leaveSearch(const QString &next);
     void connectTable();
     void buildReports();
     void showView();
@@ -183,6 +184,7 @@ private:
     /// The selection that this has led to, until the user makes one.
     std::map<ChannelId, std::vector<MessageId>> m_selectedFirst;
     bool m_refreshWaits = false;
+    QString m_formLine; ///< The filter with which the Reprocess form was opened.
     QString m_ranLine; ///< The filter that the table shows.
 
     QAction *m_compare = nullptr;
@@ -201,7 +203,7 @@ private:
     QTabBar *m_views = nullptr;
     ErrorGroupsView *m_errorGroups = nullptr;
     FieldsView *m_fields = nullptr;
-    bool m_repairsMatches = false; ///< repairMatches() is waiting for the first rows.
+    bool m_reprocessesMatches = false; ///< reprocessMatches() is waiting for the first rows.
     MessageLoader *m_loader = nullptr;
     SearchStatus *m_status = nullptr;
     FieldColumns *m_fieldColumns = nullptr;

@@ -173,8 +173,8 @@ void MessagesPage::goTo(const NavigationTarget &location)
         return;
     if (place->filter && *place->filter != m_browser->filterText())
         m_browser->setFilterText(*place->filter);
-    if (place->startsRepair)
-        m_browser->repairMatches();
+    if (place->opensReprocess)
+        m_browser->reprocessMatches();
     if (place->scope && m_scope)
         m_scope->setScope(*place->scope);
     if (place->message > 0 && !m_scope && place->message != m_browser->shownMessage()) {

@@ -3,6 +3,9 @@
 
 #include "engine/model/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
+#include "ui/theme/tokens.h"
+
+class QLabel;
 
 namespace millrace::ui {
 
@@ -10,9 +13,13 @@ namespace millrace::ui {
 QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
 /// Says what is risky about `plans`, or returns an empty string.
 QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans);
-/// Says where the repairs of `plans` restart and why, and what their scripts had routed.
-QString repairStagesText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
-/// Likewise, if edits that the plans do not include are to be deployed first.
-QString editedRepairText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Returns a sentence for each fact that prevents or speaks against sending the stored content.
+QStringList storedContentFacts(const std::vector<ReprocessPlan> &plans);
+/// Returns a sentence for each recorded fact that speaks against running the scripts again.
+QStringList scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Says for each message that is possibly replaced what may have replaced it.
+QStringList replacementFacts(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Returns a new label for such texts. It wraps them, and never takes a name in them for markup.
+QLabel *createPlanLabel(const QString &objectName, Token color);
 
 } // namespace millrace::ui

@@ -133,6 +133,8 @@ private:
             m_lines += u"%1  %2: %3"_s.arg(timeWithOffset(attempt.time),
                                            sendResultLabel(attempt.sendResult),
                                            reason(attempt.reason));
+            if (attempt.way)
+                m_lines.last() += u" · "_s + nextAttemptLabel(*attempt.way);
         }
     }
 

@@ -10,7 +10,6 @@ millrace_add_module(millrace_ui_messages_send AUTOMOC COLD
         millrace_ui_commands
         millrace_ui_preview
     SOURCES
-        line_ends.cpp
         send_dialog.cpp
         send_options.cpp
 )

@@ -6,6 +6,7 @@
 #include "engine/model/error_text.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/message_text.h"
+#include "ui/core/source_map_editor.h"
 #include "ui/messages/send/send_options.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
@@ -29,7 +30,6 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QShortcut>
-#include <QStringDecoder>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -162,9 +162,8 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
             [this](int from, int removed) {
                 if (from == 0 && removed >= m_length) { // The whole text was replaced.
                     m_lineEnds = {};
-                    m_original = 0;
                     if (std::exchange(m_hasLoadedMap, false))
-                        m_options->setSourceMap({});
+                        m_options->mapEditor()->setSourceMap({});
                 }
                 m_length = m_editor->document()->characterCount() - 1;
             });
@@ -172,7 +171,8 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     connect(m_carriageReturns, &QCheckBox::toggled, this, &SendDialog::describe);
     connect(&channels, &ChannelList::listChanged, this, &SendDialog::fillChannels);
     connect(m_channel, &QComboBox::currentIndexChanged, this, &SendDialog::channelChanged);
-    connect(m_options, &SendOptions::sourceMapChanged, this, &SendDialog::describe);
+    connect(m_options->mapEditor(), &SourceMapEditor::sourceMapChanged, this,
+            &SendDialog::describe);
     fillChannels();
     describe();
     m_editor->setFocus();
@@ -257,7 +257,6 @@ void SendDialog::channelChanged()
 {
     const ChannelId id = m_channel->currentData().toString();
     if (std::exchange(m_channelId, id) != id) {
-        m_original = 0;
         m_options->setChannel(nullptr);
         clearOutcome();
     }
@@ -329,56 +328,21 @@ void SendDialog::openFile()
 void SendDialog::setContent(const QByteArray &content, const QString &name,
                             const ValueMap &sourceMap)
 {
-    // A byte order mark or a truncated final character must not be dropped.
-    QStringDecoder decoder(QStringDecoder::Utf8,
-                           QStringDecoder::Flag::Stateless
-                               | QStringDecoder::Flag::ConvertInitialBom);
-    const QString text = decoder.decode(content);
-
-    // Binary content is read-only because the editor could not reproduce its bytes.
-    const bool isText = !decoder.hasError() && !content.contains('\0');
+    const std::optional<QString> text = losslessText(content);
     m_editor->setPlainText(
-        isText ? text : tr("%1 is not UTF-8 text. It is sent byte for byte.").arg(name));
-    m_editor->setReadOnly(!isText);
+        text.value_or(tr("%1 is not UTF-8 text. It is sent byte for byte.").arg(name)));
+    m_editor->setReadOnly(!text);
     m_fileBytes = content;
     m_fileName = name;
-    m_lineEnds = LineEnds(isText ? text : QString());
-    m_original = 0;
-    if (std::exchange(m_planned, 0) != 0) { // That selection was for another message.
-        m_options->setChannel(nullptr);
-        m_options->setChannel(m_channels.find(m_channelId));
-    }
+    m_lineEnds = LineEnds(text.value_or(QString()));
 
     if (!sourceMap.isEmpty() || m_hasLoadedMap)
-        m_options->setSourceMap(sourceMap);
+        m_options->mapEditor()->setSourceMap(sourceMap);
     m_hasLoadedMap = !sourceMap.isEmpty();
     clearOutcome();
     m_fromFile = true;
     m_carriageReturns->setChecked(m_lineEnds.areAllCr());
     describe();
-}
-
-void SendDialog::setOriginal(MessageId original)
-{
-    m_original = original;
-    m_planned = 0;
-    describe();
-    ReprocessRequest request{.messages = {{}, std::vector{original}},
-                             .recipients = ReprocessRequest::Recipients::Edited};
-    request.messages.query.channelId = m_channelId;
-    whenReady(this, m_messageService.planReprocess({request}),
-              [this, original](const Result<std::vector<ReprocessPlan>> &plans) {
-                  if (m_original != original)
-                      return;
-                  // Without a plan, nothing says who has the message, so the user has to choose.
-                  std::vector<MetaDataId> ids;
-                  for (const auto &[id, count] :
-                       plans ? plans->front().sends : ReprocessPlan().sends)
-                      ids.push_back(id);
-                  m_options->setDestinations(ids);
-                  m_planned = original;
-                  describe();
-              });
 }
 
 void SendDialog::edited()
@@ -414,12 +378,11 @@ void SendDialog::describe()
         what = tr("%1, exactly as in %2").arg(byteCount(size), m_fileName);
     else if (size > 0)
         what = tr("%1, UTF-8, %2").arg(byteCount(size), lineEndsText());
-    if (size > 0 && !m_options->sourceMap().isEmpty())
+    if (size > 0 && !m_options->mapEditor()->sourceMap().isEmpty())
         what += tr(", with its source map");
     m_description->setText(what);
     m_carriageReturns->setEnabled(!m_fromFile);
-    m_send->setEnabled(m_channel->currentIndex() >= 0 && size > 0
-                       && (m_original == 0 || m_planned == m_original));
+    m_send->setEnabled(m_channel->currentIndex() >= 0 && size > 0);
 }
 
 void SendDialog::send()
@@ -427,12 +390,8 @@ void SendDialog::send()
     m_send->setFocus(); // Commits a cell of the source map that is being edited.
     RawMessage message;
     message.content = content();
-    message.sourceMap = m_options->sourceMap();
+    message.sourceMap = m_options->mapEditor()->sourceMap();
     message.destinationIds = m_options->destinations();
-    if (m_original > 0) {
-        message.reprocessing = Reprocessing{m_original};
-        message.destinationIds = m_options->selectedDestinations();
-    }
 
     m_editor->setFocus();
     m_send->setEnabled(false);

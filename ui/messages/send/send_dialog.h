@@ -4,7 +4,7 @@
 #include "engine/api/message_service.h"
 #include "engine/base/latest_request.h"
 #include "ui/core/channel_list.h"
-#include "ui/messages/send/line_ends.h"
+#include "ui/widgets/line_ends.h"
 
 #include <QDialog>
 
@@ -21,7 +21,7 @@ class Previews;
 class MessageBar;
 class SendOptions;
 
-/// The Send Message dialog, which sends typed, loaded or stored content to a channel.
+/// The Send Message dialog, which sends typed or loaded content to a channel.
 ///
 /// Loaded content is sent byte for byte unless it is edited. Edited text keeps its line endings
 /// unless the user asks for CR. Content that is not UTF-8 text can be sent but not edited. The
@@ -39,10 +39,6 @@ public:
     void setChannel(const ChannelId &id);
     /// Loads `content`. `name` labels its origin, and `sourceMap` is sent with it.
     void setContent(const QByteArray &content, const QString &name, const ValueMap &sourceMap = {});
-    /// Links the content to the stored message of the current channel that it came from, whose
-    /// attachments it keeps. The link ends when the content is replaced or the channel changes.
-    /// Selects the destinations that lack that message, or all if it has not failed.
-    void setOriginal(MessageId original);
     /// Loads the shown sample of the channel, if its editor is visible and the user has not typed a
     /// message. Requires setPreviews().
     void takeShownSample();
@@ -82,8 +78,6 @@ private:
     SendOptions *m_options;
     Previews *m_previews = nullptr;
     ChannelId m_channelId;
-    MessageId m_original = 0;
-    MessageId m_planned = 0; ///< The original whose destinations have been selected.
     LatestRequest m_latest; ///< Identifies the result of an earlier message.
     QByteArray m_fileBytes; ///< Valid until the text is edited.
     QString m_fileName;

@@ -2,17 +2,17 @@
 #pragma once
 
 #include "engine/model/channel_state.h"
-#include "engine/model/value.h"
 
 #include <QWidget>
 
 class QListWidget;
-class QTableWidget;
 
 namespace millrace::ui {
 
+class SourceMapEditor;
+
 /// The part of the Send Message dialog in which the user chooses destinations and edits the source
-/// map. Credentials in the map are masked on screen. Nothing can fail. UI thread only.
+/// map. Nothing can fail. UI thread only.
 class SendOptions : public QWidget
 {
     Q_OBJECT
@@ -25,24 +25,11 @@ public:
     void setChannel(const ChannelSnapshot *channel);
     /// Returns the selected destinations, or nothing if all are selected.
     std::optional<std::vector<MetaDataId>> destinations() const;
-    /// Selects exactly these destinations.
-    void setDestinations(const std::vector<MetaDataId> &ids);
-    /// Like destinations(), but lists them even if all are selected.
-    std::vector<MetaDataId> selectedDestinations() const;
-    void setSourceMap(const ValueMap &map);
-    /// Returns the entries that have a name. A value keeps its type unless it was edited, which
-    /// makes it a string.
-    ValueMap sourceMap() const;
-
-Q_SIGNALS:
-    void sourceMapChanged();
+    SourceMapEditor *mapEditor() const { return m_map; }
 
 private:
-    int addRow(const QString &name, const QString &value);
-
     QListWidget *m_destinations;
-    QTableWidget *m_map;
-    ValueMap m_loaded; ///< As given to setSourceMap().
+    SourceMapEditor *m_map;
 };
 
 } // namespace millrace::ui

@@ -5,6 +5,8 @@
 
 #include <QStringList>
 
+#include <optional>
+
 namespace millrace::ui {
 
 /// Records the line endings of a text so that they can be restored after editing. Qt's editors
@@ -32,5 +34,8 @@ private:
     QStringList m_ends; ///< One fewer than m_lines.
     QString m_usual = u"\n"_s;
 };
+
+/// Decodes `content` as UTF-8. Returns nothing if an editor could not reproduce its bytes.
+std::optional<QString> losslessText(const QByteArray &content);
 
 } // namespace millrace::ui

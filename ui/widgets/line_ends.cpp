@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/messages/send/line_ends.h"
+#include "ui/widgets/line_ends.h"
 
 #include <QHash>
+#include <QStringDecoder>
 
 #include <algorithm>
 
@@ -73,6 +74,18 @@ QString LineEnds::join(const QStringList &lines) const
             && (at >= lines.size() - behind || old < m_lines.size() - behind);
         text += isKnown ? m_ends[old] : m_usual;
     }
+    return text;
+}
+
+std::optional<QString> losslessText(const QByteArray &content)
+{
+    // A byte order mark or a truncated final character must not be dropped.
+    QStringDecoder decoder(QStringDecoder::Utf8,
+                           QStringDecoder::Flag::Stateless
+                               | QStringDecoder::Flag::ConvertInitialBom);
+    const QString text = decoder.decode(content);
+    if (decoder.hasError() || content.contains('\0'))
+        return std::nullopt;
     return text;
 }
 

@@ -7,8 +7,8 @@
 #include <QWidget>
 
 class QCheckBox;
-class QGridLayout;
 class QLabel;
+class QVBoxLayout;
 
 namespace millrace::ui {
 
@@ -23,21 +23,25 @@ QString filterFor(const ChannelId &channel, const PlannedMessages &messages, con
 void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobScope &scope,
                   const std::function<void(const QString &)> &apply);
 
-/// The part of the Repair and Resend forms that groups a repair's messages by whether the receiver
-/// has them or they are possibly replaced, lets the user choose among the groups, and warns of
-/// outdated messages. For a resend, it lists the fields that differ and the messages that are left
-/// out. No operation can fail. UI thread only.
-class RepairChoices : public QWidget
+/// The part of the Reprocess form that groups the messages by whether the receiver has them, and
+/// lets the user choose among the groups. No operation can fail. UI thread only.
+class ReprocessGroups : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit RepairChoices(const JobScope &scope, QWidget *parent = nullptr);
+    explicit ReprocessGroups(const JobScope &scope, QWidget *parent = nullptr);
 
     /// Shows the figures of `plans`, and keeps the choices.
     void setPlans(const std::vector<ReprocessPlan> &plans);
-    /// Returns whether there is nothing to show.
-    bool isEmpty() const;
+    /// Returns the warnings about the chosen messages, for the form to place below its choices.
+    QWidget *remarks() const { return m_remarks; }
+    /// Checks or unchecks the group of queued messages, without emitting changed().
+    void setWaiting(ReprocessRequest::Waiting waiting);
+    /// Returns whether the messages that have not failed are to be copied.
+    bool includesCopies() const;
+    /// Returns whether that is limited to those whose output would differ.
+    bool copiesOnlyChanged() const;
     /// Puts the choices into the request for one channel.
     void applyTo(ReprocessRequest &request) const;
 
@@ -66,16 +70,22 @@ private:
     {
         QCheckBox *box = nullptr;
         QLabel *count = nullptr;
-        QLabel *explanation = nullptr;
-        std::vector<QWidget *> widgets;
+        QLabel *note = nullptr;
+        QWidget *widget = nullptr;
+        QVBoxLayout *details = nullptr; ///< Indented below the box.
         MessagesByChannel messages;
 
-        void explain(const QString &text);
-        void showCount(); ///< Hides the group if it has no messages.
+        void setNote(const QStringList &lines);
+        void setMessages(MessagesByChannel all); ///< Hides the group if there are none.
     };
 
-    void addGroup(Group &group, const QString &name, const QString &label, QGridLayout *grid,
-                  int row);
+    void addGroup(Group &group, const QString &name, const QString &label, const QString &help);
+    void addReplacedGroup();
+    void addCopyGroup();
+    void createRemarks();
+    void showCopies(const std::vector<ReprocessPlan> &plans);
+    void showRemarks(const std::vector<ReprocessPlan> &plans);
+    void showReplacements();
     void showPossiblyReplaced(const std::vector<ReprocessPlan> &plans);
     /// If `isLeftOut` is not null, the remark gets a link that toggles it.
     QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
@@ -85,7 +95,14 @@ private:
 
     const JobScope m_scope;
     std::map<SendResult, Group> m_groups;
+    Group m_waiting;
     Group m_replaced;
+    Group m_copies;
+    QCheckBox *m_onlyChanged = nullptr;
+    QWidget *m_remarks = nullptr;
+    QStringList m_replacements; ///< See replacementFacts().
+    LinkButton *m_allReplacements = nullptr;
+    bool m_showsAllReplacements = false;
     LinkButton *m_resolveReplaced = nullptr;
     std::vector<ResolveRequest> m_resolutions; ///< What that link asks for.
     Remark m_outdated;

@@ -1,0 +1,600 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messages/browser/reprocess_form.h"
+
+#include "engine/api/message_service.h"
+#include "engine/base/when_ready.h"
+#include "ui/messages/browser/copy_editor.h"
+#include "ui/messages/browser/reprocess_groups.h"
+#include "ui/messages/browser/reprocess_plan_text.h"
+#include "ui/messages/browser/reprocess_ways.h"
+#include "ui/viewer/stage_content.h"
+#include "ui/widgets/drop_down_button.h"
+#include "ui/widgets/mask_switch.h"
+#include "ui/widgets/menu_button.h"
+#include "ui/widgets/pane_header.h"
+#include "ui/widgets/text.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QMenu>
+#include <QScrollArea>
+
+namespace millrace::ui {
+
+ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWidget *parent)
+    : QFrame(parent), m_service(service), m_scope(scope), m_extent(new QComboBox),
+      m_to(new MenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
+      m_groups(new ReprocessGroups(scope)), m_ways(new ReprocessWays(scope)),
+      m_deploysFirst(new QCheckBox), m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
+      m_warning(createPlanLabel(u"jobWarning"_s, Token::Error)),
+      m_start(new QPushButton(tr("Reprocess")))
+{
+    setObjectName(u"reprocessForm"_s);
+    setAccessibleName(tr("Reprocess"));
+    setProperty("helpKeyword", u"Reprocess"_s);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    setFocusProxy(m_extent);
+
+    auto *line = new QFrame;
+    line->setFrameShape(QFrame::HLine);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(new PaneHeader(tr("Reprocess")));
+    column->addWidget(createBody(), 1);
+    column->addWidget(line);
+    column->addLayout(createFooter());
+    fillScopes();
+
+    connect(m_extent, &QComboBox::currentIndexChanged, this, &ReprocessForm::scopeChanged);
+    connect(m_edits, &QCheckBox::clicked, this, &ReprocessForm::editingToggled);
+    connect(m_deploysFirst, &QCheckBox::toggled, this, &ReprocessForm::plan);
+    connect(m_ways, &ReprocessWays::changed, this, &ReprocessForm::plan);
+    connect(m_groups, &ReprocessGroups::changed, this, &ReprocessForm::plan);
+    connect(m_groups, &ReprocessGroups::resolveRequested, this, &ReprocessForm::resolveRequested);
+    connect(m_groups, &ReprocessGroups::filterRequested, this, [this](const QString &filter) {
+        if (!m_scope.filter.isEmpty()) {
+            m_extent->setItemText(m_extent->findData(int(JobScope::Extent::Matching)),
+                                  tr("All of the original search"));
+        }
+        Q_EMIT filterRequested(filter);
+    });
+    connect(m_start, &QPushButton::clicked, this, [this] {
+        if (isEditing())
+            sendCopy();
+        else
+            startJob();
+    });
+    scopeChanged();
+}
+
+QWidget *ReprocessForm::createBody()
+{
+    auto *body = new QWidget;
+    m_body = new QVBoxLayout(body);
+    m_body->setContentsMargins(scaled(14, this), scaled(10, this), scaled(14, this),
+                               scaled(10, this));
+    m_body->setSpacing(scaled(14, this));
+    m_body->addLayout(createScopeRows());
+    m_body->addWidget(m_groups);
+    m_body->addWidget(m_ways);
+    m_body->addWidget(m_groups->remarks());
+    m_body->addStretch();
+
+    auto *area = new QScrollArea;
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setBackgroundRole(QPalette::Base);
+    area->setWidgetResizable(true);
+    area->setWidget(body);
+    return area;
+}
+
+QLayout *ReprocessForm::createScopeRows()
+{
+    m_extent->setObjectName(u"reprocessScope"_s);
+    m_extent->setAccessibleName(tr("Messages"));
+    m_extent->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_to->setObjectName(u"reprocessTo"_s);
+    m_to->setMenu(new QMenu(m_to));
+    m_edits->setObjectName(u"editFirst"_s);
+    m_edits->setToolTip(tr("Sends an edited copy. The original keeps its content."));
+
+    auto *rows = new QFormLayout;
+    rows->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
+    rows->setHorizontalSpacing(scaled(20, this));
+    rows->setVerticalSpacing(scaled(6, this));
+    rows->addRow(tr("Messages"), m_extent);
+    rows->addRow(tr("To"), m_to);
+    rows->setWidget(rows->rowCount(), QFormLayout::FieldRole, m_edits);
+    rows->labelForField(m_extent)->setForegroundRole(QPalette::PlaceholderText);
+    rows->labelForField(m_to)->setForegroundRole(QPalette::PlaceholderText);
+    return rows;
+}
+
+QLayout *ReprocessForm::createFooter()
+{
+    m_deploysFirst->setObjectName(u"deployFirst"_s);
+    m_deploysFirst->setChecked(true);
+    m_deploysFirst->hide();
+    m_warning->hide();
+    m_start->setObjectName(u"jobStart"_s);
+    m_start->setProperty("primary", true);
+    m_start->setAutoDefault(true);
+    auto *cancel = new QPushButton(tr("Cancel"));
+    cancel->setObjectName(u"jobCancel"_s);
+    connect(cancel, &QPushButton::clicked, this, &ReprocessForm::dismiss);
+
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_start);
+    buttons->addWidget(cancel);
+    buttons->addStretch();
+    buttons->addWidget(createOptions());
+
+    auto *footer = new QVBoxLayout;
+    footer->setContentsMargins(m_body->contentsMargins());
+    footer->setSpacing(scaled(8, this));
+    footer->addWidget(m_deploysFirst);
+    footer->addWidget(m_summary);
+    footer->addWidget(m_warning);
+    footer->addLayout(buttons);
+    return footer;
+}
+
+QWidget *ReprocessForm::createOptions()
+{
+    auto *menu = new QMenu(this);
+    m_overwrites = menu->addAction(tr("Overwrite delivered messages instead of copying them"), this,
+                                   &ReprocessForm::plan);
+    m_overwrites->setObjectName(u"overwrite"_s);
+    m_overwrites->setCheckable(true);
+    menu->addSeparator();
+    menu->addAction(tr("Earlier jobs"), this, &ReprocessForm::earlierJobsRequested);
+
+    auto *button = new DropDownButton(tr("Reprocess"), menu, nullptr);
+    button->setObjectName(u"reprocessOptions"_s);
+    button->setChoice(tr("Options"));
+    return button;
+}
+
+void ReprocessForm::fillScopes()
+{
+    using Extent = JobScope::Extent;
+    const auto offer = [this](Extent each) { m_extent->addItem(m_scope.label(each), int(each)); };
+    if (!m_scope.selected.empty())
+        offer(Extent::Selected);
+    offer(Extent::Matching);
+    if (m_scope.sameCause)
+        offer(Extent::SameCause);
+
+    if (m_scope.selected.empty())
+        m_extent->setCurrentIndex(m_extent->count() - 1);
+    else if (m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
+        m_extent->setCurrentIndex(m_extent->findData(int(Extent::Matching)));
+}
+
+void ReprocessForm::setSameCause(const MessageQuery &query)
+{
+    if (m_scope.replaceSameCause(query) && extent() == JobScope::Extent::SameCause)
+        scopeChanged();
+}
+
+// What the user has decided for some messages need not be right for others.
+void ReprocessForm::scopeChanged()
+{
+    const std::vector<MessageSelection> before = std::exchange(m_selections,
+                                                               m_scope.seenSelections(extent()));
+    const auto channelOf = [](const MessageSelection &each) { return each.query.channelId; };
+    if (!std::ranges::equal(before, m_selections, {}, channelOf, channelOf))
+        fillDestinations();
+
+    const bool isOne = onlyMessage() > 0;
+    m_edits->setVisible(isOne);
+    m_groups->setWaiting(isOne && m_scope.isSelectionOnlyWaiting
+                             ? ReprocessRequest::Waiting::Include
+                             : ReprocessRequest::Waiting::LeaveOut);
+    m_ways->forgetChoice();
+    plan();
+}
+
+void ReprocessForm::fillDestinations()
+{
+    QMenu *menu = m_to->menu();
+    menu->clear();
+    m_destinations.reset();
+    const auto takeChoice = [this, menu] {
+        m_destinations.emplace();
+        for (const QAction *action : menu->actions()) {
+            if (action->isChecked())
+                m_destinations->push_back(action->data().toInt());
+        }
+        if (!isEditing() && std::ssize(*m_destinations) == menu->actions().size())
+            m_destinations.reset();
+        plan();
+    };
+
+    // The destinations of one channel say nothing about those of another.
+    const JobChannel channel = m_selections.size() == 1
+        ? m_scope.channel(m_selections.front().query.channelId)
+        : JobChannel();
+    for (const auto &[id, destination] : channel.destinations) {
+        QAction *action = menu->addAction(QString(destination.name).replace(u'&', u"&&"_s), this,
+                                          takeChoice);
+        action->setObjectName(u"destination%1"_s.arg(id));
+        action->setData(id);
+        action->setCheckable(true);
+    }
+    m_to->setEnabled(!menu->isEmpty());
+    showDestinations();
+}
+
+void ReprocessForm::showDestinations()
+{
+    const auto isIncluded = [this](MetaDataId id) {
+        if (m_destinations)
+            return std::ranges::count(*m_destinations, id) > 0;
+        return !isEditing() || m_plans.front().sends.contains(id);
+    };
+
+    QStringList names;
+    const QList<QAction *> actions = m_to->menu()->actions();
+    for (QAction *action : actions) {
+        action->setChecked(isIncluded(action->data().toInt()));
+        if (action->isChecked())
+            names += action->text();
+    }
+
+    if (names.size() == actions.size())
+        names = {tr("All destinations")};
+    else if (names.isEmpty())
+        names = {tr("No destination")};
+    m_to->setText(fontMetrics().elidedText(names.join(u", "_s), Qt::ElideRight, scaled(240, this)));
+}
+
+bool ReprocessForm::isEditing() const
+{
+    return m_edits->isChecked();
+}
+
+void ReprocessForm::editingToggled()
+{
+    m_extent->setEnabled(!isEditing());
+    if (m_editor)
+        m_editorCover->setVisible(isEditing());
+    plan();
+}
+
+void ReprocessForm::loadOriginal()
+{
+    const auto loaded = [this, ticket = m_latestPlan.current()](const Result<Message> &message) {
+        if (ticket.isStale())
+            return;
+        if (!message)
+            return m_summary->setText(message.error().message);
+        const ConnectorMessage *source = findConnector(*message, sourceMetaDataId);
+        if (!source || !source->raw)
+            return m_summary->setText(tr("The raw content of this message is not stored."));
+
+        m_editor = new CopyEditor(message->messageId, *source);
+        m_editorCover = coveredWhileMasked(m_editor);
+        m_body->insertWidget(m_body->indexOf(m_groups), m_editorCover, 1);
+        m_editorCover->show();
+        if (!isMaskOn())
+            m_editor->setFocus(Qt::OtherFocusReason);
+        plan();
+    };
+    whenReady(this, m_service.loadMessage(m_selections.front().query.channelId, onlyMessage()),
+              loaded);
+}
+
+JobScope::Extent ReprocessForm::extent() const
+{
+    return JobScope::Extent(m_extent->currentData().toInt());
+}
+
+MessageId ReprocessForm::onlyMessage() const
+{
+    const bool isOnlyMatch = extent() == JobScope::Extent::Matching && m_selections.size() == 1
+        && m_scope.isCounted && m_scope.found == 1 && m_scope.isSelectionAutomatic;
+    const bool isSelection = extent() == JobScope::Extent::Selected || isOnlyMatch;
+    return isSelection && m_scope.selectedCount() == 1 ? m_scope.selected.begin()->second.front()
+                                                       : 0;
+}
+
+ReprocessRequest ReprocessForm::requestFor(const MessageSelection &messages) const
+{
+    ReprocessRequest request{messages, m_destinations};
+    request.recipients = ReprocessRequest::Recipients::Undelivered;
+    if (m_deploysFirst->isChecked())
+        request.plannedVersion = ReprocessRequest::Version::Saved;
+    request.way = m_ways->chosen();
+    if (m_destinations || m_ways->restrictedChannels().contains(messages.query.channelId))
+        request.followers = m_ways->followersIn(messages.query.channelId);
+    m_groups->applyTo(request);
+    return request;
+}
+
+std::vector<ReprocessRequest> ReprocessForm::requests() const
+{
+    if (isEditing()) {
+        ReprocessRequest edited = requestFor(
+            m_scope.selections(JobScope::Extent::Selected).front());
+        edited.recipients = ReprocessRequest::Recipients::Edited;
+        edited.waiting = ReprocessRequest::Waiting::Include;
+        edited.way.reset();
+        return {edited};
+    }
+
+    std::vector<ReprocessRequest> all;
+    std::set<ChannelId> laterChannels = m_ways->restrictedChannels();
+    for (const MessageSelection &messages : m_selections) {
+        all.push_back(requestFor(messages));
+        laterChannels.erase(messages.query.channelId);
+    }
+
+    // The engine finds the failures in later channels. These requests only name their followers.
+    for (const ChannelId &id : laterChannels) {
+        MessageSelection none{{}, std::vector<MessageId>()};
+        none.query.channelId = id;
+        all.emplace_back(requestFor(none)).destinations.reset();
+    }
+    if (!m_groups->includesCopies())
+        return all;
+
+    for (const MessageSelection &messages : m_selections) {
+        ReprocessRequest &copies = all.emplace_back(copiesBeside(requestFor(messages)));
+        if (m_groups->copiesOnlyChanged())
+            copies.recipients = ReprocessRequest::Recipients::Changed;
+        if (m_overwrites->isChecked())
+            copies.target = ReprocessRequest::Target::Overwrite;
+    }
+    return all;
+}
+
+std::set<ChannelId> ReprocessForm::affectedChannels() const
+{
+    std::set<ChannelId> ids;
+    for (const ReprocessPlan &each : m_plans) {
+        if (each.messages > 0)
+            ids.insert(each.channelId);
+    }
+    if (ids.empty() && m_selections.size() == 1)
+        ids.insert(m_selections.front().query.channelId);
+    return ids;
+}
+
+std::vector<ChannelId> ReprocessForm::changedChannels() const
+{
+    std::vector<ChannelId> ids;
+    for (const ChannelId &id : affectedChannels()) {
+        const JobChannel channel = m_scope.channel(id);
+        if (channel.isRunning && (channel.isOutdated || channel.hasUnsavedEdits))
+            ids.push_back(id);
+    }
+    return ids;
+}
+
+// A channel that was edited after the plan was shown must not be deployed unannounced.
+std::vector<ChannelId> ReprocessForm::channelsToDeploy() const
+{
+    const bool deploys = !m_deploysFirst->isHidden() && m_deploysFirst->isChecked();
+    return deploys ? changedChannels() : std::vector<ChannelId>();
+}
+
+bool ReprocessForm::hasUnsavedEdits(const std::vector<ChannelId> &channels) const
+{
+    return std::ranges::any_of(
+        channels, [this](const ChannelId &id) { return m_scope.channel(id).hasUnsavedEdits; });
+}
+
+void ReprocessForm::plan()
+{
+    requestPlans([this] {
+        // The focus has been waiting at the scope, unless the user has moved on.
+        if (std::exchange(m_awaitsFirstPlan, false) && m_start->isEnabled() && m_extent->hasFocus())
+            m_start->setFocus(Qt::OtherFocusReason);
+    });
+}
+
+void ReprocessForm::requestPlans(const std::function<void()> &arrived)
+{
+    m_planning.cancel();
+    m_latestPlan.discard();
+    if (m_start->hasFocus()) // It would move on to Cancel.
+        m_summary->setFocus(Qt::OtherFocusReason);
+    m_start->setEnabled(false);
+    m_summary->setText(tr("Finding out what would go where…"));
+    m_overwrites->setEnabled(m_groups->includesCopies() && !isEditing());
+    if (isEditing() && !m_editor)
+        return loadOriginal();
+
+    m_planning = m_service.planReprocess(requests());
+    whenReady(this, m_planning,
+              [this, arrived,
+               ticket = m_latestPlan.current()](const Result<std::vector<ReprocessPlan>> &plans) {
+                  if (ticket.isStale())
+                      return;
+                  if (!plans)
+                      return m_summary->setText(plans.error().message);
+                  m_plans = *plans;
+                  showPlans();
+                  arrived();
+              });
+}
+
+void ReprocessForm::showPlans()
+{
+    const std::vector<ChannelId> changed = changedChannels();
+    m_deploysFirst->setText(hasUnsavedEdits(changed) ? tr("Save and deploy the changes first")
+                                                     : tr("Deploy the saved version first"));
+    m_deploysFirst->setHidden(changed.empty());
+
+    const bool wasForStoredContent = !isEditing()
+        && m_ways->chosen() == ReprocessWay::StoredContent;
+    m_ways->setPlans(m_plans,
+                     hasUnsavedEdits(channelsToDeploy())
+                         ? ReprocessWays::UnsavedEdits::DeployedFirst
+                         : ReprocessWays::UnsavedEdits::None);
+    if (wasForStoredContent && !m_ways->chosen())
+        return plan();
+
+    m_groups->setPlans(m_plans);
+    showDestinations();
+    const QString missing = missingStep();
+    m_summary->setText(missing.isEmpty() ? summary() : missing);
+    m_warning->setText(reprocessPlanWarning(m_plans));
+    m_warning->setHidden(m_warning->text().isEmpty());
+
+    const bool hasWork = std::ranges::any_of(
+        m_plans, [](const ReprocessPlan &each) { return each.messages > 0; });
+    m_start->setText(hasWork ? startText() : tr("Reprocess"));
+    m_start->setEnabled(hasWork && missing.isEmpty());
+}
+
+QString ReprocessForm::missingStep() const
+{
+    if (m_destinations && m_destinations->empty())
+        return tr("Select at least one destination.");
+    if (isEditing())
+        return {};
+    if (m_groups->copiesOnlyChanged() && hasUnsavedEdits(channelsToDeploy()))
+        return tr("Save the changes first. Only a saved version can be compared.");
+    return m_ways->way() ? QString() : tr("Choose how the failed messages are sent again.");
+}
+
+QString ReprocessForm::summary() const
+{
+    QStringList lines{reprocessPlanText(m_plans, m_scope)};
+    if (isEditing()) {
+        for (const auto &[id, count] : m_plans.front().keptPlaces) {
+            lines += tr("The edited copy takes the original's place in the queue of “%1”.")
+                         .arg(m_scope.destinationName(m_plans.front().channelId, id));
+        }
+        lines += scriptFacts(m_plans, m_scope);
+    }
+    if (m_overwrites->isEnabled() && m_overwrites->isChecked()) {
+        lines += tr("No copies are made. The previous results of the delivered messages are "
+                    "permanently replaced.");
+    }
+
+    lines += laterChannelNotes();
+    for (const ChannelId &id : affectedChannels()) {
+        const JobChannel channel = m_scope.channel(id);
+        if (!channel.isRunning)
+            lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
+    }
+
+    for (const ChannelId &id : changedChannels()) {
+        const QString text = m_deploysFirst->isChecked()
+            ? tr("“%1” is deployed again, so new messages get its changes too.")
+            : tr("“%1” runs as it was deployed, without the changes.");
+        lines += text.arg(m_scope.channel(id).config.name);
+    }
+    return lines.join(u'\n');
+}
+
+QStringList ReprocessForm::laterChannelNotes() const
+{
+    QStringList notes;
+    for (const ReprocessPlan &each : m_plans) {
+        const bool isLater = std::ranges::none_of(
+            m_selections, [&each](const MessageSelection &chosen) {
+                return chosen.query.channelId == each.channelId;
+            });
+        if (isLater && each.messages > 0) {
+            notes += tr("“%1” reprocesses what it has received. Only a copy gets a change that was "
+                        "made before that channel.")
+                         .arg(m_scope.channel(each.channelId).config.name);
+        }
+        if (each.skippedBehindRoute > 0) {
+            notes += tr("For messages that have failed in a later channel (%1), the filtered "
+                        "destinations and the postprocessor of “%2” do not run again.")
+                         .arg(grouped(each.skippedBehindRoute),
+                              m_scope.channel(each.channelId).config.name);
+        }
+    }
+    return notes;
+}
+
+QString ReprocessForm::startText() const
+{
+    if (const MessageId id = onlyMessage())
+        return tr("Reprocess message %1").arg(grouped(id));
+
+    qint64 failures = 0;
+    qint64 copies = 0;
+    for (const ReprocessPlan &each : m_plans)
+        (each.isRepair ? failures : copies) += each.messages;
+
+    // A message with several destinations can count as both.
+    if (failures > 0 && copies > 0)
+        return tr("Reprocess %1 + %2 messages").arg(grouped(failures), grouped(copies));
+    return failures + copies == 1 ? tr("Reprocess 1 message")
+                                  : tr("Reprocess %1 messages").arg(grouped(failures + copies));
+}
+
+// Closes the form immediately, so that pressing Enter twice cannot start two jobs.
+void ReprocessForm::startJob()
+{
+    std::vector<ReprocessRequest> all = requests();
+    for (ReprocessRequest &request : all)
+        request.way = m_ways->way();
+
+    const std::vector<ChannelId> toDeploy = channelsToDeploy();
+    dismiss();
+    Q_EMIT reprocessRequested(all, toDeploy);
+}
+
+// A queue may have delivered the original while the user was editing.
+void ReprocessForm::sendCopy()
+{
+    requestPlans([this, shown = m_plans.front()] {
+        const ReprocessPlan &now = m_plans.front();
+        const bool isAsShown = now.messages == shown.messages && now.sends == shown.sends
+            && now.repeats == shown.repeats && now.keptPlaces == shown.keptPlaces
+            && now.outdated.count == shown.outdated.count;
+        if (!isAsShown) {
+            m_summary->setText(tr("Not sent, because the state of the original has changed. Check "
+                                  "the new plan:")
+                               + u'\n' + m_summary->text());
+            return;
+        }
+
+        RawMessage copy = m_editor->message();
+        if (copy.content.isEmpty())
+            return m_summary->setText(tr("Not sent, because the content is empty."));
+        copy.destinationIds.emplace();
+        for (const auto &[id, count] : now.sends)
+            copy.destinationIds->push_back(id);
+        Q_EMIT sendRequested(now.channelId, copy, channelsToDeploy());
+    });
+}
+
+void ReprocessForm::dismiss()
+{
+    if (isHidden())
+        return;
+    m_planning.cancel();
+    m_latestPlan.discard();
+    hide();
+    Q_EMIT dismissed();
+}
+
+void ReprocessForm::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        dismiss();
+    else if (event->key() == Qt::Key_Return && event->modifiers() == Qt::ControlModifier)
+        m_start->click();
+    else
+        QFrame::keyPressEvent(event);
+}
+
+} // namespace millrace::ui
+
+#include "moc_reprocess_form.cpp"

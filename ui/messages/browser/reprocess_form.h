@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/latest_request.h"
+#include "engine/base/result.h"
+#include "engine/model/message_jobs.h"
+#include "ui/messages/browser/job_scope.h"
+
+#include <QFrame>
+#include <QFuture>
+
+class QCheckBox;
+class QComboBox;
+class QLabel;
+class QPushButton;
+class QVBoxLayout;
+
+namespace millrace {
+class MessageService;
+}
+
+namespace millrace::ui {
+
+class CopyEditor;
+class ReprocessGroups;
+class ReprocessWays;
+
+/// The form beside the Message Browser in which the user sends stored messages again.
+///
+/// It keeps the scope that it was created with, and makes a new plan after each choice. It can be
+/// submitted only while it shows that plan; an error appears in the plan's place. The form changes
+/// nothing itself: MessageActions carries out its requests. UI thread only.
+class ReprocessForm : public QFrame
+{
+    Q_OBJECT
+
+public:
+    /// `service` must outlive this object.
+    ReprocessForm(MessageService &service, const JobScope &scope, QWidget *parent = nullptr);
+    ~ReprocessForm() override { m_planning.cancel(); }
+
+    /// Returns whether the user is editing a copy, which closing the form would discard.
+    bool isEditing() const;
+    /// Replaces JobScope::sameCause, if the form offers it.
+    void setSameCause(const MessageQuery &query);
+    /// Makes a new plan, as is needed when messages or channels have changed.
+    void plan();
+    /// Hides the form and emits dismissed().
+    void dismiss();
+
+Q_SIGNALS:
+    /// The user wants the channels `toDeploy` saved and deployed, and then `requests` run.
+    void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests,
+                            const std::vector<millrace::ChannelId> &toDeploy);
+    /// Likewise for an edited copy. The form stays open, so that an error does not lose the edit.
+    void sendRequested(const millrace::ChannelId &channel, const millrace::RawMessage &copy,
+                       const std::vector<millrace::ChannelId> &toDeploy);
+    void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
+    /// The user wants the list to show some of the messages of the plan.
+    void filterRequested(const QString &filter);
+    void earlierJobsRequested();
+    void dismissed();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    QWidget *createBody();
+    QLayout *createScopeRows();
+    QLayout *createFooter();
+    QWidget *createOptions();
+    void fillScopes();
+    void scopeChanged();
+    void fillDestinations();
+    void showDestinations();
+    void editingToggled();
+    void loadOriginal();
+
+    JobScope::Extent extent() const;
+    /// Returns the ID of the message in scope, or 0 unless there is exactly one.
+    MessageId onlyMessage() const;
+    ReprocessRequest requestFor(const MessageSelection &messages) const;
+    std::vector<ReprocessRequest> requests() const;
+    std::set<ChannelId> affectedChannels() const;
+    std::vector<ChannelId> changedChannels() const;
+    std::vector<ChannelId> channelsToDeploy() const;
+    bool hasUnsavedEdits(const std::vector<ChannelId> &channels) const;
+
+    void requestPlans(const std::function<void()> &arrived);
+    void showPlans();
+    /// Returns what the user has to do before the form can be submitted, or an empty string.
+    QString missingStep() const;
+    QString summary() const;
+    QStringList laterChannelNotes() const;
+    QString startText() const;
+    void startJob();
+    void sendCopy();
+
+    MessageService &m_service;
+    JobScope m_scope;
+    std::vector<MessageSelection> m_selections; ///< One for each channel.
+    std::optional<std::vector<MetaDataId>> m_destinations; ///< Unset until the user chooses some.
+    QFuture<Result<std::vector<ReprocessPlan>>> m_planning;
+    LatestRequest m_latestPlan;
+    std::vector<ReprocessPlan> m_plans;
+    bool m_awaitsFirstPlan = true;
+
+    QComboBox *m_extent;
+    QPushButton *m_to;
+    QCheckBox *m_edits;
+    ReprocessGroups *m_groups;
+    ReprocessWays *m_ways;
+    QCheckBox *m_deploysFirst;
+    QLabel *m_summary;
+    QLabel *m_warning;
+    QPushButton *m_start;
+    QAction *m_overwrites = nullptr;
+    QVBoxLayout *m_body = nullptr;
+    CopyEditor *m_editor = nullptr; ///< Null until the original has been loaded.
+    QWidget *m_editorCover = nullptr; ///< Holds m_editor, and hides it while Mask is on.
+};
+
+} // namespace millrace::ui
