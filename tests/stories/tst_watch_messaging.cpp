@@ -11,6 +11,7 @@
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/row_table.h"
+#include "ui/dashboard/attention_list.h"
 #include "ui/document/channel_edits.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/monitor/queues_panel.h"
@@ -125,8 +126,9 @@ private Q_SLOTS:
         QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
                  QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
         QVERIFY(window.open(u"dashboard"_s));
-        QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
-                          list->visualRect(list->model()->index(0, 4)).center());
+        QTest::mouseClick(
+            list->viewport(), Qt::LeftButton, {},
+            list->visualRect(list->model()->index(0, AttentionList::Action)).center());
         QVERIFY(waitForIdle());
         QCOMPARE(ui::test::pathOf(window->pages()->current()->location()),
                  QStringList{u"outbound"_s});

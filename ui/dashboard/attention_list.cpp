@@ -93,7 +93,8 @@ NavigationTarget messagesOf(const AttentionItem &item)
             + connectorTerm(*item.metaDataId,
                             item.connectorName.startsWith(u'#') ? QString() : item.connectorName);
     }
-    return {PageId::Messages, item.channelId, MessagesPlace{filter}};
+    return {PageId::Messages, item.channelId,
+            MessagesPlace{.filter = filter, .message = item.firstWaiting}};
 }
 
 bool isConnectorStopped(const ChannelSnapshot &channel, std::optional<MetaDataId> id)
@@ -120,7 +121,8 @@ AttentionList::AttentionList(const ChannelList &channels, ChannelCommands &comma
     m_count = header->addText();
     m_table->setObjectName(u"dashboardAttention"_s);
     m_table->setAccessibleName(header->title()->text());
-    m_table->setHeaderLabels({tr("Place"), tr("Reason"), tr("Time"), tr("Messages"), tr("Action")});
+    m_table->setHeaderLabels(
+        {tr("Place"), tr("Reason"), tr("Time"), tr("Messages"), tr("First message"), tr("Action")});
     m_table->setHeaderHidden(true);
     m_table->header()->setStretchLastSection(false);
     m_table->header()->setMinimumSectionSize(0);
@@ -276,7 +278,7 @@ void AttentionList::activate(int row, int column)
     const AttentionItem item = m_items[size_t(row)];
     if (column == Action)
         remedyFor(item).run();
-    else if (column == HowMany && !howManyText(item).isEmpty())
+    else if (item.firstWaiting > 0 || (column == HowMany && !howManyText(item).isEmpty()))
         Q_EMIT navigationRequested(messagesOf(item));
 }
 
@@ -293,8 +295,9 @@ void AttentionList::refresh()
             line = added.emplace_back(new QTreeWidgetItem);
             line->setData(What, BoldRole, true);
             line->setData(When, TextColorTokenRole, int(Token::Text2));
+            line->setData(FirstMessage, TextColorTokenRole, int(Token::Accent));
             line->setData(Action, TextColorTokenRole, int(Token::Accent));
-            for (const int column : {HowMany, Action})
+            for (const int column : {HowMany, FirstMessage, Action})
                 line->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
         }
         const AttentionItem &item = m_items[size_t(row)];
@@ -302,6 +305,7 @@ void AttentionList::refresh()
         line->setText(Why, whyText(item));
         line->setText(When, whenText(item));
         line->setText(HowMany, howManyText(item));
+        line->setText(FirstMessage, item.firstWaiting > 0 ? tr("Show the first") : QString());
         line->setText(Action, remedyFor(item).text);
         line->setData(HowMany, TextColorTokenRole,
                       int(item.failed > 0 ? Token::Error : Token::Warning));
@@ -311,6 +315,10 @@ void AttentionList::refresh()
     }
 
     m_table->addTopLevelItems(added);
+    m_table->setColumnHidden(FirstMessage,
+                             std::ranges::none_of(m_items, [](const AttentionItem &item) {
+                                 return item.firstWaiting > 0;
+                             }));
     fit();
 }
 
@@ -324,7 +332,7 @@ void AttentionList::fit()
     const int fitting = std::max(2, parentWidget()->height() * 2 / 5 / rowHeight - 1);
     m_table->setFixedHeight(rowHeight * std::min(int(m_items.size()), fitting) + scaled(2, this));
     m_table->header()->setResizeContentsPrecision(2 * fitting);
-    for (const int column : {What, When, HowMany, Action})
+    for (const int column : {What, When, HowMany, FirstMessage, Action})
         m_table->setColumnWidth(
             column, std::min(view->sizeHintForColumn(column) + scaled(12, this), width() / 3));
 }

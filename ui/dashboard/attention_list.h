@@ -23,7 +23,7 @@ class AttentionList : public QWidget
     Q_OBJECT
 
 public:
-    enum Column { What, Why, When, HowMany, Action, ColumnCount };
+    enum Column { What, Why, When, HowMany, FirstMessage, Action, ColumnCount };
 
     /// `channels` and `commands` must outlive this object.
     AttentionList(const ChannelList &channels, ChannelCommands &commands, QWidget *parent);

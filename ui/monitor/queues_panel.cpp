@@ -53,10 +53,10 @@ QString queueOutlook(const QueueState &queue)
         sentences
             << (queue.refusalsLeft == 1
                     ? QueuesPanel::tr(
-                          "Message %1 fails at its next refusal, and can then be repaired.")
+                          "Message %1 fails at its next refusal, and can then be reprocessed.")
                           .arg(message)
                     : QueuesPanel::tr(
-                          "Message %1 fails after %2 more refusals, and can then be repaired.")
+                          "Message %1 fails after %2 more refusals, and can then be reprocessed.")
                           .arg(message, grouped(queue.refusalsLeft)));
         sentences << QueuesPanel::tr("An outage does not count.");
     }
@@ -218,6 +218,10 @@ void QueuesPanel::showQueues()
         if (!connector)
             continue;
         const bool isSource = queue.metaDataId == sourceMetaDataId;
+        NavigationTarget messages = targetForMessages(
+            queue.channelId, isSource ? MessageStatus::Received : MessageStatus::Queued,
+            queue.metaDataId, connector->name);
+        std::get<MessagesPlace>(messages.place).message = queue.oldest;
         rows.push_back(
             {queueKey(queue),
              {m_channels.name(queue.channelId), connectorLabel(queue.metaDataId, connector->name),
@@ -226,9 +230,7 @@ void QueuesPanel::showQueues()
               isSource ? QString() : grouped(queue.attempts),
               nextAttemptText(queue, *connector, now),
               m_isMasked && !isSource ? tr("Hidden by Mask") : errorReason(queue.lastError)},
-             targetForMessages(queue.channelId,
-                               isSource ? MessageStatus::Received : MessageStatus::Queued,
-                               queue.metaDataId, connector->name)});
+             messages});
     }
 
     for (const UndeliveredItem &item : m_undelivered.work().items) {

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A receiver refuses one date of birth, and the other messages wait behind that one.
+#include "engine/base/literals.h"
+#include "tests/stories/simulated_user.h"
+#include "tests/support/http_peer.h"
+#include "tests/support/idle.h"
+#include "tests/support/need.h"
+#include "tests/support/relay_channel.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/dashboard/attention_list.h"
+#include "ui/messages/browser/message_browser.h"
+#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/messages_page.h"
+
+#include <QAbstractButton>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QTreeWidget>
+
+namespace tst_free_a_queue {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+namespace {
+
+const QByteArray wrongDate = "19701301";
+
+QByteArray admission(int number, const QByteArray &born = "19700113")
+{
+    const QByteArray id = QByteArray::number(number);
+    return "MSH|^~\\&|ADT|H|EHR|H|20260102||ADT^A01|N" + id + "|P|2.5\rPID|1||P" + id
+        + "||Sampleson^Robin||" + born + "|F\r";
+}
+
+QByteArrayList admissions(int first, int last)
+{
+    QByteArrayList all;
+    for (int number = first; number <= last; ++number)
+        all += admission(number);
+    return all;
+}
+
+ChannelConfig queuedChannel(const QByteArray &url)
+{
+    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/http_sender_requests/channel.xml"));
+    if (!file.open(QIODevice::ReadOnly))
+        qFatal("%s", qPrintable(file.errorString()));
+    PropertyTree sender = *need(authoring::readElement(file.readAll()))
+                               .find("destinationConnectors/connector/properties");
+    sender.set("host", url);
+    sender.set("content", "${message.rawData}");
+    sender.set("destinationConnectorProperties/queueEnabled", "true");
+    sender.set("destinationConnectorProperties/retryIntervalMillis", "3600000");
+
+    PropertyTree document = RelayChannel{"Admissions"}.config().document;
+    PropertyTree &destination = *document.find("destinationConnectors/connector");
+    destination.set("name", "EHR");
+    destination.set("transportName", "HTTP Sender");
+    *destination.find("properties") = sender;
+    return need(authoring::readChannel(document));
+}
+
+} // namespace
+
+class tst_FreeAQueue : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void correctsTheFirstMessageInSixActions_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::newRow("short queue") << 20;
+        QTest::newRow("longer than a page of the list") << 230;
+    }
+
+    void correctsTheFirstMessageInSixActions()
+    {
+        QFETCH(int, count);
+        block(count);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            !m_person->cell("dashboardAttention", u"Admissions › EHR"_s, u"First message"_s)
+                 .isEmpty(),
+            pollTimeoutMs);
+        auto *list = m_person->see<QTreeWidget>("dashboardAttention");
+        m_person->keepScreen("queue-1-dashboard");
+        QVERIFY(
+            m_person->clickItem(list, list->model()->index(0, AttentionList::FirstMessage))); // 1
+        QVERIFY(waitForIdle());
+        QCOMPARE(browser()->shownMessage(), MessageId(1));
+        QVERIFY(m_person->click("reprocess")); // 2
+        QVERIFY(waitForIdle() && isChecked("group-waiting"));
+        m_person->keepScreen("queue-2-form");
+        QVERIFY(m_person->click("editFirst")); // 3
+
+        auto *editor = m_person->see<QPlainTextEdit>("copyText");
+        QVERIFY(editor);
+        QTextCursor date = editor->document()->find(QString::fromLatin1(wrongDate));
+        date.setPosition(date.selectionStart() + 2);
+        QTest::mouseDClick(editor->viewport(), Qt::LeftButton, {},
+                           editor->cursorRect(date).center()); // 4
+        m_person->type(u"19700113"_s); // 5
+        m_person->keepScreen("queue-3-edited");
+        QVERIFY2(text("jobMeaning").contains(u"takes the original's place"),
+                 qPrintable(text("jobMeaning")));
+        QCOMPARE(m_receiver->requests().size(), 1);
+        QVERIFY(m_person->click("jobStart")); // 6
+
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        QCOMPARE(accepted(), admissions(1, count));
+        QVERIFY(waitForIdle() && !m_person->find("reprocessForm"));
+        m_person->keepScreen("queue-4-done");
+    }
+
+    void takesItOutAndChoosesAWay()
+    {
+        block(4);
+        QVERIFY(openFromQueues());
+        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Take out of queue…"_s}));
+        QCOMPARE(
+            text("jobOvertaking"),
+            u"Takes 1 message out of the queue of “EHR”. Later messages that will overtake: 3."_s);
+        m_person->keepScreen("queue-5-take-out");
+        QCOMPARE(accepted(), QByteArrayList());
+        QVERIFY(m_person->click("jobStart"));
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        QCOMPARE(accepted(), admissions(2, 4));
+
+        browser()->setFilterText(u"id:1..4"_s);
+        QVERIFY(m_person->click("reprocess") && waitForIdle());
+        QVERIFY(isChecked("stored-content") && !isChecked("group-delivered"));
+        QVERIFY(!browser()->findChild<QAction *>(u"messages.takeOut"_s)->isEnabled());
+
+        // After an edit of the channel, that preselection must not pass for the user's choice.
+        PropertyTree document = need(engine().channels().channelConfig(m_id)).document;
+        document.set("preprocessingScript", "return message.replace('19701301', '19700113');");
+        need(await(engine().channels().saveChannel(need(authoring::readChannel(document)),
+                                                   Unconditional())));
+        QVERIFY(m_person->click("group-delivered") && waitForIdle());
+        QVERIFY(!isChecked("stored-content") && !isChecked("process-again"));
+        QVERIFY(!m_person->find("jobStart")->isEnabled());
+        QCOMPARE(text("storedContentFacts"), u"It was made before the channel was edited."_s);
+        m_person->keepScreen("queue-6-choice");
+
+        // Neither Show nor reading a message changes the scope.
+        QVERIFY(m_person->click("process-again") && m_person->click("show-delivered")
+                && waitForIdle());
+        QVERIFY(m_person->clickItem(browser()->table(), browser()->table()->model()->index(1, 1)));
+        QVERIFY(waitForIdle());
+        QCOMPARE(browser()->shownMessage(), MessageId(3));
+        QVERIFY(m_person->click("jobStart"));
+        QTRY_COMPARE_WITH_TIMEOUT(accepted(), admissions(2, 4) + admissions(1, 4), pollTimeoutMs);
+    }
+
+    void resolvesIt()
+    {
+        block(3);
+        QVERIFY(openFromQueues());
+        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Mark as resolved…"_s}));
+        QVERIFY(text("jobOvertaking").endsWith(u"overtake: 2."));
+        QVERIFY(m_person->write("jobNote", u"Phoned"_s) && m_person->click("jobStart"));
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        QCOMPARE(accepted(), admissions(2, 3));
+        QVERIFY(waitForIdle());
+        QCOMPARE(need(await(engine().messages().loadMessage(m_id, 1))).outcome(),
+                 MessageOutcome::Resolved);
+    }
+
+    void asksAgainIfTheOriginalHasLeftTheQueue()
+    {
+        block(2);
+        QVERIFY(openFromQueues() && m_person->click("reprocess") && m_person->click("editFirst"));
+        QVERIFY(waitForIdle());
+        TakeOutRequest request{{{}, std::vector<MessageId>{1}}};
+        request.messages.query.channelId = m_id;
+        need(await(engine().messages().takeOutOfQueue(request)));
+
+        QVERIFY(m_person->click("jobStart"));
+        QVERIFY(text("jobMeaning").startsWith(u"Not sent"));
+        QVERIFY(!await(engine().messages().loadMessage(m_id, 3)));
+    }
+
+    void cleanup()
+    {
+        m_person.reset();
+        m_workspace.reset();
+        m_receiver.reset();
+    }
+
+private:
+    void block(int count)
+    {
+        m_receiver = std::make_unique<HttpPeer>([](const HttpPeer::Request &request) {
+            return request.body.contains(wrongDate)
+                ? HttpPeer::reply("422 Unprocessable Content", {}, "PID-7 is not a date")
+                : HttpPeer::reply("200 OK", {}, {});
+        });
+        m_workspace = std::make_unique<Workspace>();
+        need(await(
+            engine().channels().saveChannel(queuedChannel(m_receiver->url()), Unconditional())));
+        need(await(engine().deployment().apply(ChannelAction::Deploy, m_id)));
+        for (int number = 1; number <= count; ++number) {
+            RawMessage message;
+            message.content = number == 1 ? admission(1, wrongDate) : admission(number);
+            need(engine().messages().send(m_id, message).result());
+        }
+
+        m_person = std::make_unique<SimulatedUser>(engine());
+        m_person->window()->resize(askedSize({1280, 720}));
+        m_person->window()->navigateTo({PageId::Dashboard});
+        QTRY_COMPARE_WITH_TIMEOUT(need(engine().monitor().queues().result()).at(0).attempts, 1,
+                                  pollTimeoutMs);
+    }
+
+    bool openFromQueues()
+    {
+        m_person->window()->navigateTo({PageId::Queues});
+        return m_person->click("tool.queue.show") && waitForIdle()
+            && browser()->shownMessage() == 1;
+    }
+
+    QByteArrayList accepted() const
+    {
+        QByteArrayList bodies;
+        for (const HttpPeer::Request &request : m_receiver->requests()) {
+            if (!request.body.contains(wrongDate))
+                bodies += request.body;
+        }
+        return bodies;
+    }
+
+    QString text(const char *name) const
+    {
+        const auto *label = m_person->see<QLabel>(name);
+        return label ? label->text() : QString();
+    }
+
+    bool isChecked(const char *name) const
+    {
+        const auto *button = m_person->find<QAbstractButton>(name);
+        return button && button->isChecked();
+    }
+
+    bool isQueueEmpty() const { return need(engine().monitor().queues().result()).empty(); }
+    Engine &engine() const { return m_workspace->engine(); }
+    MessageBrowser *browser() const
+    {
+        return qobject_cast<MessagesPage *>(m_person->page())->browser();
+    }
+
+    const ChannelId m_id = u"Admissions"_s;
+    std::unique_ptr<HttpPeer> m_receiver;
+    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<SimulatedUser> m_person;
+};
+
+MILLRACE_GUI_TEST(tst_FreeAQueue)
+
+} // namespace tst_free_a_queue
+
+#include "tst_free_a_queue.moc"
