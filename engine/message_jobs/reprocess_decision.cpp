@@ -163,13 +163,16 @@ std::vector<MetaDataId> destinationsOfCorrection(const MessageFacts &message,
 // The user has this one message in view, so the safeguards only report what they find.
 ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest choices)
 {
-    if (!choices.destinations)
+    const bool isDefault = !choices.destinations;
+    if (isDefault)
         choices.destinations = destinationsOfCorrection(message, choices);
     choices.results.insert(std::begin(allSendResults), std::end(allSendResults));
     choices.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
 
     ReprocessDecision decision;
     for (const DestinationFacts &destination : message.destinations) {
+        if (destination.lacksMessage() && isDefault)
+            decision.groups.insert(destination.result);
         if (!isNamed(destination, choices))
             continue;
         passesSafeguards(destination, choices, decision);

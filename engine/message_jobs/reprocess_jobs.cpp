@@ -240,6 +240,20 @@ qint64 countLeftOut(const std::vector<ReprocessSelection> &selections)
     return std::max<qint64>(count, 0);
 }
 
+// Removes the requests that have nothing to do from `job`, together with their selections, so that
+// it is listed as what it does. Repairs come first afterward.
+void removeIdleRequests(StoredJob &job, std::vector<ReprocessSelection> &selections)
+{
+    for (size_t at = selections.size(); at-- > 0;) {
+        if (selections[at].items.empty()) {
+            selections.erase(selections.begin() + std::ptrdiff_t(at));
+            job.requests.erase(job.requests.begin() + std::ptrdiff_t(at));
+        }
+    }
+    std::ranges::stable_partition(job.requests, &ReprocessRequest::isRepair);
+    std::ranges::stable_partition(selections, &ReprocessPlan::isRepair, &ReprocessSelection::plan);
+}
+
 // Returns the attributes of the event of a run, which has reprocessed the items `done`.
 QMap<QString, QString> runAttributes(const StoredJob &job, const std::vector<ReprocessItem> &done,
                                      const ChannelRepository &channels)
@@ -924,12 +938,18 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     const std::optional<ReprocessWay> way = chosen.front().way;
     RETURN_IF_ERROR(setWay(job, way ? std::nullopt : preselectedWay(plansOf(selections))));
 
-    std::vector<std::deque<ReprocessItem>> lists;
     qint64 leftOut = countLeftOut(selections);
     qint64 leftOpen = 0;
-    for (ReprocessSelection &selection : selections) {
+    for (const ReprocessSelection &selection : selections) {
         if (way == ReprocessWay::StoredContent)
             leftOpen += selection.plan.storedContent.impossible.count;
+    }
+    // A job stays listed under its only channel, even if it repairs in later ones.
+    if (chosen.size() > 1)
+        removeIdleRequests(job, selections);
+
+    std::vector<std::deque<ReprocessItem>> lists;
+    for (ReprocessSelection &selection : selections) {
         job.destinationNames += selection.destinationNames;
         for (ReprocessItem &item : selection.items)
             item.request = lists.size();
@@ -947,6 +967,8 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     if (outcome) {
         outcome->skipped += leftOut;
         outcome->leftOpen += leftOpen;
+        if (outcome->done > 0 && job.channelOf(0) != chosen.front().messages.query.channelId)
+            outcome->lastMessageId = 0;
     }
     return outcome;
 }

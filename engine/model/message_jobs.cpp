@@ -8,6 +8,7 @@ ReprocessRequest copiesBeside(ReprocessRequest repair)
     repair.recipients = ReprocessRequest::Recipients::All;
     repair.results.clear();
     repair.waiting = ReprocessRequest::Waiting::LeaveOut;
+    repair.way.reset();
     return repair;
 }
 

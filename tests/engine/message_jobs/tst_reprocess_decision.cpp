@@ -144,7 +144,8 @@ private Q_SLOTS:
 
             {failed({{1, Delivered}, {2, Failed}, {3, Routed}}), edit,
              "copy 2 3, repeats 3 [not-sent]"},
-            {failed({{1, Failed, MayHaveArrived}, {2, Failed}}), edit, "copy 2 [not-sent]"},
+            {failed({{1, Failed, MayHaveArrived}, {2, Failed}}), edit,
+             "copy 2 [not-sent] [may-have-arrived]"},
             {{NoFailure, {{1, Delivered}}}, edit, "copy 1, repeats 1"},
             {{.state = NoFailure,
               .destinations = {{1, Delivered}, {2, Unwanted}},
