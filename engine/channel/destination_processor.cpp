@@ -70,11 +70,12 @@ bool mayHaveDuplicated(const ConnectorMessage &message, SendResult earlier,
     if (message.sendAttempts > 1)
         return true;
 
-    // The doubt is from a repair, whose plan has asked, or from a crash. A crash puts the whole
-    // backlog of an unordered queue in doubt, which one event reports instead.
+    // The doubt has come with stored content, whose plan has asked, or from a crash. A crash puts
+    // the whole backlog of an unordered queue in doubt, which one event reports instead.
     const bool isUnordered = settings.rotate
         || (settings.threadCount > 1 && !settings.threadAssignmentVariable.isEmpty());
-    return !isBeingRepaired(message) && !(isUnordered && message.status == MessageStatus::Queued);
+    return runOf(message).storedSends.empty()
+        && !(isUnordered && message.status == MessageStatus::Queued);
 }
 
 constexpr auto unsetCredentialWarning = "A variable in a credential is not set"_L1;

@@ -124,7 +124,7 @@ def upgrade(box, end):
     if is_from_1_0:  # That version did not record whether a failed attempt had sent anything.
         expect(box.json(*repair)[0]["skipped"], len(TEXTS))
         repair += "--include", "may-have-arrived"
-    box.run(*repair)
+    box.run(*repair, "--process-again")
     wait_for_sent(receiver.box, "target", 2 * len(TEXTS))
     expect((raw_contents(receiver.box, "target"), failures(box)), (2 * TEXTS, []))
 
@@ -176,7 +176,7 @@ def upgrade_repairs(box, interrupt=lambda: None):
     expect(state(), before)
     assert "repairedConnectors" not in box.output("messages", "--channel", "direct")
     peer.received = []
-    box.run("reprocess", "--resume", paused)
+    box.run("reprocess", "--resume", paused, "--process-again")
     expect((b"".join(peer.received), len(failures(box))), (b"befgh", 1))
 
 

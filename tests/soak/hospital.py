@@ -135,7 +135,7 @@ class Hospital:
     def repair(self):
         """Repairs only where a receiver refuses, so that any other failure shows as a loss."""
         # A message counts as one that may have arrived if a reset came before its refusal.
-        failures = "--status", "ERROR", "--include", "may-have-arrived"
+        failures = "--status", "ERROR", "--include", "may-have-arrived", "--stored-content"
         for name, receiver in self.receivers.items():
             if receiver.refuses_every:
                 self.box.run("reprocess", "--channel", name, *failures, timeout=PATIENCE)

@@ -328,8 +328,11 @@ ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
     for (const auto &[way, heading] : ways) {
         text += u"\n\n%1\n  %2 --%3"_s.arg(heading, typedCommand(), reprocessWayName(way));
         for (const ReprocessPlan &plan : plans) {
+            const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId);
+            const QString place = channel && plans.size() > 1 ? u"%1: "_s.arg(channel->name)
+                                                              : u""_s;
             for (const QString &fact : factsAgainst(way, plan, channels))
-                text += u"\n  - "_s + fact;
+                text += u"\n  - "_s + place + fact;
         }
     }
     return misused({ErrorCode::Invalid, text});

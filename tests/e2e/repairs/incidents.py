@@ -268,9 +268,10 @@ def after_a_kill_a_repair_sends_only_the_rest(box):
     set_faults(box)
     box.serve()
     expect(repair(box)["done"], 79)
-    expect([received(box, each) for each in ("one", "two")], [texts] * 2)
-    # m70 was in flight.
-    expect(repair(box, "--dry-run")["groups"]["may-have-arrived"], 1)
+    # A script has no stored content, so recovery repeats m70 like any message that was in flight.
+    expect((received(box, "one"), received(box, "two")), (texts, texts[:71] + texts[70:]))
+    warned = box.json("messages", "--channel", "lab", "--query", "has:warning")
+    expect([each["messageId"] for each in warned], [71])
 
 
 @check

@@ -233,7 +233,9 @@ def a_correction_holds_back_a_repair_and_warns_a_resend(box):
     accept(peer)
     box.send_all("out", ["right"], reprocessing={"messageId": 1}, destinationIds=[1])
     expect((reprocess(box)["done"], held_back(box)), (0, [1]))
-    assert "1 messages have since been edited" in warnings(box, "--resend")
+    expect(reprocess(box, "--resend", "--dry-run")["possiblyReplaced"]["messageIds"], [1])
+    said = warnings(box, "--resend", "--include", "possibly-replaced")
+    assert "1 messages have since been edited" in said, said
 
 
 @check

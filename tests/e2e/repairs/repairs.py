@@ -85,11 +85,14 @@ def a_repair_repeats_only_what_the_receiver_lacks(box):
     for text, peer.answer in (b"refused", b"MSA|AE|1"), (b"silent", b""), (b"odd", b"junk"):
         box.send("out", text)
     expect(results(box), ["not-sent", "refused", "may-have-arrived", "may-have-arrived"])
-    groups = {"not-sent": 1, "refused": 1, "may-have-arrived": 2, "accepted": 0}
+    groups = {"not-sent": 1, "refused": 1, "may-have-arrived": 2, "accepted": 0, "waiting": 0}
     expect(repair(box, "--dry-run")[0]["groups"], groups)
 
     peer.answer, peer.received = b"MSA|AA|1", []
-    assert "2 messages with the result may-have-arrived are left out" in repair(box)[1]
+    assert (
+        "2 messages with the result may-have-arrived are left out"
+        in repair(box, "--stored-content")[1]
+    )
     expect(peer.received, [b"down", b"refused"])
     repair(box, "--include", "may-have-arrived")
     expect(peer.received, [b"down", b"refused", b"silent", b"odd"])
@@ -174,11 +177,10 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     expect(status["attention"]["unresolved"], 4)
     plan = repair(box, "--dry-run", name="in")[0]
     expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
-    result, warnings = repair(box, name="in")
-    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 5))
-    expect(warnings.count("not checked for later deliveries"), 2)  # One for each channel.
+    result, warnings = repair(box, "--stored-content", name="in")
+    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 3))
     assert '3 messages have failed in "out"' in warnings and "1 messages have ended in" in warnings
-    assert "a destination's scripts run again for 3 messages" in warnings  # "out" has changed.
+    assert "for 3 messages, the content was made before the channel was edited" in warnings
     for name in "in", "out":
         repair(box, "--include", "may-have-arrived", name=name)
     expect(peer.received, [b"a", b"b", b"c", b"d"])
