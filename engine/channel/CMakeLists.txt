@@ -54,9 +54,15 @@ millrace_add_module(millrace_channel
         queue/give_up_limit.cpp
         queue/queue_addresses.cpp
         queue/queue_buffer.cpp
+        queue/queue_correction.cpp
+        queue/queue_pause.cpp
+        queue/queued_rows.cpp
         queue/source_queue.cpp
         queue/thread_assignment.cpp
         recovery.cpp
+        reprocessing/stored_content.cpp
+        reprocessing/stored_content_sender.cpp
+        reprocessing/takeover.cpp
         response_selector.cpp
         script_clock.cpp
         script_contexts.cpp

@@ -14,6 +14,8 @@ namespace millrace {
 struct RetrySettings
 {
     static constexpr char giveUpKey[] = "pluginProperties/millrace.GiveUp/refusals";
+    /// The HTTP statuses that count as refusals, which the connector reads.
+    static constexpr char statusesKey[] = "pluginProperties/millrace.Refusals/httpStatuses";
     static constexpr char longestIntervalKey[] =
         "pluginProperties/millrace.Backoff/longestIntervalMillis";
 
@@ -33,5 +35,7 @@ struct RetrySettings
 /// Begins the paragraph that follows the receiver's words in the error of a message that was given
 /// up.
 inline constexpr auto givenUpLeadIn = "\n\nThe queue gave up after "_L1;
+/// The paragraph that follows them if a user has taken the message out of its queue.
+inline constexpr auto takenOutNote = "\n\nThe message was taken out of the queue."_L1;
 
 } // namespace millrace

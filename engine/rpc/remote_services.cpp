@@ -290,6 +290,10 @@ public:
     {
         return call(__func__, requests);
     }
+    QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(const TakeOutRequest &request) override
+    {
+        return call(__func__, request);
+    }
     QFuture<Result<qint64>> resolve(const ResolveRequest &request) override
     {
         return call(__func__, request);
@@ -298,9 +302,10 @@ public:
     {
         return call(__func__, request);
     }
-    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId) override
+    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
+                                                   std::optional<ReprocessWay> way) override
     {
-        return call(__func__, jobId);
+        return call(__func__, jobId, way);
     }
     QFuture<Result<void>> cancelReprocessing(qint64 jobId) override
     {

@@ -224,6 +224,23 @@ QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
     });
 }
 
+QFuture<Result<std::vector<TakenOut>>> LocalMessageService::takeOutOfQueue(
+    const TakeOutRequest &request)
+{
+    if (request.action == TakeOutRequest::Action::OnlyCount) {
+        return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
+            return m_jobs.takeOutOfQueue(request, JobControl{std::move(stop)});
+        });
+    }
+
+    const auto work = [this, request](const JobControl &control) {
+        return m_jobs.takeOutOfQueue(request, control);
+    };
+    return m_runner.job(
+        u"Queue Take Out Thread"_s,
+        channelAudit(u"Take messages out of queue"_s, request.messages.query.channelId), work);
+}
+
 QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &request)
 {
     const bool resolves = request.action == ResolveRequest::Action::Resolve;
@@ -253,12 +270,14 @@ QFuture<Result<JobOutcome>> LocalMessageService::reprocessChannels(
                         });
 }
 
-QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId)
+QFuture<Result<JobOutcome>> LocalMessageService::resumeReprocessing(qint64 jobId,
+                                                                    std::optional<ReprocessWay> way)
 {
-    return m_runner.job(
-        u"Message Reprocess Thread"_s,
-        {ReprocessJobs::eventName(), {{u"job"_s, QString::number(jobId)}}},
-        [this, jobId](const JobControl &control) { return m_reprocessing.run(jobId, control); });
+    return m_runner.job(u"Message Reprocess Thread"_s,
+                        {ReprocessJobs::eventName(), {{u"job"_s, QString::number(jobId)}}},
+                        [this, jobId, way](const JobControl &control) {
+                            return m_reprocessing.run(jobId, way, control);
+                        });
 }
 
 QFuture<Result<void>> LocalMessageService::cancelReprocessing(qint64 jobId)
