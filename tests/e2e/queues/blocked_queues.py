@@ -301,7 +301,8 @@ def the_statuses_of_refusals_can_be_chosen(box):
         box.wait_for(name, error=1, queued=0)
 
     wrong = http_sender(box.receiver, **settings | giving_up_on("404, 200"))
-    done = box.run("validate", box.channel("wrong", destination=wrong), code=1)
+    box.run("import", box.channel("wrong", destination=wrong), code=None)
+    done = box.run("validate", "--channel", "wrong", code=1)
     assert b"400 to 599" in done.stdout + done.stderr
 
 
