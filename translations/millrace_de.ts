@@ -437,6 +437,41 @@
     </message>
 </context>
 <context>
+    <name>JobScope</name>
+    <message>
+        <source>All that failed this way</source>
+        <translation>Alle mit diesem Fehler</translation>
+    </message>
+    <message>
+        <source>Message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>The %1 selected messages</source>
+        <translation>Die %1 ausgewählten Nachrichten</translation>
+    </message>
+    <message>
+        <source>All messages of these channels</source>
+        <translation>Alle Nachrichten dieser Kanäle</translation>
+    </message>
+    <message>
+        <source>All messages of the channel</source>
+        <translation>Alle Nachrichten des Kanals</translation>
+    </message>
+    <message>
+        <source>All that match</source>
+        <translation>Alle Treffer</translation>
+    </message>
+    <message>
+        <source>The one that matches</source>
+        <translation>Der einzige Treffer</translation>
+    </message>
+    <message>
+        <source>All %1 of this search</source>
+        <translation>Alle %1 dieser Suche</translation>
+    </message>
+</context>
+<context>
     <name>MaskCommand</name>
     <message>
         <source>Mas&amp;k patient data</source>
@@ -1092,6 +1127,22 @@
     <message>
         <source>failed, and was resent</source>
         <translation>fehlgeschlagen und erneut gesendet</translation>
+    </message>
+    <message>
+        <source>Send the stored content</source>
+        <translation>Gespeicherten Inhalt senden</translation>
+    </message>
+    <message>
+        <source>Process again</source>
+        <translation>Erneut verarbeiten</translation>
+    </message>
+    <message>
+        <source>Then tried with the stored content</source>
+        <translation>Danach mit dem gespeicherten Inhalt versucht</translation>
+    </message>
+    <message>
+        <source>Then processed again</source>
+        <translation>Danach erneut verarbeitet</translation>
     </message>
 </context>
 <context>
@@ -4814,10 +4865,6 @@
         <translation>und an %1 weitere Ziele</translation>
     </message>
     <message>
-        <source>%1 resolved</source>
-        <translation>%1 erledigt</translation>
-    </message>
-    <message>
         <source>%1 still being processed</source>
         <translation>%1 noch in Verarbeitung</translation>
     </message>
@@ -4844,10 +4891,6 @@
     <message>
         <source>Later destinations of a chain will not see the responses and maps of skipped ones, which are not stored. Messages affected: %1.</source>
         <translation>Spätere Ziele einer Kette sehen die Antworten und Maps übersprungener Ziele nicht, da diese nicht gespeichert sind. Betroffene Nachrichten: %1.</translation>
-    </message>
-    <message>
-        <source>%1 not chosen above</source>
-        <translation>%1 oben nicht gewählt</translation>
     </message>
     <message>
         <source>%1 copies of selected messages</source>
@@ -4878,54 +4921,6 @@
         <translation>%1 importiert</translation>
     </message>
     <message>
-        <source>%1 without a failure</source>
-        <translation>%1 ohne Fehler</translation>
-    </message>
-    <message>
-        <source>The stored content is sent again.</source>
-        <translation>Der gespeicherte Inhalt wird erneut gesendet.</translation>
-    </message>
-    <message>
-        <source>The destination runs again: what its send needs was not stored exactly.</source>
-        <translation>Das Ziel läuft erneut: Was es zum Senden braucht, wurde nicht exakt gespeichert.</translation>
-    </message>
-    <message>
-        <source>The destination runs again: its queue includes the filter and transformer.</source>
-        <translation>Das Ziel läuft erneut: Seine Warteschlange schließt Filter und Transformer ein.</translation>
-    </message>
-    <message>
-        <source>A destination runs again: an earlier connector has a new result.</source>
-        <translation>Ein Ziel läuft erneut: Ein früherer Konnektor hat ein neues Ergebnis.</translation>
-    </message>
-    <message>
-        <source>The destination runs again: it did not get as far as the send.</source>
-        <translation>Das Ziel läuft erneut: Es ist nicht bis zum Senden gekommen.</translation>
-    </message>
-    <message>
-        <source>The destination runs again: it has changed.</source>
-        <translation>Das Ziel läuft erneut: Es wurde geändert.</translation>
-    </message>
-    <message>
-        <source>The scripts run again from the source: what a destination may need was not stored exactly.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut: Was ein Ziel brauchen könnte, wurde nicht exakt gespeichert.</translation>
-    </message>
-    <message>
-        <source>The scripts run again from the source: shared code, a lookup table or the configuration map has changed.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut: Gemeinsamer Code, eine Nachschlagetabelle oder die Konfigurations-Map wurde geändert.</translation>
-    </message>
-    <message>
-        <source>The scripts run again from the source: it or a script of the channel has changed.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut: Sie oder ein Skript des Kanals wurde geändert.</translation>
-    </message>
-    <message>
-        <source>The scripts run again from the source: it has failed, or has not passed the message on.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut: Sie ist fehlgeschlagen oder hat die Nachricht nicht weitergegeben.</translation>
-    </message>
-    <message>
-        <source>The scripts run again from the source, as you have chosen.</source>
-        <translation>Die Skripte laufen ab der Quelle erneut, wie von Ihnen gewählt.</translation>
-    </message>
-    <message>
         <source>%1 to channels that do not have them stored</source>
         <translation>%1 an Kanäle, die sie nicht gespeichert haben</translation>
     </message>
@@ -4934,16 +4929,100 @@
         <translation>%1 (%2 davon)</translation>
     </message>
     <message>
-        <source>Scripts that run again had routed %1, and may repeat that.</source>
-        <translation>Skripte, die erneut laufen, hatten %1 weitergeleitet und können das wiederholen.</translation>
+        <source>no Sent content is available</source>
+        <translation>der Inhalt der Stufe Gesendet ist nicht verfügbar</translation>
     </message>
     <message>
-        <source>The scripts run again from the first stage that has failed or changed. Save to see which that is.</source>
-        <translation>Die Skripte laufen ab der ersten fehlgeschlagenen oder geänderten Stufe erneut. Speichern Sie, um zu sehen, welche das ist.</translation>
+        <source>the destination is a script</source>
+        <translation>das Ziel ist ein Skript</translation>
     </message>
     <message>
-        <source>Scripts that may run again had routed %1.</source>
-        <translation>Skripte, die erneut laufen könnten, hatten %1 weitergeleitet.</translation>
+        <source>the send needs values that were not stored</source>
+        <translation>das Senden braucht Werte, die nicht gespeichert wurden</translation>
+    </message>
+    <message>
+        <source>the edited address needs values that were not stored</source>
+        <translation>die geänderte Adresse braucht Werte, die nicht gespeichert wurden</translation>
+    </message>
+    <message>
+        <source>another engine made the content</source>
+        <translation>eine andere Engine hat den Inhalt erzeugt</translation>
+    </message>
+    <message>
+        <source>the content is in the queue already</source>
+        <translation>der Inhalt ist bereits in der Warteschlange</translation>
+    </message>
+    <message>
+        <source>It was made before the channel was edited.</source>
+        <translation>Er entstand vor einer Änderung des Kanals.</translation>
+    </message>
+    <message>
+        <source>It was made before a code template or global script was edited.</source>
+        <translation>Er entstand vor der Änderung einer Codevorlage oder eines globalen Skripts.</translation>
+    </message>
+    <message>
+        <source>It was made before the configuration map was edited.</source>
+        <translation>Er entstand vor einer Änderung der Konfigurations-Map.</translation>
+    </message>
+    <message>
+        <source>It was made before a lookup table was edited.</source>
+        <translation>Er entstand vor der Änderung einer Nachschlagetabelle.</translation>
+    </message>
+    <message>
+        <source>It is not known whether it was made before an edit.</source>
+        <translation>Ob er vor einer Änderung entstand, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>It was made while an earlier destination had failed or was queued.</source>
+        <translation>Er entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war.</translation>
+    </message>
+    <message>
+        <source>A later destination that was filtered or not reached will not run.</source>
+        <translation>Ein späteres Ziel, das gefiltert oder nicht erreicht wurde, läuft nicht.</translation>
+    </message>
+    <message>
+        <source>The postprocessor will not run.</source>
+        <translation>Der Postprocessor läuft nicht.</translation>
+    </message>
+    <message>
+        <source>The sender of message %1 has run again, and has routed other messages.</source>
+        <translation>Der Absender von Nachricht %1 lief erneut und hat andere Nachrichten weitergeleitet.</translation>
+    </message>
+    <message>
+        <source>Message %1 came again as %2, which was sent.</source>
+        <translation>Nachricht %1 kam erneut als %2. Diese wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Message %1 came again as %2, which has not been sent successfully.</source>
+        <translation>Nachricht %1 kam erneut als %2. Diese wurde nicht erfolgreich gesendet.</translation>
+    </message>
+    <message>
+        <source>Message %1 has the copy %2, which was sent.</source>
+        <translation>Nachricht %1 hat die Kopie %2. Diese wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Message %1 has the copy %2, which has not been sent successfully.</source>
+        <translation>Nachricht %1 hat die Kopie %2. Diese wurde nicht erfolgreich gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 to “%2” at %3</source>
+        <translation>%1 an „%2“ unter %3</translation>
+    </message>
+    <message>
+        <source>Not possible: %1.</source>
+        <translation>Nicht möglich: %1.</translation>
+    </message>
+    <message>
+        <source>Leaves %1 undelivered: %2.</source>
+        <translation>Lässt %1 unzugestellt: %2.</translation>
+    </message>
+    <message>
+        <source>The scripts had routed %1, and may repeat that.</source>
+        <translation>Die Skripte hatten %1 weitergeleitet und können das wiederholen.</translation>
+    </message>
+    <message>
+        <source>Skips %1, whose files and global values may now be those of another message.</source>
+        <translation>Überspringt %1. Dateien und globale Werte von dort können inzwischen zu einer anderen Nachricht gehören.</translation>
     </message>
 </context>
 <context>
@@ -7156,10 +7235,6 @@
         <translation>Nachrichten anzeigen</translation>
     </message>
     <message>
-        <source>Repair…</source>
-        <translation>Reparieren…</translation>
-    </message>
-    <message>
         <source>Start</source>
         <translation>Starten</translation>
     </message>
@@ -7186,6 +7261,18 @@
     <message>
         <source>Show queues</source>
         <translation>Warteschlangen anzeigen</translation>
+    </message>
+    <message>
+        <source>First message</source>
+        <translation>Erste Nachricht</translation>
+    </message>
+    <message>
+        <source>Reprocess…</source>
+        <translation>Neu verarbeiten…</translation>
+    </message>
+    <message>
+        <source>Show the first</source>
+        <translation>Erste anzeigen</translation>
     </message>
 </context>
 <context>
@@ -8523,10 +8610,6 @@
     <message>
         <source>Delete channel and messages</source>
         <translation>Kanal und Nachrichten löschen</translation>
-    </message>
-    <message>
-        <source>message %1</source>
-        <translation>Nachricht %1</translation>
     </message>
     <message>
         <source>Take the broker offline to watch the outbound store fill.</source>
@@ -10151,6 +10234,25 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::CopyEditor</name>
+    <message>
+        <source>Send line breaks as CR</source>
+        <translation>Zeilenumbrüche als CR senden</translation>
+    </message>
+    <message>
+        <source>Raw content</source>
+        <translation>Rohdaten</translation>
+    </message>
+    <message>
+        <source>The content is not UTF-8 text. It is sent byte for byte.</source>
+        <translation>Der Inhalt ist kein UTF-8-Text. Er wird Byte für Byte gesendet.</translation>
+    </message>
+    <message>
+        <source>Edit the source map</source>
+        <translation>Source Map bearbeiten</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DashboardModel</name>
     <message>
         <source>Disabled</source>
@@ -11338,22 +11440,6 @@
         <translation>Fertig</translation>
     </message>
     <message>
-        <source>Repair</source>
-        <translation>Reparatur</translation>
-    </message>
-    <message>
-        <source>Resend</source>
-        <translation>Erneut senden</translation>
-    </message>
-    <message>
-        <source>Repair to %1</source>
-        <translation>Reparatur an %1</translation>
-    </message>
-    <message>
-        <source>Resend to %1</source>
-        <translation>Erneut senden an %1</translation>
-    </message>
-    <message>
         <source>Earlier jobs</source>
         <translation>Frühere Aufträge</translation>
     </message>
@@ -11374,8 +11460,12 @@
         <translation>Anzeigen</translation>
     </message>
     <message>
-        <source>No messages have been repaired or resent yet.</source>
-        <translation>Bisher wurden keine Nachrichten repariert oder erneut gesendet.</translation>
+        <source>Reprocess</source>
+        <translation>Neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>No messages have been reprocessed yet.</source>
+        <translation>Bisher wurden keine Nachrichten neu verarbeitet.</translation>
     </message>
 </context>
 <context>
@@ -13000,40 +13090,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Message %1</source>
-        <translation>Nachricht %1</translation>
-    </message>
-    <message>
-        <source>The %1 selected messages</source>
-        <translation>Die %1 ausgewählten Nachrichten</translation>
-    </message>
-    <message>
-        <source>All messages of the channel</source>
-        <translation>Alle Nachrichten des Kanals</translation>
-    </message>
-    <message>
         <source>Scope</source>
         <translation>Welche</translation>
-    </message>
-    <message>
-        <source>As</source>
-        <translation>Als</translation>
-    </message>
-    <message>
-        <source>New messages, linked to the originals</source>
-        <translation>Neue Nachrichten, mit diesen verknüpft</translation>
-    </message>
-    <message>
-        <source>Overwrite existing messages</source>
-        <translation>An ihrer Stelle</translation>
-    </message>
-    <message>
-        <source>Destination %1</source>
-        <translation>Ziel %1</translation>
-    </message>
-    <message>
-        <source>Destinations</source>
-        <translation>Ziele</translation>
     </message>
     <message>
         <source>Also clear current statistics</source>
@@ -13082,10 +13140,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Select at least one destination.</source>
-        <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -13156,10 +13210,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Datei ersetzen</translation>
     </message>
     <message>
-        <source>Deploy the saved version first</source>
-        <translation>Zuerst die gespeicherte Version bereitstellen</translation>
-    </message>
-    <message>
         <source>Archive</source>
         <translation>Archiv</translation>
     </message>
@@ -13182,10 +13232,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>For an encrypted zip file</source>
         <translation>Für eine verschlüsselte zip-Datei</translation>
-    </message>
-    <message>
-        <source>The channel has changed since it was deployed. It is deployed and started again, so new messages get the changes too.</source>
-        <translation>Der Kanal wurde seit der Bereitstellung geändert. Er wird neu bereitgestellt und gestartet; die Änderungen gelten dann auch für neue Nachrichten.</translation>
     </message>
     <message>
         <source>Writes one file per message into the archive, which is not encrypted.</source>
@@ -13252,14 +13298,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Fehlschläge erledigen</translation>
     </message>
     <message>
-        <source>All messages of these channels</source>
-        <translation>Alle Nachrichten dieser Kanäle</translation>
-    </message>
-    <message>
-        <source>All that failed this way</source>
-        <translation>Alle mit diesem Fehler</translation>
-    </message>
-    <message>
         <source>Mark as</source>
         <translation>Markieren als</translation>
     </message>
@@ -13282,26 +13320,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>all that failed this way</source>
         <translation>alle mit diesem Fehler</translation>
-    </message>
-    <message>
-        <source>Save and deploy the changes first</source>
-        <translation>Zuerst die Änderungen speichern und bereitstellen</translation>
-    </message>
-    <message>
-        <source>Finding out what would go where…</source>
-        <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
-    </message>
-    <message>
-        <source>“%1” is not started: deploy it first.</source>
-        <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
-    </message>
-    <message>
-        <source>A later channel repairs what it received. Use Resend to apply a change made here.</source>
-        <translation>Ein späterer Kanal repariert, was er empfangen hat. Eine Änderung hier wirkt nur bei „Erneut senden“.</translation>
-    </message>
-    <message>
-        <source>The version that was deployed earlier runs, without the changes.</source>
-        <translation>Es läuft die zuvor bereitgestellte Version, ohne die Änderungen.</translation>
     </message>
     <message>
         <source>Resolve %1</source>
@@ -13332,18 +13350,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Schließen</translation>
     </message>
     <message>
-        <source>Only messages whose output would now differ</source>
-        <translation>Nur Nachrichten, deren Ausgabe jetzt anders wäre</translation>
-    </message>
-    <message>
-        <source>Runs each message in a preview, and sends it again to the destinations that would get something else</source>
-        <translation>Verarbeitet jede Nachricht in einer Vorschau und sendet sie erneut an die Ziele, die etwas anderes erhalten würden</translation>
-    </message>
-    <message>
-        <source>Save the changes first. Only a saved version can be compared.</source>
-        <translation>Speichern Sie zuerst die Änderungen. Nur eine gespeicherte Version kann verglichen werden.</translation>
-    </message>
-    <message>
         <source>Complete messages for OIE</source>
         <translation>Vollständige Nachrichten für OIE</translation>
     </message>
@@ -13352,68 +13358,40 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Jede Nachricht wird einmal importiert, mit einer neuen ID neben der ursprünglichen, und nichts wird gesendet. Unfertige Nachrichten werden als Fehler importiert.</translation>
     </message>
     <message>
-        <source>Repair</source>
-        <translation>Reparatur</translation>
-    </message>
-    <message>
-        <source>Resend</source>
-        <translation>Erneut senden</translation>
-    </message>
-    <message>
-        <source>The one that matches</source>
-        <translation>Der einzige Treffer</translation>
-    </message>
-    <message>
-        <source>These %1</source>
-        <translation>Diese %1</translation>
-    </message>
-    <message>
-        <source>All that match</source>
-        <translation>Alle Treffer</translation>
-    </message>
-    <message>
-        <source>Makes the content anew, even where the stored one could be sent. Use it after a change to data that scripts read.</source>
-        <translation>Erzeugt den Inhalt neu, auch wenn der gespeicherte gesendet werden könnte. Sinnvoll nach einer Änderung an Daten, die Skripte lesen.</translation>
-    </message>
-    <message>
-        <source>Repair %1</source>
-        <translation>%1 reparieren</translation>
-    </message>
-    <message>
-        <source>Resend %1</source>
-        <translation>%1 erneut senden</translation>
-    </message>
-    <message>
-        <source>Save, deploy and repair %1</source>
-        <translation>Speichern, bereitstellen und %1 reparieren</translation>
-    </message>
-    <message>
-        <source>Save, deploy and resend %1</source>
-        <translation>Speichern, bereitstellen und %1 erneut senden</translation>
-    </message>
-    <message>
-        <source>Deploy and repair %1</source>
-        <translation>Bereitstellen und %1 reparieren</translation>
-    </message>
-    <message>
-        <source>Deploy and resend %1</source>
-        <translation>Bereitstellen und %1 erneut senden</translation>
-    </message>
-    <message>
-        <source>Each message is resent under its existing ID. Its previous results are permanently replaced.</source>
-        <translation>Jede Nachricht wird unter ihrer bisherigen ID erneut gesendet. Ihre früheren Ergebnisse werden endgültig ersetzt.</translation>
-    </message>
-    <message>
-        <source>Nothing is sent. These failures are no longer counted, and a repair leaves them out. Statuses and statistics stay as they are.</source>
-        <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und eine Reparatur lässt sie aus. Status und Statistik bleiben unverändert.</translation>
-    </message>
-    <message>
-        <source>Always run all scripts again</source>
-        <translation>Immer alle Skripte erneut ausführen</translation>
-    </message>
-    <message>
         <source>Patient data is not masked in the files, even with Mask on. For a ticket, use Copy as report.</source>
         <translation>Patientendaten werden in den Dateien nie maskiert. Verwenden Sie für ein Ticket „Als Bericht kopieren“.</translation>
+    </message>
+    <message>
+        <source>Take out of queue</source>
+        <translation>Aus Warteschlange nehmen</translation>
+    </message>
+    <message>
+        <source>Takes %1 out of the queue of “%2”. Later messages that will overtake: %3.</source>
+        <translation>Nimmt %1 aus der Warteschlange von „%2“. Spätere Nachrichten, die dann überholen: %3.</translation>
+    </message>
+    <message>
+        <source>None of them is in a destination&apos;s queue.</source>
+        <translation>Keine davon ist in der Warteschlange eines Ziels.</translation>
+    </message>
+    <message>
+        <source>A message that is taken out becomes a failure, which you can reprocess or resolve later. To correct it without changing the order, use Reprocess instead.</source>
+        <translation>Eine herausgenommene Nachricht gilt als fehlgeschlagen und lässt sich später neu verarbeiten oder erledigen. Eine Korrektur mit „Neu verarbeiten“ erhält dagegen die Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The message is taken out of its queue, and is not sent there.</source>
+        <translation>Die Nachricht wird aus ihrer Warteschlange genommen und dort nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>A message that a queue is retrying is taken out, and is not sent there. Those that have not been tried stay in the queue.</source>
+        <translation>Eine Nachricht, die eine Warteschlange wiederholt, wird herausgenommen und dort nicht gesendet. Noch nicht versuchte bleiben in der Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. These failures are no longer counted, and Reprocess can only copy them. Their statuses and statistics stay as they are.</source>
+        <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und „Neu verarbeiten“ kann sie nur noch kopieren. Status und Statistik bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Waiting messages stay in their queues.</source>
+        <translation>Wartende Nachrichten bleiben in ihren Warteschlangen.</translation>
     </message>
 </context>
 <context>
@@ -14615,14 +14593,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 Nachrichten</translation>
     </message>
     <message>
-        <source>Edit and re&amp;send…</source>
-        <translation>Bearbeiten und &amp;senden…</translation>
-    </message>
-    <message>
-        <source>Change the raw content and send it as a new message</source>
-        <translation>Die Rohdaten ändern und als neue Nachricht senden</translation>
-    </message>
-    <message>
         <source>&amp;Export…</source>
         <translation>&amp;Exportieren…</translation>
     </message>
@@ -14831,10 +14801,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Frühere Aufträge</translation>
     </message>
     <message>
-        <source>List the repairs and resends, and resume an unfinished one</source>
-        <translation>Reparaturen und erneute Sendungen auflisten und eine unfertige fortsetzen</translation>
-    </message>
-    <message>
         <source>Resume</source>
         <translation>Fortsetzen</translation>
     </message>
@@ -14859,60 +14825,88 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Schon früher importiert: %1.</translation>
     </message>
     <message>
-        <source>&amp;Repair…</source>
-        <translation>&amp;Reparieren…</translation>
-    </message>
-    <message>
-        <source>Send failed messages to the destinations that lack them</source>
-        <translation>Fehlgeschlagene Nachrichten an die Ziele senden, denen sie fehlen</translation>
-    </message>
-    <message>
-        <source>Rese&amp;nd…</source>
-        <translation>&amp;Neu senden…</translation>
-    </message>
-    <message>
-        <source>Run copies of messages through the channel, whether or not they have failed</source>
-        <translation>Kopien von Nachrichten durch den Kanal senden, auch wenn sie nicht fehlgeschlagen sind</translation>
-    </message>
-    <message>
-        <source>Repair…</source>
-        <translation>Reparieren…</translation>
-    </message>
-    <message>
-        <source>Resend…</source>
-        <translation>Erneut senden…</translation>
-    </message>
-    <message>
-        <source>Repairing…</source>
-        <translation>Reparatur läuft…</translation>
-    </message>
-    <message>
-        <source>Resending…</source>
-        <translation>Wird erneut gesendet…</translation>
-    </message>
-    <message>
-        <source>Resuming…</source>
-        <translation>Wird fortgesetzt…</translation>
-    </message>
-    <message>
-        <source>%1 repaired.</source>
-        <translation>%1 repariert.</translation>
-    </message>
-    <message>
-        <source>%1 resent.</source>
-        <translation>%1 erneut gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 tried again.</source>
-        <translation>%1 erneut versucht.</translation>
-    </message>
-    <message>
-        <source>The scripts ran again for %1.</source>
-        <translation>Die Skripte liefen für %1 erneut.</translation>
-    </message>
-    <message>
         <source>Attachments that are not in the files: %1.</source>
         <translation>Anhänge, die in den Dateien fehlen: %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Reprocess…</source>
+        <translation>Neu ve&amp;rarbeiten…</translation>
+    </message>
+    <message>
+        <source>Send messages again, or edit one and send it</source>
+        <translation>Nachrichten erneut senden oder eine bearbeiten und senden</translation>
+    </message>
+    <message>
+        <source>Take out of queue…</source>
+        <translation>Aus Warteschlange nehmen…</translation>
+    </message>
+    <message>
+        <source>Stop retrying a message, so that those behind it are sent</source>
+        <translation>Eine Nachricht nicht mehr wiederholen, damit die folgenden gesendet werden</translation>
+    </message>
+    <message>
+        <source>List the reprocessing jobs, and resume an unfinished one</source>
+        <translation>Aufträge zur Neuverarbeitung auflisten und einen unfertigen fortsetzen</translation>
+    </message>
+    <message>
+        <source>A message is being edited.</source>
+        <translation>Eine Nachricht wird gerade bearbeitet.</translation>
+    </message>
+    <message>
+        <source>Send it or cancel the form first.</source>
+        <translation>Zuerst senden oder das Formular abbrechen.</translation>
+    </message>
+    <message>
+        <source>Reprocess…</source>
+        <translation>Neu verarbeiten…</translation>
+    </message>
+    <message>
+        <source>Taking out of the queue…</source>
+        <translation>Wird aus der Warteschlange genommen…</translation>
+    </message>
+    <message>
+        <source>%1 taken out of the queue of “%2”.</source>
+        <translation>%1 aus der Warteschlange von „%2“ genommen.</translation>
+    </message>
+    <message>
+        <source>None of these messages is queued anymore.</source>
+        <translation>Keine dieser Nachrichten ist noch eingereiht.</translation>
+    </message>
+    <message>
+        <source>Reprocessing…</source>
+        <translation>Wird neu verarbeitet…</translation>
+    </message>
+    <message>
+        <source>The edited copy is message %1.</source>
+        <translation>Die bearbeitete Kopie ist Nachricht %1.</translation>
+    </message>
+    <message>
+        <source>It was delivered.</source>
+        <translation>Sie wurde zugestellt.</translation>
+    </message>
+    <message>
+        <source>It was filtered.</source>
+        <translation>Sie wurde gefiltert.</translation>
+    </message>
+    <message>
+        <source>It was queued.</source>
+        <translation>Sie wurde eingereiht.</translation>
+    </message>
+    <message>
+        <source>How should this job of an earlier version go on?</source>
+        <translation>Wie soll dieser Auftrag einer früheren Version fortgesetzt werden?</translation>
+    </message>
+    <message>
+        <source>The stored content may predate an edit. Processing again repeats the effects of all scripts.</source>
+        <translation>Der gespeicherte Inhalt kann älter als eine Änderung sein. Erneutes Verarbeiten wiederholt die Wirkungen aller Skripte.</translation>
+    </message>
+    <message>
+        <source>%1 reprocessed.</source>
+        <translation>%1 neu verarbeitet.</translation>
+    </message>
+    <message>
+        <source>Still undelivered, because the stored content cannot be sent: %1.</source>
+        <translation>Weiterhin nicht zugestellt, da der gespeicherte Inhalt nicht gesendet werden kann: %1.</translation>
     </message>
 </context>
 <context>
@@ -17504,14 +17498,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Fehler kann beim Empfänger liegen. Die Warteschlange versucht es weiter, gibt aber nichts mehr auf, bis eine Nachricht angenommen wird oder Sie Fortfahren wählen.</translation>
     </message>
     <message>
-        <source>Message %1 fails at its next refusal, and can then be repaired.</source>
-        <translation>Nachricht %1 schlägt bei der nächsten Ablehnung fehl und kann dann repariert werden.</translation>
-    </message>
-    <message>
-        <source>Message %1 fails after %2 more refusals, and can then be repaired.</source>
-        <translation>Nachricht %1 schlägt nach %2 weiteren Ablehnungen fehl und kann dann repariert werden.</translation>
-    </message>
-    <message>
         <source>An outage does not count.</source>
         <translation>Ein Ausfall zählt nicht.</translation>
     </message>
@@ -17534,6 +17520,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Next:</source>
         <translation>Als Nächstes:</translation>
+    </message>
+    <message>
+        <source>Message %1 fails at its next refusal, and can then be reprocessed.</source>
+        <translation>Nachricht %1 schlägt bei der nächsten Ablehnung fehl und kann dann neu verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>Message %1 fails after %2 more refusals, and can then be reprocessed.</source>
+        <translation>Nachricht %1 schlägt nach %2 weiteren Ablehnungen fehl und kann dann neu verarbeitet werden.</translation>
     </message>
 </context>
 <context>
@@ -17643,113 +17637,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::RepairChoices</name>
-    <message>
-        <source>The receiver never got them.</source>
-        <translation>Der Empfänger hat sie nie erhalten.</translation>
-    </message>
-    <message>
-        <source>The receiver answered with an error.</source>
-        <translation>Der Empfänger hat mit einem Fehler geantwortet.</translation>
-    </message>
-    <message>
-        <source>No answer says whether the receiver has them. Sending again can duplicate them.</source>
-        <translation>Keine Antwort sagt, ob der Empfänger sie hat. Erneutes Senden kann sie verdoppeln.</translation>
-    </message>
-    <message>
-        <source>The receiver has them. They failed afterwards, as in the response transformer.</source>
-        <translation>Der Empfänger hat sie. Sie schlugen danach fehl, etwa im Antwort-Transformer.</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
-    </message>
-    <message>
-        <source>List these messages, up to %1 of a channel</source>
-        <translation>Diese Nachrichten auflisten, bis zu %1 eines Kanals</translation>
-    </message>
-    <message>
-        <source>Not checked: whether newer messages for the same patient have been delivered since.</source>
-        <translation>Nicht geprüft: ob inzwischen neuere Nachrichten zum selben Patienten zugestellt wurden.</translation>
-    </message>
-    <message>
-        <source>Left out where a newer message with the same %2 has been delivered since: %1.</source>
-        <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 zugestellt wurde: %1.</translation>
-    </message>
-    <message>
-        <source>For %1 of the chosen messages, a newer one with the same %2 has been delivered since.</source>
-        <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 zugestellt.</translation>
-    </message>
-    <message>
-        <source>Send anyway</source>
-        <translation>Trotzdem senden</translation>
-    </message>
-    <message>
-        <source>Leave out</source>
-        <translation>Auslassen</translation>
-    </message>
-    <message>
-        <source>Differences that count</source>
-        <translation>Maßgebliche Unterschiede</translation>
-    </message>
-    <message>
-        <source>Left out because an unfinished job has sent them: %1.</source>
-        <translation>Ausgelassen, weil ein unfertiger Auftrag sie gesendet hat: %1.</translation>
-    </message>
-    <message>
-        <source>Sent again, although an unfinished job has sent them: %1.</source>
-        <translation>Erneut gesendet, obwohl ein unfertiger Auftrag sie gesendet hat: %1.</translation>
-    </message>
-    <message>
-        <source>Left out where they would now be filtered or fail: %1.</source>
-        <translation>Ausgelassen, wo sie jetzt gefiltert würden oder fehlschlügen: %1.</translation>
-    </message>
-    <message>
-        <source>Left out where their output cannot be compared: %1.</source>
-        <translation>Ausgelassen, wo ihre Ausgabe nicht vergleichbar ist: %1.</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>Their sender got an error, and has since sent an equal message.</source>
-        <translation>Ihr Absender hat nach einem Fehler eine gleiche Nachricht gesendet.</translation>
-    </message>
-    <message>
-        <source>Their sender has run again, and has routed other messages.</source>
-        <translation>Ihr Absender lief erneut und hat andere Nachrichten weitergeleitet.</translation>
-    </message>
-    <message>
-        <source>They have since been corrected or resent.</source>
-        <translation>Sie wurden inzwischen korrigiert oder erneut gesendet.</translation>
-    </message>
-    <message>
-        <source>Possibly replaced</source>
-        <translation>Möglicherweise ersetzt</translation>
-    </message>
-    <message>
-        <source>Mark as resolved</source>
-        <translation>Als erledigt markieren</translation>
-    </message>
-    <message>
-        <source>Close these failures without sending anything</source>
-        <translation>Diese Fehler schließen, ohne etwas zu senden</translation>
-    </message>
-    <message>
-        <source>Their output is not stored, they are unfinished, or a script needs files, the network or Java, or sends with shared code that has changed.</source>
-        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk oder Java oder sendet mit geändertem gemeinsamem Code.</translation>
-    </message>
-    <message>
-        <source>Sent without the correction that an edited copy has made since: %1.</source>
-        <translation>Ohne die spätere Korrektur einer bearbeiteten Kopie gesendet: %1.</translation>
-    </message>
-    <message>
-        <source>Replaced by a later message</source>
-        <translation>Durch eine spätere Nachricht ersetzt</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::RepliesForm</name>
     <message>
         <source>Reply of %1</source>
@@ -17770,6 +17657,307 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Text</source>
         <translation>Text</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReprocessForm</name>
+    <message>
+        <source>Edit the message first</source>
+        <translation>Nachricht zuerst bearbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess</source>
+        <translation>Neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>All of the original search</source>
+        <translation>Alle der ursprünglichen Suche</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Sends an edited copy. The original keeps its content.</source>
+        <translation>Sendet eine bearbeitete Kopie. Das Original behält seinen Inhalt.</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Nach</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Overwrite delivered messages instead of copying them</source>
+        <translation>Zugestellte Nachrichten überschreiben statt kopieren</translation>
+    </message>
+    <message>
+        <source>Earlier jobs</source>
+        <translation>Frühere Aufträge</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>All destinations</source>
+        <translation>Alle Ziele</translation>
+    </message>
+    <message>
+        <source>No destination</source>
+        <translation>Kein Ziel</translation>
+    </message>
+    <message>
+        <source>The raw content of this message is not stored.</source>
+        <translation>Die Rohdaten dieser Nachricht sind nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Finding out what would go where…</source>
+        <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
+    </message>
+    <message>
+        <source>Save and deploy the changes first</source>
+        <translation>Zuerst die Änderungen speichern und bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy the saved version first</source>
+        <translation>Zuerst die gespeicherte Version bereitstellen</translation>
+    </message>
+    <message>
+        <source>Select at least one destination.</source>
+        <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
+    </message>
+    <message>
+        <source>Save the changes first. Only a saved version can be compared.</source>
+        <translation>Speichern Sie zuerst die Änderungen. Nur eine gespeicherte Version kann verglichen werden.</translation>
+    </message>
+    <message>
+        <source>Choose how the failed messages are sent again.</source>
+        <translation>Wählen, wie die fehlgeschlagenen Nachrichten erneut gesendet werden.</translation>
+    </message>
+    <message>
+        <source>The edited copy takes the original&apos;s place in the queue of “%1”.</source>
+        <translation>Die bearbeitete Kopie übernimmt den Platz des Originals in der Warteschlange von „%1“.</translation>
+    </message>
+    <message>
+        <source>No copies are made. The previous results of the delivered messages are permanently replaced.</source>
+        <translation>Es entstehen keine Kopien. Die bisherigen Ergebnisse der zugestellten Nachrichten werden endgültig ersetzt.</translation>
+    </message>
+    <message>
+        <source>“%1” is not started: deploy it first.</source>
+        <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
+    </message>
+    <message>
+        <source>“%1” is deployed again, so new messages get its changes too.</source>
+        <translation>„%1“ wird erneut bereitgestellt. Die Änderungen gelten dann auch für neue Nachrichten.</translation>
+    </message>
+    <message>
+        <source>“%1” runs as it was deployed, without the changes.</source>
+        <translation>„%1“ läuft wie bereitgestellt, ohne die Änderungen.</translation>
+    </message>
+    <message>
+        <source>“%1” reprocesses what it has received. Only a copy gets a change that was made before that channel.</source>
+        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Eine Änderung vor diesem Kanal wirkt nur auf eine Kopie.</translation>
+    </message>
+    <message>
+        <source>For messages that have failed in a later channel (%1), the filtered destinations and the postprocessor of “%2” do not run again.</source>
+        <translation>Für Nachrichten, die in einem späteren Kanal fehlgeschlagen sind (%1), laufen die gefilterten Ziele und der Postprocessor von „%2“ nicht erneut.</translation>
+    </message>
+    <message>
+        <source>Reprocess message %1</source>
+        <translation>Nachricht %1 verarbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess %1 + %2 messages</source>
+        <translation>%1 + %2 neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess 1 message</source>
+        <translation>1 Nachricht verarbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess %1 messages</source>
+        <translation>%1 Nachrichten verarbeiten</translation>
+    </message>
+    <message>
+        <source>Not sent, because the state of the original has changed. Check the new plan:</source>
+        <translation>Nicht gesendet, da sich der Zustand des Originals geändert hat. Der neue Plan:</translation>
+    </message>
+    <message>
+        <source>Not sent, because the content is empty.</source>
+        <translation>Nicht gesendet, da der Inhalt leer ist.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReprocessGroups</name>
+    <message>
+        <source>The receiver never got them.</source>
+        <translation>Der Empfänger hat sie nie erhalten.</translation>
+    </message>
+    <message>
+        <source>The receiver answered with an error.</source>
+        <translation>Der Empfänger hat mit einem Fehler geantwortet.</translation>
+    </message>
+    <message>
+        <source>No answer says whether the receiver has them. Sending again can duplicate them.</source>
+        <translation>Keine Antwort sagt, ob der Empfänger sie hat. Erneutes Senden kann sie verdoppeln.</translation>
+    </message>
+    <message>
+        <source>The receiver has them. They failed afterwards, as in the response transformer.</source>
+        <translation>Der Empfänger hat sie. Sie schlugen danach fehl, etwa im Antwort-Transformer.</translation>
+    </message>
+    <message>
+        <source>Include</source>
+        <translation>Einbeziehen</translation>
+    </message>
+    <message>
+        <source>Waiting in a queue</source>
+        <translation>In einer Warteschlange</translation>
+    </message>
+    <message>
+        <source>A message that is processed again keeps its place in the queue.</source>
+        <translation>Eine erneut verarbeitete Nachricht behält ihren Platz in der Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Possibly replaced</source>
+        <translation>Möglicherweise ersetzt</translation>
+    </message>
+    <message>
+        <source>A later message may have taken their place.</source>
+        <translation>Eine spätere Nachricht kann sie ersetzt haben.</translation>
+    </message>
+    <message>
+        <source>Mark as resolved</source>
+        <translation>Als erledigt markieren</translation>
+    </message>
+    <message>
+        <source>Close these failures without sending anything</source>
+        <translation>Diese Fehler schließen, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>Already delivered, as a copy</source>
+        <translation>Bereits zugestellt, als Kopie</translation>
+    </message>
+    <message>
+        <source>Sends linked copies to the destinations where a message has no open failure and is not queued.</source>
+        <translation>Sendet verknüpfte Kopien an die Ziele, bei denen eine Nachricht keinen offenen Fehler hat und nicht eingereiht ist.</translation>
+    </message>
+    <message>
+        <source>Only if the output differs</source>
+        <translation>Nur bei abweichender Ausgabe</translation>
+    </message>
+    <message>
+        <source>Runs each message in a preview, and sends it again to the destinations that would get something else</source>
+        <translation>Verarbeitet jede Nachricht in einer Vorschau und sendet sie erneut an die Ziele, die etwas anderes erhalten würden</translation>
+    </message>
+    <message>
+        <source>Differences that count</source>
+        <translation>Maßgebliche Unterschiede</translation>
+    </message>
+    <message>
+        <source>Their output is not stored, they are unfinished, or a script needs files, the network or Java, or sends with shared code that has changed.</source>
+        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk oder Java oder sendet mit geändertem gemeinsamem Code.</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>List these messages, up to %1 of a channel</source>
+        <translation>Diese Nachrichten auflisten, bis zu %1 eines Kanals</translation>
+    </message>
+    <message>
+        <source>Also filtered, unconfirmed, resolved or passed on.</source>
+        <translation>Auch gefilterte, unbestätigte, erledigte oder weitergegebene.</translation>
+    </message>
+    <message>
+        <source>All scripts run again for these.</source>
+        <translation>Für diese laufen alle Skripte erneut.</translation>
+    </message>
+    <message>
+        <source>Not checked for a newer message about the same patient: %1.</source>
+        <translation>Nicht auf eine neuere Nachricht zum selben Patienten geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>patient ID</source>
+        <translation>Patienten-ID</translation>
+    </message>
+    <message>
+        <source>Left out where a newer message with the same %2 has been delivered since: %1.</source>
+        <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 zugestellt wurde: %1.</translation>
+    </message>
+    <message>
+        <source>For %1 of the chosen messages, a newer one with the same %2 has been delivered since.</source>
+        <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 zugestellt.</translation>
+    </message>
+    <message>
+        <source>Send anyway</source>
+        <translation>Trotzdem senden</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>Auslassen</translation>
+    </message>
+    <message>
+        <source>Sent without the correction that an edited copy has made since: %1.</source>
+        <translation>Ohne die spätere Korrektur einer bearbeiteten Kopie gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>Left out because an unfinished job has sent them: %1.</source>
+        <translation>Ausgelassen, weil ein unfertiger Auftrag sie gesendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>Sent again, although an unfinished job has sent them: %1.</source>
+        <translation>Erneut gesendet, obwohl ein unfertiger Auftrag sie gesendet hat: %1.</translation>
+    </message>
+    <message>
+        <source>Left out where they would now be filtered or fail: %1.</source>
+        <translation>Ausgelassen, wo sie jetzt gefiltert würden oder fehlschlügen: %1.</translation>
+    </message>
+    <message>
+        <source>Left out where their output cannot be compared: %1.</source>
+        <translation>Ausgelassen, wo ihre Ausgabe nicht vergleichbar ist: %1.</translation>
+    </message>
+    <message>
+        <source>Replaced by a later message</source>
+        <translation>Durch eine spätere Nachricht ersetzt</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReprocessWays</name>
+    <message>
+        <source>Choose one.</source>
+        <translation>Eine Auswahl ist nötig.</translation>
+    </message>
+    <message>
+        <source>How</source>
+        <translation>Vorgehen</translation>
+    </message>
+    <message>
+        <source>It was made without the unsaved changes.</source>
+        <translation>Er entstand ohne die ungespeicherten Änderungen.</translation>
+    </message>
+    <message>
+        <source>It is sent unchanged. Only the response transformer runs.</source>
+        <translation>Er wird unverändert gesendet. Nur der Antwort-Transformer läuft.</translation>
+    </message>
+    <message>
+        <source>All scripts run again, and the stored content is replaced.</source>
+        <translation>Alle Skripte laufen erneut, und der gespeicherte Inhalt wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>This destination comes after a failure, and was filtered or not reached. Its filter decides again.</source>
+        <translation>Dieses Ziel folgt auf einen Fehler und wurde gefiltert oder nicht erreicht. Sein Filter entscheidet erneut.</translation>
+    </message>
+    <message>
+        <source>Also run “%1” (%2)</source>
+        <translation>Auch „%1“ ausführen (%2)</translation>
     </message>
 </context>
 <context>
@@ -19486,26 +19674,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Destinations</source>
         <translation>Ziele</translation>
     </message>
-    <message>
-        <source>Source map</source>
-        <translation>Source Map</translation>
-    </message>
-    <message>
-        <source>Variable</source>
-        <translation>Variable</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Wert</translation>
-    </message>
-    <message>
-        <source>Add a variable</source>
-        <translation>Variable hinzufügen</translation>
-    </message>
-    <message>
-        <source>Remove the variable</source>
-        <translation>Variable entfernen</translation>
-    </message>
 </context>
 <context>
     <name>millrace::ui::SenderPane</name>
@@ -20713,6 +20881,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Changed: %1. Saving overwrites only the settings that you have edited.</source>
         <translation>Geändert: %1. Das Speichern überschreibt nur die Einstellungen, die Sie bearbeitet haben.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SourceMapEditor</name>
+    <message>
+        <source>Source map</source>
+        <translation>Source Map</translation>
+    </message>
+    <message>
+        <source>Variable</source>
+        <translation>Variable</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Add a variable</source>
+        <translation>Variable hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove the variable</source>
+        <translation>Variable entfernen</translation>
     </message>
 </context>
 <context>
