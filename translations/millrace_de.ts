@@ -17683,7 +17683,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>To</source>
-        <translation>Nach</translation>
+        <translation>An</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -17758,10 +17758,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>„%1“ läuft wie bereitgestellt, ohne die Änderungen.</translation>
     </message>
     <message>
-        <source>“%1” reprocesses what it has received. Only a copy gets a change that was made before that channel.</source>
-        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Eine Änderung vor diesem Kanal wirkt nur auf eine Kopie.</translation>
-    </message>
-    <message>
         <source>For messages that have failed in a later channel (%1), the filtered destinations and the postprocessor of “%2” do not run again.</source>
         <translation>Für Nachrichten, die in einem späteren Kanal fehlgeschlagen sind (%1), laufen die gefilterten Ziele und der Postprocessor von „%2“ nicht erneut.</translation>
     </message>
@@ -17782,12 +17778,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 Nachrichten verarbeiten</translation>
     </message>
     <message>
-        <source>Not sent, because the state of the original has changed. Check the new plan:</source>
-        <translation>Nicht gesendet, da sich der Zustand des Originals geändert hat. Der neue Plan:</translation>
-    </message>
-    <message>
         <source>Not sent, because the content is empty.</source>
         <translation>Nicht gesendet, da der Inhalt leer ist.</translation>
+    </message>
+    <message>
+        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, uncheck the failures and send copies.</source>
+        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Damit eine Änderung vor diesem Kanal wirkt, die Fehler abwählen und Kopien senden.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because the plan has changed. Check it again.</source>
+        <translation>Es wurde nichts gesendet, da sich der Plan geändert hat. Bitte erneut prüfen.</translation>
     </message>
 </context>
 <context>

@@ -180,8 +180,26 @@ private Q_SLOTS:
         need(await(engine().messages().takeOutOfQueue(request)));
 
         QVERIFY(m_person->click("jobStart"));
-        QVERIFY(text("jobMeaning").startsWith(u"Not sent"));
+        QVERIFY(text("jobWarning").startsWith(u"Nothing was sent"));
         QVERIFY(!await(engine().messages().loadMessage(m_id, 3)));
+    }
+
+    void doesNotCopyWhatWasDeliveredMeanwhile()
+    {
+        block(3);
+        MessageSelection last{{}, std::vector<MessageId>{3}};
+        last.query.channelId = m_id;
+        need(await(engine().messages().resolve({.messages = last, .note = u"Phoned"_s})));
+        QVERIFY(openFromQueues());
+        browser()->setFilterText(u"id:2..3"_s);
+        QVERIFY(m_person->click("reprocess") && m_person->click("group-delivered")
+                && waitForIdle());
+
+        need(await(engine().messages().takeOutOfQueue({{last.query, std::vector<MessageId>{1}}})));
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        QVERIFY(m_person->click("jobStart"));
+        QVERIFY(text("jobWarning").startsWith(u"Nothing was sent"));
+        QCOMPARE(accepted(), admissions(2, 2));
     }
 
     void cleanup()

@@ -99,6 +99,8 @@ private Q_SLOTS:
     void reportsRepeatedFailure();
     void closesEarlierTriesWithOneClick();
     void choosesAmongTheGroupsOfARepair();
+    void runsOnlyTheCheckedFollowers();
+    void asksForTheWayOfAnOldJob();
     void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
@@ -240,8 +242,9 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY2(!meaning().contains(u"to nothing"_s), qPrintable(meaning()));
     find<QPushButton>("jobStart")->setFocus();
     press(Qt::Key_Space, {});
-    QVERIFY(!m_browser->messageActions()->form());
+    press(Qt::Key_Space, {}); // This must not start a second job.
     QVERIFY(waitForIdle());
+    QVERIFY(!m_browser->messageActions()->form());
     QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
     QCOMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
@@ -288,6 +291,10 @@ void tst_MessageActions::reprocessesInPlace()
     toggle("overwrite");
     QVERIFY(meaning().contains(u"permanently replaced"_s));
     chooseAllMatches();
+    QVERIFY(!find<QCheckBox>("group-delivered")->isChecked());
+    QVERIFY(!find<QAction>("overwrite")->isChecked());
+    choose("group-delivered");
+    toggle("overwrite");
     QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
@@ -493,6 +500,50 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(barText().trimmed(), u"3 messages reprocessed. Left out: 2."_s);
 }
 
+void tst_MessageActions::runsOnlyTheCheckedFollowers()
+{
+    PropertyTree document = RelayChannel{"Lab", {"Missing", "none"}}.config().document;
+    *document.find("destinationConnectors")->children[1].find("filter/elements") =
+        *authoring::readElement(R"(<elements>
+<com.mirth.connect.plugins.javascriptrule.JavaScriptRule version="4.5.2">
+<sequenceNumber>0</sequenceNumber><enabled>true</enabled>
+<script>$gc('runs', Number($gc('runs')) + 1); return $gc('runs') > 1;</script>
+</com.mirth.connect.plugins.javascriptrule.JavaScriptRule></elements>)");
+    m_channel = u"Lab"_s;
+    QVERIFY(m_engine->channels()
+                .saveChannel(*authoring::readChannel(document), Unconditional())
+                .result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 1);
+    open();
+    QVERIFY(waitForIdle());
+
+    for (const MessageStatus expected : {MessageStatus::Filtered, MessageStatus::Sent}) {
+        choose("reprocess");
+        QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
+        choose("process-again");
+        ui::test::keepScreen(*m_browser, u"messages-followers"_s);
+        if (expected == MessageStatus::Filtered)
+            choose("follower2");
+        choose("jobStart");
+        const Message message = *m_engine->messages().loadMessage(m_channel, 1).result();
+        QCOMPARE(message.connectorMessages.back().status, expected);
+    }
+}
+
+void tst_MessageActions::asksForTheWayOfAnOldJob()
+{
+    open();
+    const ReprocessJob old{.id = 7, .recipients = ReprocessRequest::Recipients::Undelivered};
+    Q_EMIT m_browser->messageActions()->panel()->resumeRequested(old);
+    QVERIFY(waitForIdle());
+    QVERIFY(barText().startsWith(u"How should this job"_s));
+
+    clickLink(u"Process again"_s);
+    QVERIFY(waitForIdle());
+    QVERIFY(barText().startsWith(u"The operation failed."_s)); // The engine has no such job.
+}
+
 void tst_MessageActions::exportsEncryptedArchive()
 {
     send(1, 2);
@@ -554,8 +605,9 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 20);
-    openForCopies();
+    choose("reprocess");
     chooseAllMatches();
+    choose("group-delivered");
     click("jobStart");
     QTRY_VERIFY2_WITH_TIMEOUT(barText().contains(u"Reprocessing… 5 %"_s), qPrintable(barText()),
                               pollTimeoutMs);
@@ -568,8 +620,9 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QCOMPARE(barText().trimmed(), canceled);
 
     // Starting it again would leave out what the job has sent.
-    openForCopies();
+    choose("reprocess");
     chooseAllMatches();
+    choose("group-delivered");
     QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
     click("leaveOutResent");

@@ -161,13 +161,15 @@ void MessageActions::openForm()
                    const std::vector<ChannelId> &toDeploy) {
                 deployThen(toDeploy, [this, requests] { reprocess(requests); });
             });
-    connect(m_form, &ReprocessForm::sendRequested, this,
-            [this](const ChannelId &channel, const RawMessage &copy,
-                   const std::vector<ChannelId> &toDeploy) {
-                deployThen(toDeploy, [this, sender = QPointer(m_form), channel, copy] {
-                    sendCopy(sender, channel, copy);
+    connect(m_form, &ReprocessForm::deployRequested, this,
+            [this](const std::vector<ChannelId> &channels) {
+                deployThen(channels, [this, submitted = QPointer(m_form)] {
+                    m_bar->dismiss();
+                    if (submitted)
+                        submitted->sendCopy();
                 });
             });
+    connect(m_form, &ReprocessForm::sendRequested, this, &MessageActions::sendCopy);
     connect(m_form, &ReprocessForm::resolveRequested, this, &MessageActions::resolve);
     connect(m_form, &ReprocessForm::filterRequested, this, &MessageActions::filterRequested);
     connect(m_form, &ReprocessForm::earlierJobsRequested, action(Command::Jobs), &QAction::trigger);
@@ -389,22 +391,17 @@ void MessageActions::takeOut(const std::vector<TakeOutRequest> &requests)
                    });
 }
 
-void MessageActions::sendCopy(ReprocessForm *sender, const ChannelId &channel,
-                              const RawMessage &copy)
+void MessageActions::sendCopy(const ChannelId &channel, const RawMessage &copy)
 {
-    // During a deployment, the user may have canceled the form or submitted it once more.
-    if (!sender || sender->isHidden() || !sender->isEnabled())
-        return;
-
-    sender->setEnabled(false);
+    m_form->setEnabled(false);
     m_bar->show(MessageBar::Kind::Info, tr("Reprocessing…"));
-    whenReady(sender, m_messageService.send(channel, copy),
-              [this, sender, channel](const Result<SendOutcome> &sent) {
-                  sender->setEnabled(true);
+    whenReady(m_form, m_messageService.send(channel, copy),
+              [this, channel](const Result<SendOutcome> &sent) {
+                  m_form->setEnabled(true);
                   if (!sent)
                       return showFailure(sent.error());
 
-                  sender->dismiss();
+                  m_form->dismiss();
                   showCopy(channel, sent->messageId);
                   if (channel == m_channel)
                       Q_EMIT messageCreated(sent->messageId);

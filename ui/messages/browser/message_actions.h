@@ -102,7 +102,7 @@ private:
     JobScope currentScope() const;
     void openForm();
     void openPanel(JobPanel::Job job);
-    void sendCopy(ReprocessForm *sender, const ChannelId &channel, const RawMessage &copy);
+    void sendCopy(const ChannelId &channel, const RawMessage &copy);
     void showCopy(const ChannelId &channel, MessageId id);
     void takeOut(const std::vector<TakeOutRequest> &requests);
     void reprocess(const std::vector<ReprocessRequest> &requests);

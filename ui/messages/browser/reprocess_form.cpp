@@ -40,8 +40,10 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
     setAutoFillBackground(true);
     setFocusProxy(m_extent);
 
-    auto *line = new QFrame;
-    line->setFrameShape(QFrame::HLine);
+    auto *line = new QWidget;
+    line->setFixedHeight(1);
+    line->setBackgroundRole(QPalette::Mid);
+    line->setAutoFillBackground(true);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -64,12 +66,7 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
         }
         Q_EMIT filterRequested(filter);
     });
-    connect(m_start, &QPushButton::clicked, this, [this] {
-        if (isEditing())
-            sendCopy();
-        else
-            startJob();
-    });
+    connect(m_start, &QPushButton::clicked, this, &ReprocessForm::submit);
     scopeChanged();
 }
 
@@ -195,9 +192,10 @@ void ReprocessForm::scopeChanged()
 
     const bool isOne = onlyMessage() > 0;
     m_edits->setVisible(isOne);
-    m_groups->setWaiting(isOne && m_scope.isSelectionOnlyWaiting
-                             ? ReprocessRequest::Waiting::Include
-                             : ReprocessRequest::Waiting::LeaveOut);
+    m_overwrites->setChecked(false);
+    m_groups->resetChoices(isOne && m_scope.isSelectionOnlyWaiting
+                               ? ReprocessRequest::Waiting::Include
+                               : ReprocessRequest::Waiting::LeaveOut);
     m_ways->forgetChoice();
     plan();
 }
@@ -507,8 +505,8 @@ QStringList ReprocessForm::laterChannelNotes() const
                 return chosen.query.channelId == each.channelId;
             });
         if (isLater && each.messages > 0) {
-            notes += tr("“%1” reprocesses what it has received. Only a copy gets a change that was "
-                        "made before that channel.")
+            notes += tr("“%1” reprocesses what it has received. To apply a change that was made "
+                        "before that channel, uncheck the failures and send copies.")
                          .arg(m_scope.channel(each.channelId).config.name);
         }
         if (each.skippedBehindRoute > 0) {
@@ -538,6 +536,39 @@ QString ReprocessForm::startText() const
                                   : tr("Reprocess %1 messages").arg(grouped(failures + copies));
 }
 
+void ReprocessForm::submit()
+{
+    m_submitted = m_plans;
+    if (isEditing())
+        Q_EMIT deployRequested(channelsToDeploy());
+    else if (m_groups->includesCopies() && !m_groups->copiesOnlyChanged())
+        ifStillAsSubmitted([this] { startJob(); });
+    else
+        startJob();
+}
+
+// A queue may have delivered a message while the form was open, or because of the deployment. Its
+// copy would then be a duplicate that the user has not been told about.
+void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
+{
+    const auto isSame = [this](const ReprocessPlan &now, const ReprocessPlan &before) {
+        // Among many messages of a busy channel, that count never stands still.
+        const bool isNewlyOutdated = isEditing() && now.outdated.count > before.outdated.count;
+        return now.messages == before.messages && now.sends == before.sends
+            && now.repeats == before.repeats && now.keptPlaces == before.keptPlaces
+            && !isNewlyOutdated;
+    };
+    requestPlans([this, isSame, proceed] {
+        if (m_start->isEnabled() && std::ranges::equal(m_plans, m_submitted, isSame))
+            return proceed();
+
+        const QString notice = tr(
+            "Nothing was sent, because the plan has changed. Check it again.");
+        m_warning->setText((notice + u'\n' + m_warning->text()).trimmed());
+        m_warning->show();
+    });
+}
+
 // Closes the form immediately, so that pressing Enter twice cannot start two jobs.
 void ReprocessForm::startJob()
 {
@@ -550,28 +581,21 @@ void ReprocessForm::startJob()
     Q_EMIT reprocessRequested(all, toDeploy);
 }
 
-// A queue may have delivered the original while the user was editing.
 void ReprocessForm::sendCopy()
 {
-    requestPlans([this, shown = m_plans.front()] {
-        const ReprocessPlan &now = m_plans.front();
-        const bool isAsShown = now.messages == shown.messages && now.sends == shown.sends
-            && now.repeats == shown.repeats && now.keptPlaces == shown.keptPlaces
-            && now.outdated.count == shown.outdated.count;
-        if (!isAsShown) {
-            m_summary->setText(tr("Not sent, because the state of the original has changed. Check "
-                                  "the new plan:")
-                               + u'\n' + m_summary->text());
-            return;
-        }
+    // During a deployment, the user may have canceled the form or submitted it once more.
+    if (isHidden() || !isEnabled() || !isEditing())
+        return;
 
+    ifStillAsSubmitted([this] {
+        const ReprocessPlan &now = m_plans.front();
         RawMessage copy = m_editor->message();
         if (copy.content.isEmpty())
             return m_summary->setText(tr("Not sent, because the content is empty."));
         copy.destinationIds.emplace();
         for (const auto &[id, count] : now.sends)
             copy.destinationIds->push_back(id);
-        Q_EMIT sendRequested(now.channelId, copy, channelsToDeploy());
+        Q_EMIT sendRequested(now.channelId, copy);
     });
 }
 

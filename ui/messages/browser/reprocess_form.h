@@ -45,6 +45,8 @@ public:
     void setSameCause(const MessageQuery &query);
     /// Makes a new plan, as is needed when messages or channels have changed.
     void plan();
+    /// Emits sendRequested() if the plan that the user has submitted still holds.
+    void sendCopy();
     /// Hides the form and emits dismissed().
     void dismiss();
 
@@ -52,9 +54,10 @@ Q_SIGNALS:
     /// The user wants the channels `toDeploy` saved and deployed, and then `requests` run.
     void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests,
                             const std::vector<millrace::ChannelId> &toDeploy);
-    /// Likewise for an edited copy. The form stays open, so that an error does not lose the edit.
-    void sendRequested(const millrace::ChannelId &channel, const millrace::RawMessage &copy,
-                       const std::vector<millrace::ChannelId> &toDeploy);
+    /// The user wants `channels` saved and deployed. Call sendCopy() afterwards.
+    void deployRequested(const std::vector<millrace::ChannelId> &channels);
+    /// The user wants an edited copy sent. The form stays open, so that an error does not lose it.
+    void sendRequested(const millrace::ChannelId &channel, const millrace::RawMessage &copy);
     void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
     /// The user wants the list to show some of the messages of the plan.
     void filterRequested(const QString &filter);
@@ -93,8 +96,10 @@ private:
     QString summary() const;
     QStringList laterChannelNotes() const;
     QString startText() const;
+    void submit();
+    /// Plans again, and calls `proceed` unless the result differs from what the user has submitted.
+    void ifStillAsSubmitted(const std::function<void()> &proceed);
     void startJob();
-    void sendCopy();
 
     MessageService &m_service;
     JobScope m_scope;
@@ -103,6 +108,7 @@ private:
     QFuture<Result<std::vector<ReprocessPlan>>> m_planning;
     LatestRequest m_latestPlan;
     std::vector<ReprocessPlan> m_plans;
+    std::vector<ReprocessPlan> m_submitted;
     bool m_awaitsFirstPlan = true;
 
     QComboBox *m_extent;

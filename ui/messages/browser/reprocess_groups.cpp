@@ -129,11 +129,9 @@ ReprocessGroups::ReprocessGroups(const JobScope &scope, QWidget *parent)
     column->setSpacing(scaled(4, this));
     column->addWidget(title);
 
-    for (const SendResult result : allSendResults) {
-        Group &group = m_groups[result];
-        addGroup(group, sendResultName(result), sendResultLabel(result), explanationOf(result));
-        group.box->setChecked(ReprocessRequest().results.contains(result));
-    }
+    for (const SendResult result : allSendResults)
+        addGroup(m_groups[result], sendResultName(result), sendResultLabel(result),
+                 explanationOf(result));
     addGroup(m_waiting, u"waiting"_s, tr("Waiting in a queue"),
              tr("A message that is processed again keeps its place in the queue."));
     addReplacedGroup();
@@ -300,8 +298,13 @@ LinkButton *ReprocessGroups::createShowLink(const MessagesByChannel &messages)
     return link;
 }
 
-void ReprocessGroups::setWaiting(ReprocessRequest::Waiting waiting)
+void ReprocessGroups::resetChoices(ReprocessRequest::Waiting waiting)
 {
+    for (const auto &[result, group] : m_groups)
+        group.box->setChecked(ReprocessRequest().results.contains(result));
+    m_replaced.box->setChecked(false);
+    m_copies.box->setChecked(false);
+    m_leavesOutResent = true;
     m_waiting.box->setChecked(waiting == ReprocessRequest::Waiting::Include);
 }
 

@@ -36,8 +36,8 @@ public:
     void setPlans(const std::vector<ReprocessPlan> &plans);
     /// Returns the warnings about the chosen messages, for the form to place below its choices.
     QWidget *remarks() const { return m_remarks; }
-    /// Checks or unchecks the group of queued messages, without emitting changed().
-    void setWaiting(ReprocessRequest::Waiting waiting);
+    /// Checks the groups that a new scope starts with, without emitting changed().
+    void resetChoices(ReprocessRequest::Waiting waiting);
     /// Returns whether the messages that have not failed are to be copied.
     bool includesCopies() const;
     /// Returns whether that is limited to those whose output would differ.
