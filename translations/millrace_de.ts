@@ -17782,12 +17782,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nicht gesendet, da der Inhalt leer ist.</translation>
     </message>
     <message>
-        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, uncheck the failures and send copies.</source>
-        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Damit eine Änderung vor diesem Kanal wirkt, die Fehler abwählen und Kopien senden.</translation>
-    </message>
-    <message>
         <source>Nothing was sent, because the plan has changed. Check it again.</source>
         <translation>Es wurde nichts gesendet, da sich der Plan geändert hat. Bitte erneut prüfen.</translation>
+    </message>
+    <message>
+        <source>Copy messages whose output differs</source>
+        <translation>Nachrichten mit abweichender Ausgabe kopieren</translation>
+    </message>
+    <message>
+        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, uncheck the failures, and choose Options &gt; Copy messages whose output differs.</source>
+        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Damit eine Änderung vor diesem Kanal wirkt, die Fehler abwählen und Optionen &gt; Nachrichten mit abweichender Ausgabe kopieren wählen.</translation>
     </message>
 </context>
 <context>

@@ -101,6 +101,7 @@ private Q_SLOTS:
     void choosesAmongTheGroupsOfARepair();
     void runsOnlyTheCheckedFollowers();
     void asksForTheWayOfAnOldJob();
+    void copiesAFixToALaterChannel();
     void exportsEncryptedArchive();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
@@ -529,6 +530,31 @@ void tst_MessageActions::runsOnlyTheCheckedFollowers()
         const Message message = *m_engine->messages().loadMessage(m_channel, 1).result();
         QCOMPARE(message.connectorMessages.back().status, expected);
     }
+}
+
+void tst_MessageActions::copiesAFixToALaterChannel()
+{
+    const auto deploy = [this](const RelayChannel &channel) {
+        m_channel = QString::fromUtf8(channel.name);
+        QVERIFY(m_engine->channels().saveChannel(channel.config(), Unconditional()).result());
+        QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    };
+    deploy({"Later", {"none"}, "if (!/fixed/.test(msg)) throw 'wrong';"});
+    deploy({"First", {"Later"}});
+    send(1, 1);
+    deploy({"First", {"Later"}, "msg = 'fixed';"});
+    open();
+    QVERIFY(waitForIdle());
+
+    choose("reprocess");
+    QVERIFY2(meaning().contains(u"whose output differs"_s), qPrintable(meaning()));
+    choose("group-not-sent");
+    toggle("copyChanged");
+    QVERIFY(find<QCheckBox>("onlyChanged")->isVisible());
+    choose("jobStart");
+    const Result<Message> routed = m_engine->messages().loadMessage(u"Later"_s, 2).result();
+    QVERIFY(routed);
+    QCOMPARE(routed->connectorMessages.front().raw->data, QByteArray("fixed"));
 }
 
 void tst_MessageActions::asksForTheWayOfAnOldJob()

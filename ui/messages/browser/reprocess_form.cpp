@@ -146,6 +146,11 @@ QLayout *ReprocessForm::createFooter()
 QWidget *ReprocessForm::createOptions()
 {
     auto *menu = new QMenu(this);
+    QAction *changed = menu->addAction(tr("Copy messages whose output differs"), m_groups,
+                                       &ReprocessGroups::includeChangedCopies);
+    changed->setObjectName(u"copyChanged"_s);
+    connect(m_edits, &QCheckBox::toggled, changed, &QAction::setDisabled);
+
     m_overwrites = menu->addAction(tr("Overwrite delivered messages instead of copying them"), this,
                                    &ReprocessForm::plan);
     m_overwrites->setObjectName(u"overwrite"_s);
@@ -506,7 +511,8 @@ QStringList ReprocessForm::laterChannelNotes() const
             });
         if (isLater && each.messages > 0) {
             notes += tr("“%1” reprocesses what it has received. To apply a change that was made "
-                        "before that channel, uncheck the failures and send copies.")
+                        "before that channel, uncheck the failures, and choose Options > Copy "
+                        "messages whose output differs.")
                          .arg(m_scope.channel(each.channelId).config.name);
         }
         if (each.skippedBehindRoute > 0) {

@@ -150,9 +150,9 @@ void ReprocessGroups::addGroup(Group &group, const QString &name, const QString 
 
     group.count = new QLabel;
     group.count->setObjectName(u"count-"_s + name);
-    LinkButton *link = createShowLink(group.messages);
-    link->setObjectName(u"show-"_s + name);
-    QWidget *row = packedRow({group.box, group.count, link});
+    group.link = createShowLink(group.messages);
+    group.link->setObjectName(u"show-"_s + name);
+    QWidget *row = packedRow({group.box, group.count, group.link});
     row->layout()->setSpacing(scaled(24, this));
 
     group.note = createPlanLabel(u"note-"_s + name, Token::Text2);
@@ -259,7 +259,8 @@ void ReprocessGroups::Group::setMessages(MessagesByChannel all)
 {
     messages = std::move(all);
     count->setText(grouped(totalOf(messages)));
-    widget->setHidden(messages.empty());
+    for (QWidget *each : std::initializer_list<QWidget *>{count, link, widget})
+        each->setHidden(messages.empty());
 }
 
 QWidget *ReprocessGroups::createRemark(Remark &remark, const QString &name, bool *isLeftOut)
@@ -318,6 +319,13 @@ bool ReprocessGroups::copiesOnlyChanged() const
     return m_onlyChanged->isChecked();
 }
 
+void ReprocessGroups::includeChangedCopies()
+{
+    m_copies.box->setChecked(true);
+    m_onlyChanged->setChecked(true);
+    Q_EMIT changed();
+}
+
 void ReprocessGroups::setPlans(const std::vector<ReprocessPlan> &plans)
 {
     // The plans for copies repeat the groups of the repairs. That of an edited copy comes alone.
@@ -343,9 +351,11 @@ void ReprocessGroups::setPlans(const std::vector<ReprocessPlan> &plans)
     hasUndelivered |= !m_waiting.messages.empty() || !m_replaced.messages.empty();
 
     showCopies(plans);
+    if (includesCopies() && !isEdited)
+        m_copies.widget->show();
     m_onlyChanged->setVisible(includesCopies() || !hasUndelivered);
     showRemarks(plans);
-    setVisible(hasUndelivered || !m_copies.messages.empty());
+    setVisible(hasUndelivered || !m_copies.widget->isHidden());
 }
 
 void ReprocessGroups::showCopies(const std::vector<ReprocessPlan> &plans)

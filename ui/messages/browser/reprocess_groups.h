@@ -42,6 +42,9 @@ public:
     bool includesCopies() const;
     /// Returns whether that is limited to those whose output would differ.
     bool copiesOnlyChanged() const;
+    /// Checks that option, and emits changed(). It can apply even if the group of copies is empty,
+    /// because it also covers messages that have failed in a later channel.
+    void includeChangedCopies();
     /// Puts the choices into the request for one channel.
     void applyTo(ReprocessRequest &request) const;
 
@@ -70,6 +73,7 @@ private:
     {
         QCheckBox *box = nullptr;
         QLabel *count = nullptr;
+        LinkButton *link = nullptr;
         QLabel *note = nullptr;
         QWidget *widget = nullptr;
         QVBoxLayout *details = nullptr; ///< Indented below the box.
