@@ -17889,12 +17889,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Patienten-ID</translation>
     </message>
     <message>
-        <source>Left out where a newer message with the same %2 has been delivered since: %1.</source>
-        <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 zugestellt wurde: %1.</translation>
+        <source>Left out where a newer message with the same %2 was sent or queued since: %1.</source>
+        <translation>Ausgelassen, weil inzwischen eine neuere Nachricht mit gleichem Wert in %2 gesendet oder eingereiht wurde: %1.</translation>
     </message>
     <message>
-        <source>For %1 of the chosen messages, a newer one with the same %2 has been delivered since.</source>
-        <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 zugestellt.</translation>
+        <source>For %1 of the chosen messages, a newer one with the same %2 was sent or queued since.</source>
+        <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 gesendet oder eingereiht.</translation>
     </message>
     <message>
         <source>Send anyway</source>

@@ -483,7 +483,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
     QCOMPARE(
         find<QLabel>("outdatedWarning")->text(),
-        u"For 2 of the chosen messages, a newer one with the same MRN has been delivered since."_s);
+        u"For 2 of the chosen messages, a newer one with the same MRN was sent or queued since."_s);
     QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);

@@ -388,8 +388,8 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
     }
     columns.removeDuplicates();
     QString warning = m_leavesOutOutdated
-        ? tr("Left out where a newer message with the same %2 has been delivered since: %1.")
-        : tr("For %1 of the chosen messages, a newer one with the same %2 has been delivered "
+        ? tr("Left out where a newer message with the same %2 was sent or queued since: %1.")
+        : tr("For %1 of the chosen messages, a newer one with the same %2 was sent or queued "
              "since.");
     m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
     m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
