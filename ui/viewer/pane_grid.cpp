@@ -57,11 +57,14 @@ QRect PaneGrid::placeOf(int cell) const
         return places[cell];
     }
 
-    const auto corner = [this](int column, int row) {
-        return QPoint(width() * column / gridColumns, height() * row / gridRows);
+    // Beside a form, a third of the width is too little for the details.
+    const int columns = width() < gridColumns * scaled(300, this) ? 2 : gridColumns;
+    const int rows = gridColumns * gridRows / columns;
+    const auto corner = [&](int column, int row) {
+        return QPoint(width() * column / columns, height() * row / rows);
     };
-    const int column = cell % gridColumns;
-    const int row = cell / gridColumns;
+    const int column = cell % columns;
+    const int row = cell / columns;
     return {corner(column, row), corner(column + 1, row + 1) - QPoint(1, 1)};
 }
 

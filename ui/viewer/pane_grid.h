@@ -10,8 +10,8 @@ namespace millrace::ui {
 class PaneGrid : public QWidget
 {
 public:
-    /// FiveStages has two rows of three. RawAndSent has cells 1 and 4 above the lower cells 5
-    /// and 6.
+    /// FiveStages has two rows of three, or three rows of two in a narrow grid. RawAndSent has
+    /// cells 1 and 4 above the lower cells 5 and 6.
     enum class View { FiveStages, RawAndSent };
 
     using QWidget::QWidget;

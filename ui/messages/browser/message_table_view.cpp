@@ -497,12 +497,14 @@ void MessageTableView::applyMetrics()
         lacking += widths[column];
     }
 
+    // Beside a form, the room for a whole reason would leave no other column readable.
+    const bool isNarrow = width() < scaled(900, this);
     const std::pair<Column, int> narrowest[] = {
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
         {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
-        {Column::Note, leastNoteWidth()},
+        {Column::Note, isNarrow ? scaled(100, this) : leastNoteWidth()},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
         {Column::Note, scaled(100, this)},
