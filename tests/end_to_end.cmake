@@ -45,7 +45,7 @@ millrace_add_test(accounting LABEL e2e
         --seeds 11,13,15,22-24,27,28,31 --nightly-seeds 1-32)
 millrace_add_test(accounting_of_repairs LABEL e2e
     COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
-        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 3,12 --nightly-seeds 1-12)
+        --shim $<TARGET_FILE:disk_shim> --repairs --seeds 2,7 --nightly-seeds 1-12)
 millrace_add_test(accounting_of_queues LABEL e2e
     COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
         --shim $<TARGET_FILE:disk_shim> --queues --seeds 1,12 --nightly-seeds 1-24)

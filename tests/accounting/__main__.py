@@ -22,6 +22,8 @@ from .queue_trial import QueueTrial, QueueWorkspace, queue_scenario
 from .repair_scenario import RepairWorkspace, repair_scenario
 from .repair_trial import RepairTrial
 from .trial import Trial
+from .way_scenario import WayWorkspace, way_scenario
+from .way_trial import WayTrial
 from .workspace import Workspace
 
 
@@ -43,7 +45,11 @@ def parse_options():
         "--nightly-seeds", type=seed_list, help="replaces --seeds if MILLRACE_NIGHTLY is 1"
     )
     parser.add_argument(
-        "--repairs", action="store_true", help="play operators who repair, instead of faults"
+        "--repairs",
+        nargs="?",
+        const="both",
+        choices=["site", "ways", "both"],
+        help="play operators who repair, instead of faults",
     )
     parser.add_argument(
         "--queues", action="store_true", help="play a queue that gives up and backs off"
@@ -84,38 +90,45 @@ def postgres_server():
             server.stop()
 
 
-def scenario_of(options, seed):
+def needs_postgres(options, seed):
     if options.queues:
-        return queue_scenario(seed, options.only_postgres)
-    return (
-        repair_scenario(seed, options.only_postgres)
-        if options.repairs
-        else Generator(seed, options.only_postgres).scenario()
-    )
-
-
-def trial_of(options, seed):
-    scenario = scenario_of(options, seed)
-    if options.queues:
-        return QueueTrial(QueueWorkspace(scenario, options), seed)
+        return queue_scenario(seed, options.only_postgres).on_postgres
     if options.repairs:
-        return RepairTrial(RepairWorkspace(scenario, options), seed)
-    return Trial(Workspace(scenario, options))
+        return options.only_postgres
+    return Generator(seed, options.only_postgres).scenario().on_postgres
+
+
+def trials_of(options, seed):
+    """Yields each trial with a name for its folder."""
+    arguments = seed, options.only_postgres
+    if options.queues:
+        yield f"{seed}", QueueTrial(QueueWorkspace(queue_scenario(*arguments), options), seed)
+    elif not options.repairs:
+        yield f"{seed}", Trial(Workspace(Generator(*arguments).scenario(), options))
+
+    if options.repairs in ("site", "both"):
+        workspace = RepairWorkspace(repair_scenario(*arguments), options)
+        yield f"{seed}-site", RepairTrial(workspace, seed)
+    if options.repairs in ("ways", "both"):
+        yield f"{seed}-ways", WayTrial(WayWorkspace(way_scenario(*arguments), options), seed)
 
 
 def run_seed(options, seed):
     """Returns the findings."""
-    trial = trial_of(options, seed)
+    return [each for named in trials_of(options, seed) for each in run_trial(options, *named)]
+
+
+def run_trial(options, name, trial):
     with trial.workspace as workspace:
         try:
             trial.run()
         except (AssertionError, OSError, RuntimeError, subprocess.SubprocessError) as error:
             trial.findings.append((Rule.PROGRESS, f"{type(error).__name__}: {error}"))
         except Exception as error:
-            raise RuntimeError(f"the test itself failed on seed {seed}") from error
+            raise RuntimeError(f"the test itself failed on seed {name}") from error
         if trial.findings and options.keep:
             workspace.kill()
-            kept = options.keep / str(seed)
+            kept = options.keep / name
             shutil.rmtree(kept, ignore_errors=True)
             shutil.copytree(
                 workspace.top, kept, ignore=shutil.ignore_patterns("*.reserve", "*.sock")
@@ -140,7 +153,7 @@ def main():
     options, tally, by_rule = parse_options(), Tally(), collections.defaultdict(list)
     with contextlib.ExitStack() as stack:
         seeds = (NIGHTLY and options.nightly_seeds) or options.seeds
-        needing_postgres = [seed for seed in seeds if scenario_of(options, seed).on_postgres]
+        needing_postgres = [seed for seed in seeds if needs_postgres(options, seed)]
         if needing_postgres and programs():
             options.postgres = stack.enter_context(postgres_server())
         elif needing_postgres:

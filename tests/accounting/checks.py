@@ -16,6 +16,7 @@ from .scenario import (
     Mode,
     Queue,
     Transport,
+    Way,
 )
 
 Copies = collections.namedtuple("Copies", "least most")  # how often a message may arrive somewhere
@@ -382,7 +383,7 @@ def check_repairs(workspace, channel):
         if not failed or channel.mode is Mode.METADATA:
             return
         known = {number: len(peer.requests) for number, peer in peers.items()}
-        has_paused = workspace.repair(channel)
+        has_paused = workspace.repair(channel, Way.PROCESS_AGAIN)
         after = workspace.messages(channel)
         if after.keys() != before.keys():
             yield Rule.IN_PLACE, f"{channel.name} had {list(before)}, and has {list(after)}"

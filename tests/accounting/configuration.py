@@ -45,7 +45,7 @@ def set_transport(connector, name, defaults, settings):
 
 def add_script(connector, stage, script):
     elements = connector.find(stage + "/elements")
-    element = ET.SubElement(elements, SCRIPT_TAGS[stage])
+    element = ET.SubElement(elements, SCRIPT_TAGS[stage], version="4.5.2")
     for tag, text in (
         ("sequenceNumber", str(len(elements) - 1)),
         ("enabled", "true"),

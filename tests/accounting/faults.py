@@ -194,7 +194,7 @@ class Repair(Injector):
             number = self.entry.destinations.index(destination) + 1
             self.workspace.run(
                 *f"reprocess --channel {self.entry.name} --since {min(rows())} --status ERROR".split(),
-                *f"--overwrite --destination {number} --include may-have-arrived".split(),
+                *f"--process-again --destination {number} --include may-have-arrived".split(),
             )
             wait_until_processed()
             expect_soon(lambda _: checks.check_removal(self.entry, rows().values()))

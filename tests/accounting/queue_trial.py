@@ -14,7 +14,7 @@ from harness import DESTINATION, apply_settings, plugins
 
 from .model import Rule
 from .peers import HTML, PAGES, HttpHandler, NetworkPeer
-from .scenario import Channel, Destination, Message, Mode, Queue, Scenario, Transport, id_in
+from .scenario import Channel, Destination, Message, Mode, Queue, Scenario, Transport, Way, id_in
 from .workspace import Workspace
 
 Reply = collections.namedtuple("Reply", "status headers body", defaults=({}, b""))
@@ -214,7 +214,7 @@ class QueueTrial:
 
     def _repair(self):
         failed, self.attempts = sorted(row.id for row in self._failed()), []
-        self.workspace.repair(self.scenario.entry)
+        self.workspace.repair(self.scenario.entry, Way.STORED_CONTENT)
         self._wait_until_drained()
         self._expect(Rule.STORED, "the repair", sorted(each.id for each in self.attempts), failed)
         delivered = sorted(row.id for row in self._rows() if row.statuses[1] == "SENT")

@@ -16,14 +16,14 @@ from .repair_scenario import (
     THROWN,
     answers,
     end_of,
+    faultless_content,
     hops_from,
     number_of,
     overlaps,
     paths_from,
     predecessors,
 )
-from .repair_stages import Stage, earliest_stage, faultless_content
-from .scenario import Mode, Queue, Script, Transport
+from .scenario import Mode, Queue, Script, Transport, Way
 
 
 def is_unstored(link):
@@ -63,7 +63,8 @@ class Oracle:
         self.wanted = {}  # by receiver and ID: the Version that a correction was to bring
         self.included = collections.Counter()  # by receiver and ID: possibly replaced, but sent
         # These last until the next observe().
-        self.announced = collections.defaultdict(list)  # by channel and key: the Stage of each run
+        self.announced = collections.Counter()  # by channel and key: the runs from Raw
+        self.way = None  # of the repair
         self.held_back = []  # the channel, key and connector of failures that a repair must leave
         self.resolving = set()  # channels and IDs
         # What the last observe() has found.
@@ -149,6 +150,13 @@ class Oracle:
             each.row.id == hop.passed and node in each.ancestry()
             for each in self.lineage.nodes(hop.link.target)
         )
+
+    def _is_of_replaced_run(self, hop):
+        """Returns whether a conditional part's sender was processed again without routing it."""
+        source = hop.channel.name, Script.SOURCE.name, hop.id
+        runs = collections.Counter(each.key for each in self.effects if each[:3] == source)
+        routed = self._runs(hop.link.name, ROUTED, hop.passed)
+        return is_conditional(hop) and max(runs.values(), default=0) > routed
 
     def _hops_below(self, channel, message_id, is_taken=lambda hop: True):
         for hop in filter(is_taken, hops_from(channel, message_id)):
@@ -244,13 +252,24 @@ class Oracle:
             for number, link in enumerate(channel.destinations, 1):
                 attempts = [] if link.target else self.peers[link.name].attempts
                 for attempt in attempts[self._attempts_seen[link.name] :]:
-                    expected = [faultless_content(self.entry, channel, link, attempt)]
-                    if link.asks and not self._has_answer(channel, number, attempt.id, before):
-                        expected += [
-                            expected[0].replace(ticket_of(link.asks, attempt.id), NO_TICKET)
-                        ]
+                    rule, expected = self._expected_content(channel, number, attempt, before)
                     if attempt.content not in expected:
-                        yield Rule.FAULTLESS, attempt.id, f"{link.name} got {attempt.content!r} instead of {expected[0]!r}"
+                        yield rule, attempt.id, f"{link.name} got {attempt.content!r} instead of one of {expected}"
+
+    def _expected_content(self, channel, number, attempt, before):
+        link, earlier = channel.destinations[number - 1], before[channel.name]
+        fresh = [faultless_content(self.entry, channel, link, attempt)]
+        if link.asks and not self._has_answer(channel, number, attempt.id, before):
+            fresh += [fresh[0].replace(ticket_of(link.asks, attempt.id), NO_TICKET)]
+        if self.way is Way.PROCESS_AGAIN:
+            return Rule.FAULTLESS, fresh
+
+        # The stored content of a Channel Writer becomes a new message in its target.
+        keys = self.rows_of(channel, attempt.id).keys()
+        is_new = channel.mode is Mode.DISABLED or bool(keys - earlier.keys())
+        rows = [earlier[key] for key in keys & earlier.keys()]
+        stored = [row.sent(number) for row in rows if number in row.open_failures]
+        return Rule.STORED, stored + fresh * is_new
 
     def _has_answer(self, channel, number, message_id, before):
         """Returns whether the asked destination has delivered all that this one has just sent."""
@@ -269,30 +288,21 @@ class Oracle:
             if what in (DROPPED, ROUTED, THROWN) or key not in self.rows[name]:
                 continue
             earlier, message_id = before[name].get(key), self.rows[name][key].id
-            stage = Stage.SOURCE if what in Script.__members__ else Stage.DESTINATION
-            announced = sum(each <= stage for each in self.announced[name, key])
+            announced = self.announced[name, key]
             text = f"{what} ran {count} times for message {key} of {name}"
             if count > (not earlier) + announced + self.lineage.is_after_kill:
                 yield Rule.EFFECTS, message_id, f"{text}, with {announced} announced runs"
-            if after_repair and earlier and stage is Stage.DESTINATION:
+            if after_repair and earlier and what not in Script.__members__:
                 if earlier.statuses.get(int(what[-1])) == "SENT":
                     yield Rule.EFFECTS, message_id, f"{text}, which it had delivered"
-
-    def stage_of(self, channel, key):
-        return earliest_stage(channel, key, self.rows[channel.name][key], self.effects)
 
     def check_plan(self, channel, plan, options, selected):
         """Checks the plan for one channel, which covers at least the keys `selected`."""
         rows = self.rows[channel.name]
-        lists = {Stage.SOURCE: "scriptsRunAgain", Stage.DESTINATION: "destinationsRunAgain"}
-        for stage, member in lists.items():
-            for key in plan[member]["messageIds"]:
-                self.announced[channel.name, key].append(stage)
-                needed = Stage.SOURCE if "--overwrite" in options else self.stage_of(channel, key)
-                if stage < needed or ("--overwrite" in options and stage != needed):
-                    yield Rule.STAGE, rows[
-                        key
-                    ].id, f"message {key} of {channel.name} restarts at the {stage.name}, not the {needed.name}"
+        [self.way] = [each for each in Way if each.option in options]
+        if self.way is Way.PROCESS_AGAIN:
+            keys = plan["scriptsRunAgain"]["messageIds"]
+            self.announced.update((channel.name, key) for key in keys)
 
         listed = plan["possiblyReplaced"]["messageIds"]
         for key, row in rows.items():
@@ -376,6 +386,8 @@ class Oracle:
             # successor. _check_owed() finds out whether that one is open.
             if self._is_dropped(path):
                 continue
+            if (name, part) in self.closed and any(map(self._is_of_replaced_run, path)):
+                continue
             is_taken_over = any(
                 each.row.closed_failures and each.row.id == hop.id and node in each.ancestry()
                 for hop in path
@@ -439,11 +451,9 @@ class Oracle:
             for each in self.peers[link.name].attempts_of(message_id)
         )
 
-    def _cannot_be_repaired(self, node, number):
-        """Returns whether a failure may have arrived, or a duplicate filter drops its repair."""
+    def _may_have_arrived(self, node, number):
+        """Returns whether a failure may have arrived."""
         channel, message_id = node.channel, node.row.id
-        if self._is_dropped(hops_from(channel, message_id)):
-            return True
         return number > 0 and self._is_in_doubt(
             channel, channel.destinations[number - 1], message_id
         )
@@ -451,8 +461,7 @@ class Oracle:
     def needs_repair(self, node):
         """Returns whether a message has a failure that a default repair must take and can cure."""
         return not node.is_deleted and any(
-            self.lineage.held(node, number) is Held.NO
-            and not self._cannot_be_repaired(node, number)
+            self.lineage.held(node, number) is Held.NO and not self._may_have_arrived(node, number)
             for number in node.row.open_failures
         )
 
@@ -461,7 +470,7 @@ class Oracle:
         nodes = []
         for path in filter(self._is_owed, self.paths):
             stops = self._stops(path)
-            if not any(self._cannot_be_repaired(*each) for each in stops):
+            if not any(self._may_have_arrived(*each) for each in stops):
                 nodes += [node for node, n in stops if self.lineage.held(node, n) > Held.NO][-1:]
         return list(dict.fromkeys(nodes))
 
@@ -480,7 +489,7 @@ class Oracle:
 
     def _check_arrival(self, path):
         (name, part), stops = end_of(path), self._stops(path)
-        if self._is_owed(path) and not any(self._cannot_be_repaired(*each) for each in stops):
+        if self._is_owed(path) and not any(self._may_have_arrived(*each) for each in stops):
             yield Rule.REPAIR, part, f"no repair has brought it to {name}"
 
         accepted = self.peers[name].accepted(part)

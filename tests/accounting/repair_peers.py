@@ -97,7 +97,7 @@ class Receiver:
         """Returns the attempts after which nothing is left to do."""
         return self.accepted(message_id) + self.ignored(message_id)
 
-    def receive(self, content):
+    def behavior_for(self, content):
         message_id, version = id_in(content), version_in(content)
         planned = [] if self.is_well else self.destination.answers.get(message_id, [])
         earlier = len(self.attempts_of(message_id))
@@ -107,7 +107,11 @@ class Receiver:
         text, asked = content.decode(), self.destination.asks
         if asked and ticket_of(asked, message_id) not in text and not self.is_well:
             behavior = Behavior.REFUSE
-        attempt = Attempt(message_id, version, text, text.split("|")[9], behavior)
+        return behavior
+
+    def receive(self, content):
+        text, behavior = content.decode(), self.behavior_for(content)
+        attempt = Attempt(id_in(content), version_in(content), text, text.split("|")[9], behavior)
         self.attempts.append(attempt)
         self.before_answer()
         return attempt

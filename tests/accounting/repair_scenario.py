@@ -3,10 +3,15 @@
 import collections
 import json
 import random
+import signal
+import subprocess
+import threading
 import xml.etree.ElementTree as ET
 
+from driver import until
+
 from .configuration import add_script, assign, is_one_of
-from .repair_peers import BREAKING_TEXT, NO_TICKET, Behavior, Receiver, Version
+from .repair_peers import BREAKING_TEXT, NO_TICKET, Behavior, Receiver, Version, ticket_of
 from .scenario import (
     RECOVERING,
     Channel,
@@ -35,9 +40,7 @@ VERSIONED_PART = "1"
 SPLITS = [("12", ""), ("12", "3"), ("2", "3"), ("1", "3"), ("2", "2"), ("", "3")]
 REQUESTS = dict(zip(FIRST_IDS, ["POST /o/1", "POST /o/2", "PUT /o/1", "POST /o/1?n=2"]))
 # A line of the file. `what` is the name of a Script or a destination, or one of the words below.
-Effect = collections.namedtuple(
-    "Effect", "channel what id version key source_revision revision position"
-)
+Effect = collections.namedtuple("Effect", "channel what id version key")
 DROPPED = "DROPPED"  # as a duplicate
 ROUTED = "ROUTED"  # a part; the channel is its target
 THROWN = "THROWN"
@@ -179,6 +182,14 @@ def body_of(entry, message_id, version=Version.PLAIN):
     return Message(entry.twins[0] if whole in entry.twins else whole, version.name.lower().encode())
 
 
+def faultless_content(entry, channel, destination, attempt):
+    """Returns what the deployed revision makes of a message, with the attempt's control ID."""
+    fields = body_of(entry, attempt.id, attempt.version).encode().decode().split("|")
+    fields[3], fields[9] = attempt.id, attempt.control_id
+    ticket = ticket_of(destination.asks, attempt.id) if destination.asks else NO_TICKET
+    return "|".join(fields) + f"ZRS|{channel.revision}|{destination.revision}|x|{ticket}\r"
+
+
 def predecessors(channel, number):
     """Returns the numbers of the destinations before this one in its chain."""
     if number == 1 or channel.destinations[number - 1].starts_chain:
@@ -228,6 +239,13 @@ class Row(StoredMessage):
         # Raw does not tell twins apart. This is MSH-4 after the preprocessor.
         self.id = self.connectors[0]["metaData"]["SOURCE"]
 
+    def sent(self, number):
+        """Returns the stored body of a TCP or HTTP Sender's request, or None."""
+        if not (stored := self.connectors[number]["content"]["sent"]):
+            return None
+        properties = ET.fromstring(stored["text"])
+        return properties.findtext("template") or properties.findtext("content")
+
 
 class RepairWorkspace(Workspace):
     def __init__(self, scenario, options):
@@ -245,8 +263,8 @@ class RepairWorkspace(Workspace):
     def effects(self):
         lines = map(str.split, (self.top / "effects").read_text().splitlines())
         return [
-            Effect(name, what, id, Version[note.strip("()").upper()], *map(int, numbers), position)
-            for position, (name, what, id, note, *numbers) in enumerate(lines)
+            Effect(name, what, id, Version[note.strip("()").upper()], int(key))
+            for name, what, id, note, key in lines
         ]
 
     def messages(self, channel):
@@ -264,6 +282,45 @@ class RepairWorkspace(Workspace):
         """Searches as the Message Browser does. `conditions` are members of a MessageQuery."""
         query = {"channelId": channel.name, "limit": 1000} | conditions
         return self.engine.session.call("messages.findMessages", query)["messages"]
+
+    def idle_jobs(self):
+        def jobs():
+            found = json.loads(self.run("jobs", "--json"))
+            return all(each["state"] != "running" for each in found) and [found]
+
+        return until(jobs, "the jobs to end")[0]
+
+    def run_job(self, options, interruption=None, at=0):
+        """Interrupts `reprocess` while a receiver has its request number `at`.
+
+        Returns its output, its standard error, and whether it was interrupted.
+        """
+        requests, struck = iter(range(1, 10**6)), threading.Event()
+        process = subprocess.Popen(
+            [self.options.millrace, "reprocess", *options, "--data-dir", self.data],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+        )
+        striking = threading.Lock()
+
+        def strike():
+            with striking:
+                if interruption and next(requests) == at:
+                    struck.set()
+                    if interruption == "kill":
+                        self.kill()
+                    else:
+                        process.send_signal(signal.SIGINT)
+
+        self.on_request = strike
+        output, errors = process.communicate(timeout=120)
+        with striking:
+            self.on_request, requests = (lambda: None), iter(range(-(10**6), 0))
+        # The exit code 1 can also mean that messages have failed again.
+        assert process.returncode in (0, 1) or struck.is_set(), errors
+        if struck.is_set() and interruption == "kill":
+            self.start()
+        return output, errors, struck.is_set()
 
     def destinations_of_edit(self, channel, key):
         """Returns those that Edit and resend selects."""
@@ -302,10 +359,10 @@ class RepairWorkspace(Workspace):
                 add_script(connector, "responseTransformer", script)
         return ET.tostring(root).replace(b"\r", b"&#13;")
 
-    def _record(self, channel, what, text, revision=0, key="connectorMessage.getMessageId()"):
+    def _record(self, channel, what, text, key="connectorMessage.getMessageId()"):
         """Returns a statement that appends an Effect to the file."""
         words = rf"String({text}).split('|')[3], /\(\w+\)/.exec({text})[0], {key}"
-        line = f"['{channel.name}', '{what}', {words}, $c('source') || 0, {revision}].join(' ')"
+        line = f"['{channel.name}', '{what}', {words}].join(' ')"
         return rf"FileUtil.write({json.dumps(str(self.top / 'effects'))}, true, {line} + '\n');"
 
     def _routing(self, link):
@@ -332,7 +389,7 @@ class RepairWorkspace(Workspace):
         connector.find("transformer/elements").clear()
         # A run that sees the maps of its own failed run sends more than one x.
         script = f"$c('runs_{name}', ($c('runs_{name}') || '') + 'x');"
-        script += self._record(channel, name, text, destination.revision)
+        script += self._record(channel, name, text)
         if destination.throws_on:
             script += f"""var key = '{name} ' + connectorMessage.getMessageId();
                 if ({is_one_of(destination.throws_on)} && !sourceMap.get('reprocessed') && !$g(key)) {{

@@ -4,9 +4,7 @@ import collections
 import dataclasses
 import json
 import random
-import signal
 import subprocess
-import threading
 import time
 
 from driver import until
@@ -28,8 +26,7 @@ from .repair_scenario import (
     paths_from,
     whole_of,
 )
-from .repair_stages import Stage
-from .scenario import Queue, id_in
+from .scenario import Queue, Way, id_in
 
 
 def answers_for(link):
@@ -47,7 +44,7 @@ class RepairTrial:
         self.oracle = Oracle(workspace)
         self.entry, self.channels = self.oracle.entry, self.oracle.channels
         self.spoiler = next((each for each in self.channels if each.spoils), None)
-        self.is_fixed = self.has_overwritten = False
+        self.is_fixed = False
         self.findings, self.history = [], []
 
     def run(self):
@@ -67,6 +64,7 @@ class RepairTrial:
             self._set_up(lambda: self.chance.random() < 0.8)
             rows = self.oracle.rows
             step()
+            self._take_out()
             if self.oracle.rows != rows:
                 self._check_counts()
         self._note(self.oracle.check_end())
@@ -150,8 +148,7 @@ class RepairTrial:
         options = chance.choice(
             [["--query", "outcome:failed"]] * 2 + [["--query", "has:failure"], ["--all"]]
         )
-        options = options + ["--overwrite"] * (chance.random() < 0.3)
-        self.has_overwritten |= "--overwrite" in options
+        options = options + [chance.choice(list(Way)).option]
         interruption, at = chance.choice([None, "cancel", "kill"]), chance.randint(1, 2)
         resumes = chance.random() < 0.6
         if not self._run_repair(channel, options, interruption, at)[0]:
@@ -159,21 +156,21 @@ class RepairTrial:
         if not resumes:
             self._run_repair(channel, options)
             return
-        for job in self._idle_jobs():
+        for job in self.workspace.idle_jobs():
             if job["state"] != "finished":
                 self.history.append(f"resume job {job['id']}")
-                self._announce_resumption()
+                self._announce_resumption(Way(job["way"]))
                 self._run_job(["--resume", str(job["id"])])
                 self._observe(after_repair=True)
 
-    def _announce_resumption(self):
+    def _announce_resumption(self, way):
         """A resumed job prints no plan, so the oracle makes one."""
         oracle = self.oracle
+        oracle.way = way
         for channel in self.channels:
             for key, row in oracle.rows[channel.name].items():
-                if row.open_failures:
-                    stage = Stage.SOURCE if self.has_overwritten else oracle.stage_of(channel, key)
-                    oracle.announced[channel.name, key].append(stage)
+                if row.open_failures and way is Way.PROCESS_AGAIN:
+                    oracle.announced[channel.name, key] += 1
 
     def _run_repair(self, channel, options, interruption=None, at=0):
         """Returns whether the job was interrupted, and whether it says how to resume it."""
@@ -193,50 +190,16 @@ class RepairTrial:
         _, errors, was_interrupted = self._run_job(options, interruption, at)
         if was_interrupted:
             self.history.append(interruption)
-            self._idle_jobs()
+            self.workspace.idle_jobs()
         self._observe(after_repair=True)
         return was_interrupted, b"--resume" in errors
 
-    def _idle_jobs(self):
-        def jobs():
-            found = json.loads(self.workspace.run("jobs", "--json"))
-            return all(each["state"] != "running" for each in found) and [found]
-
-        return until(jobs, "the jobs to end")[0]
-
     def _run_job(self, options, interruption=None, at=0):
-        """Interrupts `reprocess` while a receiver has its request number `at`.
-
-        Returns its output, its standard error, and whether it was interrupted.
-        """
-        workspace, requests, struck = self.workspace, iter(range(1, 10**6)), threading.Event()
-        process = subprocess.Popen(
-            [workspace.options.millrace, "reprocess", *options, "--data-dir", workspace.data],
-            stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
-        )
-        striking = threading.Lock()
-
-        def strike():
-            with striking:
-                if interruption and next(requests) == at:
-                    struck.set()
-                    if interruption == "kill":
-                        workspace.kill()
-                    else:
-                        process.send_signal(signal.SIGINT)
-
-        workspace.on_request = strike
-        output, errors = process.communicate(timeout=120)
-        with striking:
-            workspace.on_request, requests = (lambda: None), iter(range(-(10**6), 0))
-        # The exit code 1 can also mean that messages have failed again.
-        assert process.returncode in (0, 1) or struck.is_set(), errors
-        if struck.is_set() and interruption == "kill":
+        output, errors, was_interrupted = self.workspace.run_job(options, interruption, at)
+        if was_interrupted and interruption == "kill":
             self.oracle.kills += 1
             self.oracle.lineage.note_kill()
-            workspace.start()
-        return output, errors, struck.is_set()
+        return output, errors, was_interrupted
 
     def _deploy(self, channel):
         deployed = dataclasses.replace(channel, spoils=[]) if self.is_fixed else channel
@@ -279,11 +242,12 @@ class RepairTrial:
                 oracle.wanted[end_of(path)] = Version.PLAIN
             for key in rows:
                 if "--overwrite" in options:
-                    oracle.announced[channel.name, key].append(Stage.SOURCE)
+                    oracle.announced[channel.name, key] += 1
                 # What cannot be compared is sent with an ordinary resend.
                 for choice in options, ["--resend"]:
                     self.history.append(f"resend message {key} {' '.join(choice)}")
                     selection = ["--channel", channel.name, "--id", str(key)]
+                    selection += ["--include", "possibly-replaced"]
                     output, errors, _ = self._run_job([*selection, *choice])
                     assert output, errors
                     if json.loads(output)["done"]:
@@ -336,6 +300,16 @@ class RepairTrial:
         keys = self.oracle.rows_of(channel, message_id)
         ids = [word for key in keys for word in ("--id", str(key))]
         return channel, message_id, ["--channel", channel.name, *ids]
+
+    def _take_out(self):
+        for channel in self.channels:
+            rows = self.oracle.rows[channel.name]
+            queued = [key for key, row in rows.items() if "QUEUED" in row.statuses.values()]
+            if queued and self.chance.random() < 0.5:
+                key = self.chance.choice(queued)
+                self.history.append(f"take message {key} of {channel.name} out of its queues")
+                self.workspace.run("take-out", "--channel", channel.name, "--id", str(key))
+                self._observe()
 
     def _resolve(self):
         channel, message_id, selection = self._choose_message()
@@ -390,6 +364,9 @@ class RepairTrial:
             thrown = sum(each.what == THROWN for each in oracle.effects)
             return failures, thrown, sum(len(each.attempts) for each in peers)
 
+        if failed_in(self.entry) and self.chance.random() < 0.5:
+            self._run_repair(self.entry, ["--all", Way.STORED_CONTENT.option])
+
         states, last_tried = [], {}
         while state() not in states:
             states.append(state())
@@ -398,16 +375,23 @@ class RepairTrial:
                 if last_tried.get(channel.name) == state():
                     continue
                 last_tried[channel.name] = state()
-                if self._run_repair(channel, ["--query", "outcome:failed"])[1]:
+                if self._process_again(channel, ["--query", "outcome:failed"])[1]:
                     # It has paused, because filters have dropped its first messages.
                     self._repair_one_by_one(channel)
             if state() in states:
                 self._include_what_is_missing()
 
+    def _process_again(self, top, options):
+        """Deploys the duplicate filters first, so that they forget what they have seen."""
+        for channel in top.tree():
+            if channel.filters_duplicates:
+                self._deploy(channel)
+        return self._run_repair(top, [*options, Way.PROCESS_AGAIN.option])
+
     def _repair_one_by_one(self, top):
         for channel in top.tree():
             for node in filter(self.oracle.needs_repair, self.oracle.lineage.nodes(channel)):
-                self._run_repair(channel, ["--id", str(node.key)])
+                self._process_again(channel, ["--id", str(node.key)])
 
     def _include_what_is_missing(self):
         """Asks the receivers about what is possibly replaced, and sends what they lack."""
@@ -417,4 +401,4 @@ class RepairTrial:
             selections[node.channel.name] += ["--id", str(node.key)]
         for channel in self.channels:
             if selection := selections[channel.name]:
-                self._run_repair(channel, [*selection, "--include", "possibly-replaced"])
+                self._process_again(channel, [*selection, "--include", "possibly-replaced"])

@@ -43,6 +43,17 @@ TEMPORARY = (
 )
 
 
+class Way(Enum):
+    """How a failure is sent again."""
+
+    STORED_CONTENT = "stored-content"
+    PROCESS_AGAIN = "process-again"
+
+    @property
+    def option(self):
+        return "--" + self.value
+
+
 @dataclass
 class Message:
     """An HL7 message. IDs sort in the order of sending."""

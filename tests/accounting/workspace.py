@@ -232,13 +232,14 @@ class Workspace(contextlib.ExitStack):
         found = self.run("messages", "--channel", channel.name, "--query", query)
         return sorted(json.loads(line)["messageId"] for line in found.splitlines())
 
-    def repair(self, channel):
+    def repair(self, channel, way):
         """Repairs the failures, and returns whether the job has paused.
 
         The command fails for those whose content is not stored.
         """
         with contextlib.suppress(RuntimeError):
-            self.run("reprocess", "--channel", channel.name, "--status", "ERROR", *EVERY_RESULT)
+            selection = "--channel", channel.name, "--status", "ERROR"
+            self.run("reprocess", *selection, *EVERY_RESULT, way.option)
         jobs = json.loads(self.run("jobs", "--channel", channel.name))
         return bool(jobs) and jobs[0]["state"] == "paused"
 
