@@ -127,6 +127,8 @@ SkipReason skipReasonOf(const MessageFacts &message, const ReprocessRequest &cho
         return SkipReason::HeldBack;
     if (message.state == MessageFacts::State::Resolved)
         return SkipReason::Resolved;
+    if (!choices.isRepair())
+        return decision.isWaiting ? SkipReason::Delivered : SkipReason::NotChosen;
     if (message.hasFailedLater || std::ranges::any_of(message.destinations, hasRouted))
         return SkipReason::Routed;
     return SkipReason::Delivered;
@@ -181,11 +183,24 @@ ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest ch
     return decision;
 }
 
+// A copy is routed like its original, and so repeats whatever has failed or waits further on.
+bool mayRouteAgain(const DownstreamFacts &downstream, const ReprocessRequest &choices)
+{
+    const bool isChosen = !downstream.failure || choices.results.contains(*downstream.failure);
+    // Changed output is a correction of what the other channel has.
+    if (choices.recipients == ReprocessRequest::Recipients::Changed)
+        return isChosen || *downstream.failure < SendResult::MayHaveArrived;
+    return isChosen
+        && (!downstream.isWaiting || choices.waiting == ReprocessRequest::Waiting::Include);
+}
+
 ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRequest &choices)
 {
     if (message.state == MessageFacts::State::InProgress
         && choices.waiting == ReprocessRequest::Waiting::LeaveOut)
         return {SkipReason::InProgress};
+    if (!mayRouteAgain(message.downstream, choices))
+        return {SkipReason::NotChosen};
 
     ReprocessDecision decision;
     bool leavesOut = hasFailedOnlyAtSource(message)
@@ -197,7 +212,8 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
         if (!hasMessage(destination) && !isOutstanding(destination))
             unused.push_back(destination.id);
 
-        if (passesSafeguards(destination, choices, decision))
+        if (mayRouteAgain(destination.downstream, choices)
+            && passesSafeguards(destination, choices, decision))
             decision.fromRaw.push_back(destination.id);
         else
             leavesOut = true;

@@ -9,6 +9,13 @@
 
 namespace millrace {
 
+/// What is still open in the channels that a connector has routed a message to.
+struct DownstreamFacts
+{
+    std::optional<SendResult> failure = {}; ///< Of one that can be repaired there.
+    bool isWaiting = false;
+};
+
 /// What is stored about a message at one enabled destination.
 struct DestinationFacts
 {
@@ -31,6 +38,7 @@ struct DestinationFacts
     std::optional<Replacement> replacement = {}; ///< Set if it is possibly replaced.
     std::set<StoredContentConcern> concerns = {};
     bool hasRun = false; ///< For this message or its original.
+    DownstreamFacts downstream = {};
 
     bool lacksMessage() const { return state == State::Unreached || state == State::Failed; }
 };
@@ -47,6 +55,7 @@ struct MessageFacts
     std::optional<Replacement> replacement = {};
     bool isImported = false;
     bool hasPostprocessor = false;
+    DownstreamFacts downstream = {}; ///< Of the source and the postprocessor.
 };
 
 /// Where a message goes, and what the user should know about that.

@@ -478,6 +478,30 @@ Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
     return false;
 }
 
+Result<DownstreamFacts> ReprocessPlanner::downstreamOf(const MessageFamily &family,
+                                                       MetaDataId connector) const
+{
+    DownstreamFacts facts;
+    for (const Message &member : family) {
+        for (const Continuation &next : member.continuations) {
+            if (next.kind == Continuation::Kind::Repair || next.connector != connector)
+                continue;
+            facts.isWaiting = facts.isWaiting || next.outcome == MessageOutcome::Waiting;
+
+            const Continuation::Place &place = next.place;
+            if (next.outcome != MessageOutcome::Failed || place.kind != Continuation::Kind::Routed
+                || !place.connector)
+                continue;
+            // Without Raw content there, only a copy from here can make up for the failure.
+            ASSIGN_OR_RETURN(const auto failed,
+                             Relatives::summaryOf(m_reader, place.channelId, place.messageId));
+            if (failed && failed->rawSize >= 0)
+                facts.failure = std::max(facts.failure, std::optional(place.sendResult));
+        }
+    }
+    return facts;
+}
+
 Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
                                                    const ConnectorConfig &destination) const
 {
@@ -486,6 +510,7 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     DestinationFacts facts{.id = id, .preceding = precedingInChain(m_channel, id)};
     const ConnectorMessage *row = connectorAt(message, id);
     facts.hasRun = row || message.originalId;
+    ASSIGN_OR_RETURN(facts.downstream, downstreamOf(subject.family, id));
 
     // The pruner has removed the message that failed, so nothing says who has received it.
     const auto isPruned = [id](const Continuation &next) {
@@ -531,6 +556,7 @@ Result<MessageFacts> ReprocessPlanner::factsOf(const Subject &subject) const
                                           [](const Continuation &) { return true; });
     facts.isImported = subject.message.importId.has_value();
     facts.hasPostprocessor = m_check.hasPostprocessor();
+    ASSIGN_OR_RETURN(facts.downstream, downstreamOf(subject.family, sourceMetaDataId));
 
     for (const ConnectorConfig &destination : m_channel.destinations) {
         if (destination.enabled) {

@@ -96,6 +96,7 @@ private:
     Result<MessageFacts> factsOf(const Subject &subject) const;
     Result<DestinationFacts> factsAt(const Subject &subject,
                                      const ConnectorConfig &destination) const;
+    Result<DownstreamFacts> downstreamOf(const MessageFamily &family, MetaDataId connector) const;
     Result<void> addReplacements(const Subject &subject, MessageFacts &facts) const;
     /// Sets DestinationFacts::hasNewer. Returns false if the message cannot be checked.
     Result<bool> addNewer(const Subject &subject, MessageFacts &facts) const;

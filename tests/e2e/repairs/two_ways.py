@@ -213,5 +213,24 @@ def a_resend_holds_back_earlier_tries_even_if_they_are_resolved(box):
     expect(peer.received, [b"a"] * 2)
 
 
+@check
+def copies_do_not_repeat_what_is_open_in_a_later_channel(box):
+    peer = Peer(box, Http)
+    writer = "Channel Writer", "VmDispatcher", {"channelId": "audit"}
+    box.serve(
+        box.channel("audit", None, http_sender(peer, content="${UUID}")),
+        box.channel("writer", None, writer),
+        box.channel("script", step=ROUTE),
+    )
+    for name in "writer", "script":
+        for status in 504, 500:
+            peer.answer = reply(status)
+            box.send_all(name, [f"{name} {status}"])
+        refused = peer.received[-1]
+        accept(peer)
+        reprocess(box, "--resend", "--stored-content", name=name)
+        expect(peer.received, [refused])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
