@@ -10,11 +10,13 @@
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
+#include "engine/store/message_relatives.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
 
 #include <deque>
+#include <thread>
 
 namespace millrace {
 
@@ -400,7 +402,10 @@ private:
         if (m_job.state != JobState::Finished) // Otherwise begin() refuses it.
             RETURN_IF_ERROR(setWay(m_job, way));
         ASSIGN_OR_RETURN(m_items, m_owner.m_jobs.items(m_job));
-        for (const ReprocessRequest &request : m_job.requests) {
+        for (ReprocessRequest request : m_job.requests) {
+            // The list says what is copied, even if the job's own repair has queued it elsewhere.
+            if (!request.isRepair())
+                request.waiting = ReprocessRequest::Waiting::Include;
             ASSIGN_OR_RETURN(
                 ReprocessPlanner planner,
                 m_owner.plannerFor(*m_reader, request, ReprocessRequest::Version::Deployed));
@@ -503,7 +508,7 @@ private:
 
         const ReprocessItem &item = m_items[size_t(m_job.position)];
         if (const Result<void> ran = reprocess(item); !ran) {
-            if (ran.error().code == ErrorCode::Stopped && m_control.isStopped())
+            if (ran.error().code == ErrorCode::Stopped && (m_control.isStopped() || isCanceled()))
                 return; // The next step ends the run.
             if (!isAboutMessage(ran.error()))
                 return stop(JobState::Paused, ran.error().message);
@@ -545,6 +550,8 @@ private:
             return {};
         }
 
+        RETURN_IF_ERROR(waitForLastResult());
+
         // Otherwise two repairs could both find that a destination lacks the message.
         const auto turn = m_owner.turnOf(channelId).acquire(m_control.stop);
         if (!turn)
@@ -581,11 +588,34 @@ private:
         // The caller takes this for a message of the channel that it has named first.
         m_outcome.lastMessageId = channelId == m_job.channelOf(0) ? sent : 0;
         m_done.push_back(item);
+        m_lastResult = {channelId, sent};
         if (auto stored = loadResults(*m_reader, channelId, {sent}); stored && !stored->empty())
             count(std::move(stored->begin()->second), item);
         else
             endFirstAttempts();
         return {};
+    }
+
+    // A run from Raw may still be in the source queue. In a job that both repairs and resends, the
+    // next item could be the same message, or stored content that would overtake it.
+    Result<void> waitForLastResult() const
+    {
+        constexpr std::chrono::milliseconds pollInterval{5};
+        if (m_done.empty() || !m_job.repairs() || !m_job.resends())
+            return {};
+
+        while (!m_control.isStopped() && !isCanceled()) {
+            ASSIGN_OR_RETURN(
+                const auto last,
+                Relatives::summaryOf(*m_reader, m_lastResult.channelId, m_lastResult.messageId));
+            if (!last || last->processed)
+                return {};
+            const auto channel = m_owner.m_deployments.channel(m_lastResult.channelId);
+            if (!channel || channel->state() == ChannelState::Stopped)
+                return Error{ErrorCode::Stopped, u"A channel of the job was stopped"_s};
+            std::this_thread::sleep_for(pollInterval);
+        }
+        return Error{ErrorCode::Stopped, JobControl::reason()};
     }
 
     // Each send changes the message, so the next destination is planned from what is stored then.
@@ -680,6 +710,7 @@ private:
     JobState m_state = JobState::Running;
     JobOutcome m_outcome;
     std::vector<ReprocessItem> m_done;
+    ItemResult m_lastResult;
 
     bool m_areFirstAttempts = true; // No message of this run has reached a receiver.
     int m_unsent = 0; // How many of those attempts there were.

@@ -632,6 +632,9 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
         return Error{ErrorCode::Invalid,
                      u"its raw content would be lost, because the channel no longer stores any"_s};
     }
+    if (overwrites && !message.processed
+        && !runOf(message.connectorMessages.front()).takenOver.empty())
+        return Error{ErrorCode::Busy, u"overwriting it would cancel its unfinished repair"_s};
 
     // As in OIE, a plain resend does not see the maps of the destinations that it leaves out. Nor
     // does an edited copy, which may be another patient's message now.

@@ -8,7 +8,7 @@ import pathlib
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from harness import check, expect, main
+from harness import check, expect, main, until
 from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer, warnings
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
@@ -230,6 +230,27 @@ def copies_do_not_repeat_what_is_open_in_a_later_channel(box):
         accept(peer)
         reprocess(box, "--resend", "--stored-content", name=name)
         expect(peer.received, [refused])
+
+
+@check
+def repairs_and_copies_keep_their_order_behind_a_source_queue(box):
+    archive, lab = Peer(box, Http, reply(200)), Peer(box, Http)
+    destinations = (destination(box, http_sender(each)) for each in (archive, lab))
+    box.serve(chain(box, *destinations, settings={"respondAfterProcessing": False}))
+
+    def settle():
+        until(lambda: all(each["processed"] for each in box.engine.messages("out")), "the queue")
+
+    for way in "--stored-content", "--process-again":
+        for text, status in ("a", 200), ("b", 500), ("c", 500):
+            lab.answer = reply(status)
+            box.send_all("out", text)
+            settle()
+        accept(archive, lab)
+        reprocess(box, "--resend", way)
+        settle()
+        expect((b"".join(archive.received), b"".join(lab.received)), (b"abc", b"abc"))
+        box.run("delete-messages", "--channel", "out", "--all", "--restart")
 
 
 if __name__ == "__main__":
