@@ -117,29 +117,30 @@ Result<void> NewerDeliveries::addIdentifiers(std::vector<MessageSummary> &messag
 Result<void> NewerDeliveries::read(const std::vector<Value> &values)
 {
     ASSIGN_OR_RETURN(std::set<MessageId> rest, candidatesFor(values));
-    // The deliveries of a copy wait here for its original, which may have another value.
-    std::map<MessageId, std::vector<std::pair<QString, MetaDataId>>> ofCopies;
+    // The deliveries of a copy wait here for its original, which may have another value. Each
+    // points to its entry in m_newest.
+    std::map<MessageId, std::vector<MessageId *>> ofCopies;
     while (!rest.empty() && !m_stop.stop_requested()) {
         ASSIGN_OR_RETURN(const auto messages, takeNewest(rest));
         for (const MessageSummary &message : messages) {
-            std::vector<std::pair<QString, MetaDataId>> sent;
+            std::vector<MessageId *> sent;
             if (const auto inherited = ofCopies.extract(message.messageId))
                 sent = inherited.mapped();
             const QString key = keyOf(message.metaData);
             for (const ConnectorSummary &connector : message.connectors) {
-                // A repaired message joins the end of its queue.
-                const bool isAhead = connector.status == MessageStatus::Sent
-                    || connector.status == MessageStatus::Queued
-                    || connector.status == MessageStatus::Pending;
-                if (isAhead && !key.isEmpty())
-                    sent.emplace_back(key, connector.metaDataId);
+                if (key.isEmpty())
+                    break;
+                if (connector.status == MessageStatus::Sent)
+                    sent.push_back(&m_newest[key][connector.metaDataId].sent);
+                if (connector.status == MessageStatus::Queued
+                    || connector.status == MessageStatus::Pending)
+                    sent.push_back(&m_newest[key][connector.metaDataId].queued);
             }
 
             const std::optional<MessageId> &original = message.originalId;
-            for (const auto &delivery : sent) {
+            for (MessageId *delivery : sent) {
                 if (!original) {
-                    MessageId &newest = m_newest[delivery.first][delivery.second];
-                    newest = std::max(newest, message.messageId);
+                    *delivery = std::max(*delivery, message.messageId);
                 } else if (*original >= m_since && *original < message.messageId) {
                     ofCopies[*original].push_back(delivery);
                     rest.insert(*original);

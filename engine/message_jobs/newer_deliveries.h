@@ -21,6 +21,14 @@ class MessageReader;
 class NewerDeliveries
 {
 public:
+    /// The newest messages with one key at one destination, or zero.
+    struct Newest
+    {
+        MessageId sent = 0;
+        MessageId queued = 0;
+    };
+    using ByDestination = std::map<MetaDataId, Newest>;
+
     /// Covers the messages of a channel from the ID `since` on. Results are incomplete once `stop`
     /// is requested. `reader` must outlive this object.
     NewerDeliveries(MessageReader &reader, ChannelId channelId, QString column, MessageId since,
@@ -31,7 +39,6 @@ public:
     Result<bool> prepareFor(const std::vector<MessageId> &ids);
     /// Returns the newest message with the key of `source` for each destination that has one, or
     /// nothing if `source` has no key.
-    using ByDestination = std::map<MetaDataId, MessageId>;
     Result<std::optional<ByDestination>> newest(const ConnectorMessage &source);
 
 private:

@@ -439,8 +439,10 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
         && (!m_channel.removeContentOnCompletion || m_channel.removeOnlyFilteredOnCompletion);
     if (!hasColumn && !keepsRaw)
         return QString();
-    if (m_request.recipients == ReprocessRequest::Recipients::All)
-        m_copied.insert(ids.begin(), ids.end());
+    if (m_request.recipients == ReprocessRequest::Recipients::All) {
+        for (const MessageId id : ids)
+            m_copied.try_emplace(id);
+    }
 
     const QString key = hasColumn ? column->name : patientField;
     const MessageId oldest = ids.front();
@@ -608,12 +610,31 @@ Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &fa
         return false;
 
     for (DestinationFacts &destination : facts.destinations) {
-        const MessageId other = (*newest)[destination.id];
+        // A message that keeps its place stays ahead of the queued ones.
+        const auto [sent, queued] = (*newest)[destination.id];
         const bool keepsPlace = destination.state == DestinationFacts::State::Waiting
             && replacesQueued();
-        destination.hasNewer = other > subject.original && !m_copied.contains(other) && !keepsPlace;
+        const MessageId other = keepsPlace ? sent : std::max(sent, queued);
+        destination.hasNewer = other > subject.original && !copiesTo(other, destination.id);
     }
     return true;
+}
+
+bool ReprocessPlanner::copiesTo(MessageId id, MetaDataId destination) const
+{
+    const auto found = m_copied.find(id);
+    if (found == m_copied.end())
+        return false;
+
+    std::optional<std::vector<MetaDataId>> &destinations = found->second;
+    if (!destinations) {
+        destinations.emplace(); // What cannot be read is not copied.
+        const Result<Subject> subject = loadSubject(id);
+        const Result<MessageFacts> facts = subject ? factsOf(*subject) : subject.error();
+        if (facts && checkRawContent(subject->message))
+            destinations = decideReprocessing(*facts, m_request).destinations;
+    }
+    return std::ranges::count(*destinations, destination) > 0;
 }
 
 bool ReprocessPlanner::replacesQueued() const

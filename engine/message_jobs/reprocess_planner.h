@@ -100,6 +100,8 @@ private:
     Result<void> addReplacements(const Subject &subject, MessageFacts &facts) const;
     /// Sets DestinationFacts::hasNewer. Returns false if the message cannot be checked.
     Result<bool> addNewer(const Subject &subject, MessageFacts &facts) const;
+    /// Returns whether this request also sends a copy of the message `id` to `destination`.
+    bool copiesTo(MessageId id, MetaDataId destination) const;
     /// Returns whether the new run replaces a queued message, instead of following it.
     bool replacesQueued() const;
     Result<void> addInput(const Subject &subject, ReprocessStep &step) const;
@@ -114,7 +116,8 @@ private:
     StoredContentCheck m_check;
     ReprocessRequest m_request;
     std::unique_ptr<NewerDeliveries> m_newer; // Null without a key column.
-    std::set<MessageId> m_copied; // What a resend sends, in order, so that it outdates nothing.
+    /// What a resend has selected. copiesTo() caches the destinations.
+    mutable std::map<MessageId, std::optional<std::vector<MetaDataId>>> m_copied;
     mutable PossibleReplacements m_replacements; ///< A cache.
 };
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what a repair's plan says about newer messages for the same patient."""
+import http.client
 import pathlib
 import sys
 
@@ -46,6 +47,27 @@ def only_the_plan_counts_what_could_not_be_checked(box):
     plan = reprocess(box, "--dry-run")
     expect((plan["outdated"], plan["unchecked"]), (None, 3))
     expect(warnings(box), "")
+
+
+class RefusesFirstUpdate(Http):
+    def handle(self):
+        self.rfile.readline()
+        body = self.rfile.read(int(http.client.parse_headers(self.rfile)["Content-Length"]))
+        self.wfile.write(reply(422 if b"|first|" in body else 200))
+
+
+@check
+def a_queue_can_hold_the_newer_message_or_have_sent_it_first(box):
+    peer = Peer(box, RefusesFirstUpdate)
+    sender = http_sender(peer, queueEnabled=True, rotate=True, retryIntervalMillis=20)
+    box.serve(box.channel("out", None, sender))
+    box.send_all("out", [update("4711", "first"), update("4711", "second")])
+    box.wait_for("out", sent=1)
+    box.run("stop", "--channel", "out", "--destination", 1)
+    box.send_all("out", [update("4711", "third")])
+
+    plan = reprocess(box, "--include", "waiting", "--resend", "--process-again", "--dry-run")
+    expect((plan["outdated"], plan["resend"]["outdated"]), (1, 1))
 
 
 if __name__ == "__main__":
