@@ -165,6 +165,9 @@ std::vector<MetaDataId> destinationsOfCorrection(const MessageFacts &message,
 // The user has this one message in view, so the safeguards only report what they find.
 ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest choices)
 {
+    if (message.state == MessageFacts::State::InProgress)
+        return {SkipReason::InProgress};
+
     const bool isDefault = !choices.destinations;
     if (isDefault)
         choices.destinations = destinationsOfCorrection(message, choices);

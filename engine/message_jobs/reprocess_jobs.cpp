@@ -891,6 +891,12 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
     if (!step && step.error().code != ErrorCode::NotFound
         && step.error().code != ErrorCode::Corrupt)
         return step.error();
+    if (step && !step->decision.isChosen()) {
+        return Error{
+            ErrorCode::Busy,
+            u"Message %1 has not been processed yet, and would be sent as well as its edited copy"_s
+                .arg(step->messageId)};
+    }
 
     RunRecord run;
     if (step) {

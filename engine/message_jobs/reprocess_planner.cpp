@@ -17,7 +17,7 @@ const Content *rawContentOf(const Message &message)
     return source && source->raw ? &*source->raw : nullptr;
 }
 
-// A link to the original does not prove equal input: "Edit and resend" sets that link too, and the
+// A link to the original does not prove equal input: an edited copy has that link too, and the
 // edit may even have changed the patient.
 bool haveSameInput(const Message &a, const Message &b)
 {
@@ -131,17 +131,19 @@ const ConnectorMessage *latestOutputAt(const MessageFamily &family, MetaDataId d
     return latest;
 }
 
-// Returns the last connector message of the family that is in a destination's queue, or null.
-const ConnectorMessage *queuedRowAt(const MessageFamily &family, MetaDataId destination)
+// Returns the messages of the family that are in a destination's queue, in the queue's order.
+std::vector<KeptPlace> queuedAt(const MessageFamily &family, MetaDataId destination)
 {
-    for (auto member = family.rbegin(); member != family.rend(); ++member) {
-        const ConnectorMessage *row = connectorAt(*member, destination);
+    std::vector<KeptPlace> places;
+    for (const Message &member : family) {
+        const ConnectorMessage *row = connectorAt(member, destination);
         const bool isQueued = row
             && (row->status == MessageStatus::Queued || row->status == MessageStatus::Pending);
-        if (isQueued && !member->importId)
-            return row;
+        if (isQueued && !member.importId)
+            places.push_back({destination, member.messageId, row->placeInQueue()});
     }
-    return nullptr;
+    std::ranges::sort(places, {}, &KeptPlace::place);
+    return places;
 }
 
 bool hasPassedFilterAt(const MessageSummary &message, MetaDataId destination)
@@ -159,7 +161,7 @@ DestinationFacts::State stateAt(const MessageFamily &family, MetaDataId id,
         const ConnectorMessage *row = connectorAt(member, id);
         return row && row->sendResult == SendResult::Routed;
     };
-    if (queuedRowAt(family, id))
+    if (!queuedAt(family, id).empty())
         return Waiting;
     if (deliveryTo(family, id) || std::ranges::any_of(family, isHandedOver)) {
         const auto follows = [id](const Continuation &next) { return next.connector == id; };
@@ -691,8 +693,8 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
 
     const MessageFamily replacedRuns = overwrites ? MessageFamily{message} : subject.family;
     for (const MetaDataId id : decision.destinations) {
-        if (const ConnectorMessage *row = queuedRowAt(replacedRuns, id); row && replacesQueued())
-            run->keptPlaces.push_back({id, row->messageId, row->placeInQueue()});
+        if (replacesQueued())
+            std::ranges::copy(queuedAt(replacedRuns, id), std::back_inserter(run->keptPlaces));
     }
 
     RawMessage &input = step.input;

@@ -44,8 +44,10 @@ void addRun(ReprocessPlan &plan, const ReprocessStep &step)
         return;
 
     plan.scriptsRunAgain.add(step.messageId);
-    for (const KeptPlace &kept : step.input.run->keptPlaces)
-        ++plan.keptPlaces[kept.destination];
+    for (const MetaDataId id : step.decision.destinations) {
+        if (std::ranges::count(step.input.run->keptPlaces, id, &KeptPlace::destination) > 0)
+            ++plan.keptPlaces[id];
+    }
 }
 
 void countEach(auto &counts, const auto &keys)
@@ -415,7 +417,6 @@ Result<std::vector<std::set<MessageId>>> findRoutedAgain(
 }
 
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
-
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
                                                  const SendSet &resent,

@@ -60,7 +60,6 @@ Result<std::vector<std::set<MessageId>>> findRoutedAgain(
 /// Blocks, and changes nothing. Fails with Stopped, with the errors of `reader` and `planner`, and
 /// with Invalid if the outputs must be compared but the channel does not run in a preview.
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
-
                                                  ReprocessPlanner &planner, MessageReader &reader,
                                                  const PreviewRunner &previews,
                                                  const SendSet &resent,

@@ -306,5 +306,22 @@ def the_statuses_of_refusals_can_be_chosen(box):
     assert b"400 to 599" in done.stdout + done.stderr
 
 
+@check
+def an_edit_also_replaces_a_queued_copy(box):
+    box.start("bad", "2")
+    box.on_lab("reprocess", "--id", 1, "--resend")
+    box.edit(1, "fixed")
+    box.wait_for("lab", sent=2, queued=0)
+    expect(box.receiver.received, ["fixed", "2"])
+
+
+@check
+def a_message_in_the_source_queue_cannot_be_edited(box):
+    (box.folder / "gate").touch()
+    box.start("fixed", "2", channel={"respondAfterProcessing": False})
+    assert "not been processed" in str(box.background(box.edit, 2, "edited").exception())
+    (box.folder / "gate").unlink()
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, Lab))
