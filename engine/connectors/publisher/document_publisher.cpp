@@ -27,7 +27,8 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
          .help = SpecText::tr("The client to deliver the document to. If empty, the document is "
                               "published to all subscribers."),
          .use = PropertyUse::Template,
-         .target = TemplateTarget::Line},
+         .target = TemplateTarget::Line,
+         .namesReceiver = true},
         {.key = "template",
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
