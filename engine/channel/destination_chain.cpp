@@ -55,8 +55,6 @@ ConnectorMessage failUnreached(const ConnectorMessage &source, const Destination
 
     row.status = MessageStatus::Error;
     row.setError(ErrorKind::Processing, reason);
-    if (runOf(source).mayHaveArrivedAt.contains(row.metaDataId))
-        row.sendResult = SendResult::MayHaveArrived;
     batch.storeErrors(row, ErrorKind::Processing);
     batch.updateStatus(row, MessageStatus::Received);
     return row;
@@ -78,6 +76,8 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
     message.revision = source.revision;
     if (before.run)
         message.run = std::make_shared<const RunRecord>(recordForNext(*before.run));
+    if (runOf(source).mayHaveArrivedAt.contains(message.metaDataId))
+        message.sendResult = SendResult::MayHaveArrived;
     message.raw = source.encoded;
     message.sourceMap = source.sourceMap;
     inheritMaps(message, before, runOf(source).skipped);

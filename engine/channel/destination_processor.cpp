@@ -70,11 +70,11 @@ bool mayHaveDuplicated(const ConnectorMessage &message, SendResult earlier,
     if (message.sendAttempts > 1)
         return true;
 
-    // The doubt has come with stored content, whose plan has asked, or from a crash. A crash puts
+    // The doubt is from an earlier run, which the plan has said, or from a crash. A crash puts
     // the whole backlog of an unordered queue in doubt, which one event reports instead.
     const bool isUnordered = settings.rotate
         || (settings.threadCount > 1 && !settings.threadAssignmentVariable.isEmpty());
-    return runOf(message).storedSends.empty()
+    return !runOf(message).mayHaveArrivedAt.contains(message.metaDataId)
         && !(isUnordered && message.status == MessageStatus::Queued);
 }
 

@@ -174,6 +174,7 @@ RunRecord recordForNext(const RunRecord &before)
     return {.replaces = before.replaces,
             .storedSends = before.storedSends,
             .takenOver = before.takenOver,
+            .mayHaveArrivedAt = before.mayHaveArrivedAt,
             .inputs = before.inputs,
             .replacedAttachments = before.replacedAttachments,
             .keptPlaces = before.keptPlaces};

@@ -253,5 +253,17 @@ def repairs_and_copies_keep_their_order_behind_a_source_queue(box):
         box.run("delete-messages", "--channel", "out", "--all", "--restart")
 
 
+@check
+def neither_way_forgets_that_a_message_may_have_arrived(box):
+    peer = Peer(box, Http, reply(504))
+    box.serve(box.channel("out", None, http_sender(peer)))
+    box.send_all("out", "a")
+    peer.answer = reply(500)
+    for way in "--stored-content", "--process-again":
+        reprocess(box, "--include", "may-have-arrived", way)
+        [message] = box.engine.messages("out")
+        expect(message["connectorMessages"][1]["sendResult"], "may-have-arrived")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
