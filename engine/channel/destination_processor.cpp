@@ -417,8 +417,10 @@ void DestinationProcessor::recordInputs()
         return;
 
     RunRecord &run = editRun(m_message);
-    run.hasInexactMapsAtSend |= !survivesStorage(m_message.connectorMap)
-        || !survivesStorage(m_message.channelMap) || !survivesStorage(m_message.responseMap);
+    if (m_message.sendAttempts == 0) { // A repair does not see what the attempts leave in the maps.
+        run.hasInexactMapsAtSend |= !survivesStorage(m_message.connectorMap)
+            || !survivesStorage(m_message.channelMap) || !survivesStorage(m_message.responseMap);
+    }
     run.addressDigest = m_destination.properties().addressDigest();
 
     // With Regenerate Template, a queue can apply today's template to what yesterday's transformer

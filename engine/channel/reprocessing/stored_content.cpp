@@ -138,9 +138,10 @@ bool StoredContentCheck::hasUsableContent(const Message &message, MetaDataId id)
 {
     const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     const ConnectorMessage *row = connectorAt(message, id);
-    const bool wasPassedOn = source && source->status == MessageStatus::Transformed
-        && source->encoded;
-    if (!wasPassedOn || !row || !isOpenFailure(*row) || !row->sent || !row->damage.isEmpty())
+    // The source may since have been filtered or have failed, in a run for other destinations.
+    const bool isSourceStored = source
+        && (source->encoded || source->status != MessageStatus::Transformed);
+    if (!isSourceStored || !row || !isOpenFailure(*row) || !row->sent || !row->damage.isEmpty())
         return false;
 
     // Content that a warning has stopped must not get out this way.

@@ -265,5 +265,16 @@ def neither_way_forgets_that_a_message_may_have_arrived(box):
         expect(message["connectorMessages"][1]["sendResult"], "may-have-arrived")
 
 
+@check
+def the_attempts_of_a_regenerating_queue_leave_stored_content_possible(box):
+    peer = Peer(box, Http, reply(400, b"no"))
+    sender = http_sender(peer, queueEnabled=True, regenerateTemplate=True, retryIntervalMillis=20)
+    box.serve(chain(box, destination(box, sender, response="$c('answer', 'no');")))
+    box.send_all("out", "a")
+    until(lambda: len(peer.received) > 2, "the retries")
+    box.run("take-out", "--channel", "out", "--id", 1)
+    expect(reprocess(box, "--dry-run")["way"], "stored-content")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
