@@ -723,23 +723,37 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
     return {};
 }
 
-Result<ReprocessStep::Routes> ReprocessPlanner::routesOfScripts(const ConnectorMessage &row) const
+Result<ReprocessStep::Routes> ReprocessPlanner::routesOfScripts(const Message &message,
+                                                                MetaDataId id) const
 {
+    const ConnectorMessage *row = connectorAt(message, id);
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
     // A preprocessor that has failed has not counted its routes.
+    const bool mayHaveRouted = row
+        && (row->routes > 0 || (row->isSource() && row->status == MessageStatus::Error));
+    // What a Channel Writer has sent itself cannot be told from what its scripts had routed.
+    const bool isWriter = id != sourceMetaDataId
+        && m_channel.connector(id)->transportName == "Channel Writer"_L1;
+    const bool hasEarlierRuns = source && !runOf(*source).earlierStarts.empty();
     ReprocessStep::Routes routes;
-    if (row.routes == 0 && !(row.isSource() && row.status == MessageStatus::Error))
+    if (!mayHaveRouted && (isWriter || !hasEarlierRuns))
         return routes;
 
-    qint64 unstored = row.routes;
-    const MessageOrigin sender{m_channel.id, row.messageId, row.metaDataId};
+    const auto isOfLastRun = [row](const MessageSummary &routed) {
+        return row && routed.receivedDate >= row->receivedDate;
+    };
+    qint64 unstored = row ? row->routes : 0;
+    const MessageOrigin sender{m_channel.id, message.messageId, id};
     ASSIGN_OR_RETURN(const auto targets, m_reader.routingTargets(m_channel.id));
     for (const ChannelId &target : targets) {
         ASSIGN_OR_RETURN(const auto routed,
-                         Relatives::routedBy(m_reader, sender, target, row.receivedDate));
+                         Relatives::routedBy(m_reader, sender, target, message.receivedDate));
+        const qint64 ofLastRun = std::ranges::count_if(routed, isOfLastRun);
         if (!routed.empty())
-            routes[target] = std::ssize(routed);
-        unstored -= std::ssize(routed);
+            routes[target] = ofLastRun > 0 ? ofLastRun : std::ssize(routed);
+        unstored -= ofLastRun;
     }
+
     if (unstored > 0)
         routes[ChannelId()] = unstored;
     return routes;
@@ -747,10 +761,10 @@ Result<ReprocessStep::Routes> ReprocessPlanner::routesOfScripts(const ConnectorM
 
 Result<void> ReprocessPlanner::addRoutes(const Message &message, ReprocessStep &step) const
 {
-    for (const ConnectorMessage &row : message.connectorMessages) {
-        if (!row.isSource() && std::ranges::count(step.decision.fromRaw, row.metaDataId) == 0)
-            continue;
-        ASSIGN_OR_RETURN(const auto routes, routesOfScripts(row));
+    std::vector<MetaDataId> connectors = step.decision.fromRaw;
+    connectors.push_back(sourceMetaDataId);
+    for (const MetaDataId id : connectors) {
+        ASSIGN_OR_RETURN(const auto routes, routesOfScripts(message, id));
         for (const auto &[target, count] : routes)
             step.routedAgain[target] += count;
     }

@@ -106,8 +106,9 @@ private:
     bool replacesQueued() const;
     Result<void> addInput(const Subject &subject, ReprocessStep &step) const;
     Result<void> addRoutes(const Message &message, ReprocessStep &step) const;
-    /// Counts what the scripts of `row` have routed in its last run.
-    Result<ReprocessStep::Routes> routesOfScripts(const ConnectorMessage &row) const;
+    /// Counts what the scripts of a connector have routed in its last run. For a target that has
+    /// got nothing from that, counts the earlier runs.
+    Result<ReprocessStep::Routes> routesOfScripts(const Message &message, MetaDataId id) const;
     /// Returns whether the target of a Channel Writer has taken over the message that `row` sent.
     Result<bool> isKeptByTarget(const ConnectorMessage &row, const ConnectorConfig &writer) const;
 

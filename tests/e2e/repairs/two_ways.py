@@ -276,5 +276,20 @@ def the_attempts_of_a_regenerating_queue_leave_stored_content_possible(box):
     expect(reprocess(box, "--dry-run")["way"], "stored-content")
 
 
+@check
+def a_run_that_ends_at_the_source_hides_neither_routes_nor_content(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(500))
+    destinations = (destination(box, http_sender(each)) for each in (first, last))
+    step = "if ($('reprocessed') == true) throw 'duplicate';" + ROUTE
+    box.serve(box.channel("audit"), chain(box, *destinations, step=step))
+    box.send_all("out", "a")
+    reprocess(box, "--process-again", "--destination", 2)
+    expect(reprocess(box, "--dry-run")["processAgain"]["routed"], {"audit": 1})
+
+    accept(first, last)
+    reprocess(box, "--stored-content")
+    expect((first.received, last.received, outcomes(box)), ([b"a"], [], ["failed"]))
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
