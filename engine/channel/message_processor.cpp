@@ -974,6 +974,11 @@ std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() co
         for (const ConnectorMessage &message : run.messages)
             messages.push_back(&message);
     }
+
+    // Recovery also loads the rows that an overwrite has left alone, with the maps of an older run.
+    std::erase_if(messages, [&run = runOf(m_source)](const ConnectorMessage *row) {
+        return run.skips(row->metaDataId) && !run.takenOver.contains(row->metaDataId);
+    });
     std::sort(messages.begin(), messages.end(),
               [](const ConnectorMessage *a, const ConnectorMessage *b) {
                   return std::pair(a->chainId, a->orderId) < std::pair(b->chainId, b->orderId);

@@ -291,5 +291,29 @@ def a_run_that_ends_at_the_source_hides_neither_routes_nor_content(box):
     expect((first.received, last.received, outcomes(box)), ([b"a"], [], ["failed"]))
 
 
+@check
+def a_postprocessor_sees_the_new_response_after_a_kill(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(200))
+    gate = box.folder / "gate"
+    gate.write_text("open")
+    script = (
+        f"while (FileUtil.read('{gate}') != 'open') java.lang.Thread.sleep(20);"
+        "if ($r('d1').getStatus() == Status.SENT) router.routeMessage('audit', 'x'); return;"
+    )
+    destinations = (destination(box, http_sender(each)) for each in (first, last))
+    file = chain(box, *destinations, settings={"postprocessingScript": script})
+    box.serve(box.channel("audit"), file)
+    box.send_all("out", "a")
+
+    gate.write_text("closed")
+    accept(first)
+    box.spawn("reprocess", "--channel", "out", "--all", "--process-again")
+    until(lambda: first.received, "the repair")
+    box.kill()
+    gate.write_text("open")
+    box.serve()
+    expect(outcomes(box, "audit"), ["delivered"])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
