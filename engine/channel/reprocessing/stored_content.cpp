@@ -67,7 +67,7 @@ bool hasSeenUndelivered(const Message &message, const ConnectorMessage &row, Met
 
 bool isScriptDestination(const ConnectorConfig &destination)
 {
-    return destination.transportName == "JavaScript Writer"_L1
+    return destination.properties.child("script")
         || destination.properties.flag("useScript", false);
 }
 
