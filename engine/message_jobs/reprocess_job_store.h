@@ -16,6 +16,7 @@ struct ReprocessItem
     std::vector<MetaDataId> destinations = {}; ///< A repair may add only their followers.
     size_t request = 0; ///< An index into StoredJob::requests.
     Timestamp received = 0; ///< That of the original. Not stored.
+    MessageId firstId = 0; ///< See ReprocessStep::firstId. Not stored.
 };
 
 /// A ReprocessJob as it is stored, without its list and the messages that it has made.

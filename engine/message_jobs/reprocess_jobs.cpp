@@ -172,15 +172,23 @@ Result<std::vector<ReprocessRequest>> followPaths(const std::vector<ReprocessReq
 }
 
 // Merges the lists of several channels by the time of their originals, keeping the order of each.
-std::vector<ReprocessItem> mergeByReceipt(std::vector<std::deque<ReprocessItem>> lists)
+std::vector<ReprocessItem> mergeByReceipt(std::vector<std::deque<ReprocessItem>> lists,
+                                          const StoredJob &job)
 {
+    // The repairs and the copies of one channel can have arrived within the same millisecond.
+    const auto isOlder = [&job](const ReprocessItem &a, const ReprocessItem &b) {
+        if (job.channelOf(a.request) == job.channelOf(b.request))
+            return a.firstId < b.firstId;
+        return a.received < b.received;
+    };
+
     std::vector<ReprocessItem> merged;
     for (;;) {
         std::erase_if(lists, [](const auto &list) { return list.empty(); });
         if (lists.empty())
             return merged;
         const auto next = std::ranges::min_element(
-            lists, {}, [](const auto &list) { return list.front().received; });
+            lists, isOlder, [](const auto &list) -> const auto & { return list.front(); });
         merged.push_back(std::move(next->front()));
         next->pop_front();
     }
@@ -995,7 +1003,8 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     job.destinationNames.removeDuplicates();
 
     Result<JobOutcome> outcome = JobOutcome();
-    if (const std::vector<ReprocessItem> items = mergeByReceipt(std::move(lists)); !items.empty()) {
+    if (const std::vector<ReprocessItem> items = mergeByReceipt(std::move(lists), job);
+        !items.empty()) {
         ASSIGN_OR_RETURN(const qint64 added, add(job, items, before));
         leftOut += std::ssize(items) - added;
         if (added > 0)

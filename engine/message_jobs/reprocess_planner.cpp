@@ -224,6 +224,7 @@ struct ReprocessPlanner::Subject
     MessageFamily family = {}; // What the new run replaces. For a repair, that is only `message`.
     MessageFamily withCopies = {}; // Also has the runs that a repair takes skipped responses from.
     MessageId original = 0; // The oldest stored message that it is a copy of, or itself.
+    MessageId firstId = 0; // See ReprocessStep.
     Timestamp originalReceived = 0;
     std::vector<MessageSummary> otherRuns = {}; // Its originals and all copies, even edited ones.
 };
@@ -304,6 +305,14 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
     }
     subject.original = subject.withCopies.front().messageId;
     subject.originalReceived = subject.withCopies.front().receivedDate;
+    subject.firstId = subject.original;
+    for (const MessageSummary &other : subject.otherRuns) {
+        if (other.messageId < subject.firstId) {
+            subject.firstId = other.messageId;
+            subject.originalReceived = other.receivedDate;
+        }
+    }
+
     if (m_request.isRepair()) {
         // Older messages of the family are not needed: a copy's record has their map changes, and
         // an edited copy must not use them.
@@ -329,6 +338,7 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
 {
     constexpr size_t idsPerQuery = 1000;
     std::map<MessageId, MessageId> originals;
+    std::map<MessageId, MessageId> firstIds;
     std::set<MessageId> unreadable; // Those with a copy that has outlasted their content.
     for (size_t start = 0; start < ids.size() && !stop.stop_requested(); start += idsPerQuery) {
         MessageQuery query;
@@ -349,6 +359,10 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
             if (!family)
                 continue;
             originals[copy] = family->front().messageId;
+            ASSIGN_OR_RETURN(const auto first,
+                             Relatives::oldestOriginalOf(m_reader, m_channel.id, originals[copy]));
+            if (first)
+                firstIds[copy] = first->messageId;
             for (const Message &member : *family) {
                 if (!rawContentOf(member))
                     unreadable.insert(member.messageId);
@@ -362,7 +376,8 @@ Result<std::vector<MessageId>> ReprocessPlanner::order(const std::vector<Message
     };
     std::vector<MessageId> ordered = ids;
     std::ranges::stable_sort(ordered, {}, [&](MessageId id) {
-        return std::pair(originalOf(id), unreadable.contains(id));
+        const MessageId first = firstIds.contains(id) ? firstIds.at(id) : id;
+        return std::tuple(first, originalOf(id), unreadable.contains(id));
     });
     if (!m_request.isRepair())
         ordered.erase(std::ranges::unique(ordered, {}, originalOf).begin(), ordered.end());
@@ -450,7 +465,7 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
     const MessageId oldest = ids.front();
     const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
     m_newer = std::make_unique<NewerDeliveries>(
-        m_reader, m_channel.id, key, first ? std::min(first->original, oldest) : oldest, stop);
+        m_reader, m_channel.id, key, first ? std::min(first->firstId, oldest) : oldest, stop);
     ASSIGN_OR_RETURN(const bool hasKeys, m_newer->prepareFor(ids));
     return hasColumn || hasKeys ? key : QString();
 }
@@ -580,12 +595,12 @@ Result<void> ReprocessPlanner::addReplacements(const Subject &subject, MessageFa
 
     std::vector<MetaDataId> lacking;
     for (const DestinationFacts &destination : facts.destinations) {
-        // Resolving an earlier try does not make a copy of it any less of a duplicate.
+        // A resolved earlier try is still a duplicate, and a corrected message is still wrong.
         const ConnectorMessage *row = connectorAt(message, destination.id);
         if (!row)
             row = connectorAt(message, sourceMetaDataId);
         const bool wasResolved = destination.state == DestinationFacts::State::Unwanted && row
-            && row->resolvedBy && !isTakenOver(row->resolvedBy);
+            && row->resolvedBy;
         if (destination.lacksMessage() || wasResolved)
             lacking.push_back(destination.id);
     }
@@ -617,7 +632,7 @@ Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &fa
         const bool keepsPlace = destination.state == DestinationFacts::State::Waiting
             && replacesQueued();
         const MessageId other = keepsPlace ? sent : std::max(sent, queued);
-        destination.hasNewer = other > subject.original && !copiesTo(other, destination.id);
+        destination.hasNewer = other > subject.firstId && !copiesTo(other, destination.id);
     }
     return true;
 }
@@ -787,6 +802,7 @@ Result<ReprocessStep> ReprocessPlanner::plan(
     ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
     step.isUnchecked = !isChecked;
     step.original = subject.original;
+    step.firstId = subject.firstId;
     step.originalReceived = subject.originalReceived;
     step.isFiltered = std::ranges::count(message.connectorMessages, MessageStatus::Filtered,
                                          &ConnectorMessage::status)

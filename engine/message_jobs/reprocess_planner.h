@@ -23,7 +23,9 @@ struct ReprocessStep
     Message stored = {}; ///< For SendStored with one destination; see StoredContentSender.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
-    Timestamp originalReceived = 0;
+    /// Like `original`, but it also goes back past edits. This gives the message its age.
+    MessageId firstId = 0;
+    Timestamp originalReceived = 0; ///< That of `firstId`.
     bool isRepairedLater = false; ///< Whether withRoutedFailures() adds a failure on its path.
 
     // See the members of ReprocessPlan with these names.

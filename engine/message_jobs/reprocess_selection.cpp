@@ -303,7 +303,7 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
     addToPlan(plan, *step);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
-                                   step->originalReceived});
+                                   step->originalReceived, step->firstId});
     }
 }
 

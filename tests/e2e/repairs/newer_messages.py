@@ -70,5 +70,22 @@ def a_queue_can_hold_the_newer_message_or_have_sent_it_first(box):
     expect((plan["outdated"], plan["resend"]["outdated"]), (1, 1))
 
 
+@check
+def an_edited_copy_is_as_old_as_its_original(box):
+    peer = Peer(box, Http, reply(500))
+    wrong, corrected, newer = (update("4711", each) for each in ("wrong", "corrected", "newer"))
+    box.serve(box.channel("out", None, http_sender(peer)))
+    box.send_all("out", [wrong])
+    accept(peer)
+    box.send_all("out", [newer])
+    box.send_all("out", [corrected], reprocessing={"messageId": 1})
+    [plan] = box.json("reprocess", "--channel", "out", "--id", 3, "--resend", "--dry-run")
+    expect(plan["outdated"], 1)
+
+    accept(peer)
+    reprocess(box, "--resend")
+    expect(peer.received, [corrected.encode(), newer.encode()])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
