@@ -4885,8 +4885,8 @@
         <translation>Ausgelassen: %1.</translation>
     </message>
     <message>
-        <source>Deliveries that will be repeated: %1.</source>
-        <translation>Zustellungen, die wiederholt werden: %1.</translation>
+        <source>Certain or possible duplicates: %1.</source>
+        <translation>Sichere oder mögliche Duplikate: %1.</translation>
     </message>
     <message>
         <source>Later destinations of a chain will not see the responses and maps of skipped ones, which are not stored. Messages affected: %1.</source>

@@ -234,7 +234,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     click("group-delivered");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
     QVERIFY(waitForIdle());
-    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 4."_s);
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 4."_s);
     QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
     QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
@@ -489,7 +489,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
     QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
-    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 2."_s);
     QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
 
     // Looking at a group does not change what is sent.
@@ -930,7 +930,7 @@ void tst_MessageActions::keepsAnEditThatWasNotSent()
     QVERIFY(waitForIdle());
     choose("reprocess");
     choose("editFirst");
-    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Deliveries that will be repeated: 2."_s);
+    QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 2."_s);
     QVERIFY(find<QPlainTextEdit>("copyText")->find(u"FAM7"_s));
     QTest::keyClicks(find<QPlainTextEdit>("copyText"), u"OTHER"_s);
     m_browser->setFilterText(u"MSH"_s);

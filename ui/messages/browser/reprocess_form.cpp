@@ -80,7 +80,6 @@ QWidget *ReprocessForm::createBody()
     m_body->addLayout(createScopeRows());
     m_body->addWidget(m_groups);
     m_body->addWidget(m_ways);
-    m_body->addWidget(m_groups->remarks());
     m_body->addStretch();
 
     auto *area = new QScrollArea;
@@ -136,6 +135,7 @@ QLayout *ReprocessForm::createFooter()
     auto *footer = new QVBoxLayout;
     footer->setContentsMargins(m_body->contentsMargins());
     footer->setSpacing(scaled(8, this));
+    footer->addWidget(m_groups->remarks()); // Warnings must not be scrolled out of sight.
     footer->addWidget(m_deploysFirst);
     footer->addWidget(m_summary);
     footer->addWidget(m_warning);
@@ -461,7 +461,9 @@ void ReprocessForm::showPlans()
 
 QString ReprocessForm::missingStep() const
 {
-    if (m_destinations && m_destinations->empty())
+    const bool omitsAllFailures = isEditing() && m_plans.front().sends.empty()
+        && !m_plans.front().groups.empty();
+    if (omitsAllFailures || (m_destinations && m_destinations->empty()))
         return tr("Select at least one destination.");
     if (isEditing())
         return {};

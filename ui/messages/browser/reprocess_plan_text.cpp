@@ -291,7 +291,7 @@ QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans)
             repeats += count;
     }
     if (repeats > 0)
-        return ReprocessPlanTr::tr("Deliveries that will be repeated: %1.").arg(grouped(repeats));
+        return ReprocessPlanTr::tr("Certain or possible duplicates: %1.").arg(grouped(repeats));
     return {};
 }
 
