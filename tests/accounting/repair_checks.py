@@ -431,7 +431,7 @@ class Oracle:
         for number in destinations:
             each = channel.destinations[number - 1]
             if row.statuses.get(number) == "SENT" and not each.target:
-                yield Rule.REPEAT, row.id, f"Edit and resend selects {each.name}, which has it"
+                yield Rule.REPEAT, row.id, f"an edited copy selects {each.name}, which has it"
 
     def _is_in_doubt(self, channel, link, message_id):
         """Returns whether a default repair may leave a failure of this destination alone."""

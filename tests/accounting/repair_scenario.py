@@ -323,7 +323,7 @@ class RepairWorkspace(Workspace):
         return output, errors, struck.is_set()
 
     def destinations_of_edit(self, channel, key):
-        """Returns those that Edit and resend selects."""
+        """Returns those that an edited copy selects."""
         selection = {"query": {"channelId": channel.name}, "ids": [key]}
         request = {"messages": selection, "recipients": "Edited"}
         plan = self.engine.session.call("messages.planReprocess", [request])[0]
