@@ -172,14 +172,13 @@ bool wasAnsweredWithError(const Message &message, const ChannelConfig &channel)
 }
 
 Result<PossibleReplacements::Reasons> PossibleReplacements::find(
-    const Message &message, const ChannelConfig &channel, const std::vector<MetaDataId> &lacking)
+    const Message &message, const std::vector<MessageSummary> &otherRuns,
+    const ChannelConfig &channel, const std::vector<MetaDataId> &lacking)
 {
     Reasons reasons;
     if (lacking.empty())
         return reasons;
 
-    ASSIGN_OR_RETURN(const auto otherRuns,
-                     Relatives::otherRunsOf(m_reader, m_channelId, message.messageId));
     ASSIGN_OR_RETURN(const bool isRoutedAgain,
                      hasAnySenderRoutedAgain(m_reader, m_channelId, message.messageId));
     for (const MetaDataId id : lacking) {

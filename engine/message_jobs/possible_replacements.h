@@ -32,9 +32,9 @@ public:
     {}
 
     /// Returns those of the connectors `lacking` at which `message` is possibly replaced. Blocks,
-    /// and fails with the errors of the reader.
-    Result<Reasons> find(const Message &message, const ChannelConfig &channel,
-                         const std::vector<MetaDataId> &lacking);
+    /// and fails with the errors of the reader. `otherRuns` are its originals and copies.
+    Result<Reasons> find(const Message &message, const std::vector<MessageSummary> &otherRuns,
+                         const ChannelConfig &channel, const std::vector<MetaDataId> &lacking);
 
 private:
     Result<void> addEarlierTries(const Message &message, const std::vector<MetaDataId> &lacking,

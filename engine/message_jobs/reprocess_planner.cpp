@@ -146,6 +146,17 @@ std::vector<KeptPlace> queuedAt(const MessageFamily &family, MetaDataId destinat
     return places;
 }
 
+// Like Relatives::otherRunsOf(), but takes only one query for the usual message, which has none.
+Result<std::vector<MessageSummary>> loadOtherRuns(MessageReader &reader, const Message &message)
+{
+    if (!message.originalId) {
+        const auto copies = Relatives::copiesOf(reader, message.channelId, message.messageId);
+        if (!copies || copies->empty())
+            return copies;
+    }
+    return Relatives::otherRunsOf(reader, message.channelId, message.messageId);
+}
+
 bool hasPassedFilterAt(const MessageSummary &message, MetaDataId destination)
 {
     const auto row = std::ranges::find(message.connectors, destination,
@@ -297,8 +308,7 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
             message = *holder;
     }
 
-    ASSIGN_OR_RETURN(subject.otherRuns,
-                     Relatives::otherRunsOf(m_reader, m_channel.id, message.messageId));
+    ASSIGN_OR_RETURN(subject.otherRuns, loadOtherRuns(m_reader, message));
     subject.withCopies = {message};
     if (!m_request.isRepair() || message.originalId || !successors.empty()) {
         ASSIGN_OR_RETURN(subject.withCopies, loadFamily(message));
@@ -607,7 +617,11 @@ Result<void> ReprocessPlanner::addReplacements(const Subject &subject, MessageFa
     if (lacking.empty() && facts.state == MessageFacts::State::FailedAtSource)
         lacking.push_back(sourceMetaDataId);
 
-    ASSIGN_OR_RETURN(const auto replaced, m_replacements.find(message, m_channel, lacking));
+    const bool isSubject = message.messageId == subject.message.messageId;
+    ASSIGN_OR_RETURN(const auto otherRuns,
+                     isSubject ? subject.otherRuns : loadOtherRuns(m_reader, message));
+    ASSIGN_OR_RETURN(const auto replaced,
+                     m_replacements.find(message, otherRuns, m_channel, lacking));
     for (const auto &[id, reason] : replaced) {
         if (id == sourceMetaDataId)
             facts.replacement = reason;
