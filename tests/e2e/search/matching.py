@@ -93,7 +93,7 @@ def a_repaired_or_late_delivery_can_be_found(box):
     box.serve(box.channel("c", destination=http_sender(down)))
     box.send("c", b"a")
     box.serve(box.channel("c", destination=http_sender(up)))
-    box.run("reprocess", "--channel", "c", "--all")
+    box.run("reprocess", "--channel", "c", "--all", "--process-again")
     box.send_all("c", "bc")
     box.engine.stop()
     with sqlite3.connect(box.data / "millrace.db") as database:
