@@ -163,6 +163,11 @@ class WayOracle:
     def observe(self, repair=None):
         """Reads the site, which must be at rest, and checks what has happened since the last call."""
         before, stored = self.rows, self.workspace.messages(self.entry)
+        for _ in range(50):  # A queue that keeps retrying passes through PENDING at each attempt.
+            if not any("PENDING" in row.statuses.values() for row in stored.values()):
+                break
+            stored = self.workspace.messages(self.entry)
+
         self.rows = {row.id: row for row in stored.values()}
         self.keys = {row.id: key for key, row in stored.items()}
         if len(stored) != len(self.rows):
