@@ -497,7 +497,7 @@ void MessageTableView::applyMetrics()
         lacking += widths[column];
     }
 
-    // Beside a form, the room for a whole reason would leave no other column readable.
+    // Beside a form, the width of a whole reason would leave no other column readable.
     const bool isNarrow = width() < scaled(900, this);
     const std::pair<Column, int> narrowest[] = {
         {Column::MetaData, scaled(76, this)},

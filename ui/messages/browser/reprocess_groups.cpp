@@ -67,7 +67,7 @@ qint64 totalOf(const std::map<ChannelId, PlannedMessages> &messages)
     return total;
 }
 
-// The first widget takes the spare room.
+// The first widget takes the remaining space.
 QWidget *packedRow(std::initializer_list<QWidget *> widgets)
 {
     auto *row = new QWidget;

@@ -32,7 +32,7 @@ public:
     std::optional<ReprocessWay> chosen() const { return m_chosen; }
     /// Returns the chosen or else the preselected way. Unset if the user has to choose.
     std::optional<ReprocessWay> way() const { return m_chosen ? m_chosen : m_preselected; }
-    /// Makes the next plans decide anew whether the user has to choose.
+    /// Makes the next plans decide again whether the user has to choose.
     void forgetChoice() { m_chosen.reset(); }
     /// Returns the value of ReprocessRequest::followers for `channel`.
     std::vector<MetaDataId> followersIn(const ChannelId &channel) const;
