@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
 
 #include <QDateTime>
@@ -99,12 +100,18 @@ Result<std::vector<MessageStatus>> statusNames(const CommandLine &line)
 Result<std::vector<ContentCondition>> fieldConditions(const CommandLine &line)
 {
     std::vector<ContentCondition> conditions;
-    for (const QString &text : line.values(u"--field"_s)) {
+    for (const QString &option : line.values(u"--field"_s)) {
+        const auto [text, types, connector] = StagedField::parse(option);
+        if (!connector.isEmpty())
+            return badValue(u"--field"_s, u"a stage without a connector (--query takes one)"_s,
+                            option);
+
         const qsizetype length = FieldSelector::pathLength(text);
         if (length == 0 || text.mid(length, 1) != u'=' || text.size() == length + 1
             || text[length + 1] == u'=')
             return badValue(u"--field"_s, u"a path and a value, such as PID-5.1=Smith"_s, text);
-        conditions.push_back({.text = text.sliced(length + 1), .field = text.first(length)});
+        conditions.push_back(
+            {.text = text.sliced(length + 1), .types = types, .field = text.first(length)});
     }
     return conditions;
 }

@@ -52,12 +52,14 @@ struct ContentCondition
     /// in CR alone.
     enum class Kind { Text, Pattern };
     Kind kind = Kind::Text;
-    std::vector<ContentType> types = {}; ///< The contents to search; empty means all.
+    /// The contents to search. Empty means all, but see FieldStages for a `field`.
+    std::vector<ContentType> types = {};
     Wanted wanted = Wanted::Present;
     /// If set, only the values at this path are searched; see FieldSelector. A Text must then equal
     /// a whole value, with `*` as a wildcard.
     QString field = {};
     std::vector<ListedValue> listed = {}; ///< Set if the Pattern stands for a list of values.
+    std::optional<MetaDataId> connector = {}; ///< For a `field`. Overrides those of the query.
 };
 
 /// A condition on a custom metadata column.

@@ -5,6 +5,7 @@ millrace_add_module(millrace_search
     SOURCES
         field_change_terms.cpp
         field_search.cpp
+        field_stage.cpp
         filter_time.cpp
         filter_words.cpp
         list_columns.cpp

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -34,6 +35,19 @@ bool mayBeInKey(QChar c)
     return c.isLetterOrNumber() || c == QLatin1Char('_') || c == QLatin1Char('.');
 }
 
+// Returns the length of a key such as `sent:PID-5`, or 0. Unless a comparison follows, the term
+// searches that stage for a text, as `sent://host:80` does.
+qsizetype stagedKeyLength(const QString &text)
+{
+    const StagedField field = StagedField::parse(text);
+    const qsizetype length = field.types.empty() ? 0 : FieldSelector::pathLength(field.path);
+    const QStringView rest = QStringView(field.path).sliced(length);
+    const bool isCompared = std::ranges::any_of(operators, [rest](const Operator &each) {
+        return each.op != FilterOperator::Colon && rest.startsWith(QLatin1String(each.text));
+    });
+    return length > 0 && isCompared ? text.size() - rest.size() : 0;
+}
+
 // Reads "-key:" and advances `at` past it. Leaves `at` unchanged if there is no key.
 void readKey(const QString &line, int &at, FilterTerm &term)
 {
@@ -44,7 +58,9 @@ void readKey(const QString &line, int &at, FilterTerm &term)
     }
 
     const int name = end;
-    end += int(FieldSelector::pathLength(line.mid(name)));
+    end += int(stagedKeyLength(line.mid(name)));
+    if (end == name)
+        end += int(FieldSelector::pathLength(line.mid(name)));
     if (end == name) {
         if (end >= line.size() || !(line[end].isLetter() || line[end] == QLatin1Char('_')))
             return;
@@ -302,9 +318,10 @@ QString pastedFilterText(const QString &before, const QString &pasted)
 
 QString quotedFilterValue(const QString &value)
 {
+    // After a stage, a text such as /a=1 would be taken for a field.
     const bool isPlain = !value.isEmpty() && !value.contains(QLatin1Char('"'))
         && !value.contains(u',') && !value.startsWith(QLatin1Char('-'))
-        && !isTypographicQuote(value.front())
+        && !isTypographicQuote(value.front()) && stagedKeyLength(u"raw:"_s + value) == 0
         && std::none_of(value.begin(), value.end(), [](QChar c) { return c.isSpace(); });
     return isPlain ? value
                    : QLatin1Char('"')

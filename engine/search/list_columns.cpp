@@ -6,6 +6,7 @@
 #include "engine/model/error_text.h"
 #include "engine/model/quoted_credentials.h"
 #include "engine/model/warning_state.h"
+#include "engine/search/field_stage.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -61,10 +62,16 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
     QStringList fields;
     if (std::ranges::any_of(channels, needsPatient))
         fields += patientField;
+    const auto searched = std::ranges::find(channels, query.channelId, &ChannelConfig::id);
     for (const ContentCondition &condition : query.contents) {
         const QString &path = condition.field;
-        if (!path.isEmpty())
-            fields += path.front().isLetter() ? path.toUpper() : path;
+        if (path.isEmpty())
+            continue;
+
+        StagedField field{path.front().isLetter() ? path.toUpper() : path, condition.types};
+        if (condition.connector && searched != channels.end())
+            field.connector = nameInStage(*searched, *condition.connector);
+        fields += field.toString();
     }
     fields.removeDuplicates();
     return fields;

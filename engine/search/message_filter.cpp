@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/filter_time.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/search_pattern.h"
@@ -46,8 +47,9 @@ public:
     QString read(const FilterTerm &term)
     {
         m_term = &term;
-        if (FieldSelector::parse(term.key))
-            return readField();
+        if (const StagedField field = StagedField::parse(term.key);
+            FieldSelector::parse(field.path))
+            return readField(field);
         const FilterKeyword *keyword = filterKeyword(term.key);
         const MetaDataColumn *column = columnOf(term.key);
         const bool isPattern = term.op == FilterOperator::Matches
@@ -191,32 +193,16 @@ private:
     QString readConnectors()
     {
         // A connector name can itself contain commas.
-        const bool isOne = connectorOf(value()).has_value();
+        const bool isOne = connectorNamed(m_channel, value()).has_value();
         const QStringList names = isOne ? QStringList(value())
                                         : value().split(QLatin1Char(','), Qt::SkipEmptyParts);
         for (const QString &name : names) {
-            const auto connector = connectorOf(name.trimmed());
+            const auto connector = connectorNamed(m_channel, name.trimmed());
             if (!connector)
                 return noConnector(name);
             addOnce(m_query.connectors, *connector);
         }
         return names.isEmpty() ? noConnector({}) : QString();
-    }
-
-    std::optional<MetaDataId> connectorOf(const QString &name) const
-    {
-        if (name.compare(QLatin1String("source"), Qt::CaseInsensitive) == 0)
-            return sourceMetaDataId;
-        for (const ConnectorConfig &destination : m_channel.destinations) {
-            if (destination.name.compare(name, Qt::CaseInsensitive) == 0)
-                return destination.metaDataId;
-        }
-        bool isNumber = false;
-        const int number = name.toInt(&isNumber);
-        // A destination that was removed has left its messages behind.
-        const bool hasExisted = number >= 0 && number < m_channel.nextMetaDataId;
-        return isNumber && (hasExisted || m_channel.connector(number)) ? std::optional(number)
-                                                                       : std::nullopt;
     }
 
     QString noConnector(const QString &name) const
@@ -410,7 +396,7 @@ private:
     }
 
     // A later date has the same digits up to some position, and a greater one there.
-    QString readFieldDate()
+    QString readFieldDate(ContentCondition condition)
     {
         using enum FilterOperator;
         static const QRegularExpression form(uR"(\A\d{8}(\d\d){0,3}\z)"_s);
@@ -429,25 +415,25 @@ private:
         if (op == LessOrEqual || op == GreaterOrEqual)
             starts += date;
 
-        // Only Raw counts, because an acknowledgment has a date of its own in the same field.
-        m_query.contents.push_back(
-            {uR"(\A(?=(?:\d\d){2,7}(?:[.+-]|\z))(?:%1))"_s.arg(starts.join(u'|')),
-             ContentCondition::Kind::Pattern,
-             {ContentType::Raw},
-             wanted(false),
-             m_term->key});
+        condition.text = uR"(\A(?=(?:\d\d){2,7}(?:[.+-]|\z))(?:%1))"_s.arg(starts.join(u'|'));
+        m_query.contents.push_back(std::move(condition));
         return {};
     }
 
-    QString readField()
+    QString readField(const StagedField &field)
     {
         using enum FilterOperator;
         const FilterOperator op = m_term->op;
+        ContentCondition condition{value(), ContentCondition::Kind::Pattern, field.types,
+                                   wanted(op == NotEqual || op == MatchesNot), field.path};
+        if (!field.connector.isEmpty()) {
+            condition.connector = connectorNamed(m_channel, field.connector);
+            if (!condition.connector)
+                return noConnector(field.connector);
+        }
         if (op == Less || op == LessOrEqual || op == Greater || op == GreaterOrEqual)
-            return readFieldDate();
+            return readFieldDate(condition);
 
-        ContentCondition condition{value(), ContentCondition::Kind::Pattern, fieldContentTypes(),
-                                   wanted(op == NotEqual || op == MatchesNot), m_term->key};
         if (op == Matches || op == MatchesNot) {
             if (const QString problem = patternProblem(); !problem.isEmpty())
                 return problem;
@@ -664,6 +650,9 @@ QString comparisonProblem(const QString &typed)
     if (fieldPath.match(typed).hasMatch())
         return MessageFilterTr::tr("Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; "
                                    "use quotes to search for this text");
+    if (!StagedField::parse(typed.mid(typed.startsWith(u'-') ? 1 : 0)).connector.isEmpty())
+        return MessageFilterTr::tr("A stage with a connector takes a field, as in "
+                                   "sent[Lab]:PID-8=F; use connector: to search for text there");
     if (typed.startsWith(u'=') || typed.startsWith("!="_L1))
         return MessageFilterTr::tr(
             "Write a comparison without spaces, as in name=a; use quotes to search for this text");

@@ -24,6 +24,7 @@
 /// - `mrn==Abc` is case-sensitive, and `mrn=` matches a missing value.
 /// - `PID-5.1=smith`, `/a/b/@c~^1`, `$.a[0]=1,2`: the values at a path, compared like a text
 /// column.
+/// - `sent[Lab]:PID-5.1=smith`: the same in another stage than Raw; see field_stage.h.
 /// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
 #include "engine/model/channel_config.h"

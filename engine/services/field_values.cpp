@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/credentials.h"
 #include "engine/model/quoted_credentials.h"
+#include "engine/search/field_stage.h"
 #include "engine/store/message_store.h"
 #include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"
@@ -16,6 +17,8 @@ namespace {
 
 struct ColumnStage
 {
+    MetaDataId connector;
+    ContentType type;
     QByteArray content;
     DataTypeConfig dataType = {};
     ContentDirection direction = ContentDirection::Outbound;
@@ -24,30 +27,35 @@ struct ColumnStage
 // Returns the stages in the order in which a field is looked for.
 std::vector<ColumnStage> columnStagesOf(const Message &message, const ChannelConfig &channel)
 {
+    using enum ContentType;
     std::vector<ColumnStage> stages;
     for (const ConnectorMessage &row : message.connectorMessages) {
         const ConnectorConfig *connector = channel.connector(row.metaDataId);
         const TransformerConfig &types = (connector ? *connector : channel.source).transformer;
-        for (const std::optional<Content> &received : {row.raw, row.processedRaw}) {
-            if (received && row.isSource())
-                stages.push_back({received->data, types.inbound, ContentDirection::Inbound});
-        }
+        const MetaDataId id = row.metaDataId;
+        if (row.raw && row.isSource())
+            stages.push_back({id, Raw, row.raw->data, types.inbound, ContentDirection::Inbound});
+        if (row.processedRaw && row.isSource())
+            stages.push_back({id, ProcessedRaw, row.processedRaw->data, types.inbound,
+                              ContentDirection::Inbound});
         if (row.encoded)
-            stages.push_back({row.encoded->data, types.outbound});
+            stages.push_back({id, Encoded, row.encoded->data, types.outbound});
         if (row.transformed)
-            stages.push_back({row.transformed->data});
+            stages.push_back({id, Transformed, row.transformed->data});
         if (row.sent)
-            stages.push_back({shownMessage(ContentType::Sent, row.sent->data), types.outbound});
+            stages.push_back({id, Sent, shownMessage(Sent, row.sent->data), types.outbound});
     }
 
     // What a receiver has answered matters more than the source's own acknowledgment.
     std::vector<ConnectorMessage> rows = message.connectorMessages;
     std::ranges::stable_partition(rows, std::not_fn(&ConnectorMessage::isSource));
     for (const ConnectorMessage &row : rows) {
-        for (const std::optional<Response> &response : {row.response, row.processedResponse}) {
-            if (response)
-                stages.push_back({response->message});
-        }
+        if (row.response)
+            stages.push_back({row.metaDataId, Response, row.response->message});
+        if (row.processedResponse)
+            stages.push_back({row.metaDataId, ProcessedResponse, row.processedResponse->message});
+        if (row.responseTransformed)
+            stages.push_back({row.metaDataId, ResponseTransformed, row.responseTransformed->data});
     }
     return stages;
 }
@@ -81,37 +89,82 @@ bool isCredentialField(const QString &field)
         || isCredentialName(field.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
 }
 
-QString fieldCell(const std::vector<ColumnStage> &stages, const QString &field)
+struct ColumnField
 {
-    if (field == patientField)
-        return stages.empty() ? QString() : patientIn(stages.front().content).text();
+    QString path;
+    FieldStages stages;
+};
 
-    constexpr qsizetype maxLength = 2000; // A field can hold a whole document.
-    for (const ColumnStage &stage : stages) {
-        const QStringList values = valuesInStage(stage, field);
-        if (std::ranges::all_of(values, &QString::isEmpty))
-            continue;
-        if (isCredentialField(field))
-            return QString::fromLatin1(credentialMask);
-        const QString text = withoutCredentials(values.join(u" ~ "_s));
-        return text.size() > maxLength ? QString(text.first(maxLength) + u'…') : text;
-    }
-    return {};
+ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel)
+{
+    constexpr MetaDataId ofAnotherChannel = -1;
+    const StagedField field = StagedField::parse(name);
+    ContentCondition condition{.text = {}, .types = field.types, .field = field.path};
+    if (!field.connector.isEmpty())
+        condition.connector = connectorNamed(channel, field.connector).value_or(ofAnotherChannel);
+    return {field.path, FieldStages(condition)};
 }
 
-enum class ColumnStages { Raw, All };
-
-Result<void> fillFieldCells(MessageReader &reader, const ChannelConfig &channel,
-                            const QStringList &fields, ColumnStages read,
-                            const std::vector<MessageSummary *> &rows)
+QString textInStage(const ColumnStage &stage, const QString &path)
 {
-    const ContentType last = read == ColumnStages::Raw ? ContentType::Raw
-                                                       : ContentType::ProcessedResponse;
-    std::vector<ContentType> omitted;
-    for (int type = int(last) + 1; type <= int(ContentType::WarningNote); ++type)
-        omitted.push_back(ContentType(type));
+    if (path == patientField)
+        return patientIn(stage.content).text();
+
+    const QStringList values = valuesInStage(stage, path);
+    if (std::ranges::all_of(values, &QString::isEmpty))
+        return {};
+    if (isCredentialField(path))
+        return QString::fromLatin1(credentialMask);
+
+    constexpr qsizetype maxLength = 2000; // A field can hold a whole document.
+    const QString text = withoutCredentials(values.join(u" ~ "_s));
+    return text.size() > maxLength ? QString(text.first(maxLength) + u'…') : text;
+}
+
+QString fieldCell(const std::vector<ColumnStage> &stages, const ColumnField &field,
+                  const ChannelConfig &channel)
+{
+    const auto isRawWithSegment = [&field](const ColumnStage &stage) {
+        return stage.type == ContentType::Raw
+            && containsSegment(stage.content, segmentOfPath(field.path));
+    };
+    const bool fallsBack = field.stages.hasFallback()
+        && std::ranges::none_of(stages, isRawWithSegment);
+    const auto role = fallsBack ? FieldStages::Role::Fallback : FieldStages::Role::Read;
+
+    QStringList texts;
+    QStringList namedTexts;
+    for (const ColumnStage &stage : stages) {
+        if (field.stages.roleOf(stage.connector, stage.type) != role)
+            continue;
+        const QString text = textInStage(stage, field.path);
+        if (text.isEmpty())
+            continue;
+        if (field.stages.coversAllStages())
+            return text;
+
+        texts += text;
+        namedTexts += u"%1: %2"_s.arg(nameInStage(channel, stage.connector), text);
+    }
+
+    texts.removeDuplicates();
+    return texts.size() > 1 ? namedTexts.join(u" | "_s) : texts.value(0);
+}
+
+} // namespace
+
+Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
+                            const QStringList &fields, std::vector<MessageSummary> &messages)
+{
+    std::vector<ColumnField> columns;
+    std::set<ContentType> needed;
+    for (const QString &name : fields) {
+        columns.push_back(columnFieldOf(name, channel));
+        std::ranges::copy(columns.back().stages.types(), std::inserter(needed, needed.end()));
+    }
+    const std::vector<ContentType> omitted = contentTypesExcept(needed);
     std::vector<MessageId> ids;
-    std::ranges::transform(rows, std::back_inserter(ids), &MessageSummary::messageId);
+    std::ranges::transform(messages, std::back_inserter(ids), &MessageSummary::messageId);
 
     constexpr qint64 bytesPerBatch = 4 << 20;
     for (size_t done = 0; done < ids.size();) {
@@ -121,32 +174,12 @@ Result<void> fillFieldCells(MessageReader &reader, const ChannelConfig &channel,
         for (const Result<Message> &message : batch) {
             const auto stages = message ? columnStagesOf(*message, channel)
                                         : std::vector<ColumnStage>();
-            QStringList &cells = rows[done++]->fields;
-            cells.clear();
-            for (const QString &field : fields)
-                cells += fieldCell(stages, field);
+            QStringList &cells = messages[done++].fields;
+            for (const ColumnField &column : columns)
+                cells += fieldCell(stages, column, channel);
         }
     }
     return {};
-}
-
-} // namespace
-
-Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
-                            const QStringList &fields, std::vector<MessageSummary> &messages)
-{
-    std::vector<MessageSummary *> rows;
-    for (MessageSummary &message : messages)
-        rows.push_back(&message);
-    RETURN_IF_ERROR(fillFieldCells(reader, channel, fields, ColumnStages::Raw, rows));
-
-    std::erase_if(rows, [&fields](const MessageSummary *row) {
-        const auto isKnown = [](const QString &field, const QString &cell) {
-            return field == patientField || !cell.isEmpty();
-        };
-        return std::ranges::equal(fields, row->fields, isKnown);
-    });
-    return fillFieldCells(reader, channel, fields, ColumnStages::All, rows);
 }
 
 } // namespace millrace

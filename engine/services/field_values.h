@@ -11,8 +11,9 @@ class MessageReader;
 /// Sets MessageSummary::fields of `messages`, which belong to `channel`, from their stored content.
 ///
 /// A field is `patientField`, a path that a search takes, or the name that the Message Browser
-/// gives a value of any data type. Its values come from Raw, or else from the first later stage
-/// that has any, and are joined by " ~ ". Blocks, and fails only if the store cannot be read.
+/// gives a value of any data type. It can have a stage; see FieldStages. With `all:`, its values
+/// come from the first stage that has any. They are joined by " ~ ". Blocks, and fails only if the
+/// store cannot be read.
 Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
                             const QStringList &fields, std::vector<MessageSummary> &messages);
 

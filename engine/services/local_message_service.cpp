@@ -10,6 +10,7 @@
 #include "engine/message_jobs/reprocess_jobs.h"
 #include "engine/model/storage_settings.h"
 #include "engine/runtime/message_router.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/value_lists.h"
 #include "engine/services/field_values.h"
 #include "engine/services/reader_thread.h"
@@ -37,6 +38,9 @@ bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
     };
     return std::ranges::any_of(
         query.contents, [&isStored, mode](const ContentCondition &condition) {
+            // Without responses, `MSA-1` can be found only in Raw.
+            if (!condition.field.isEmpty() && condition.types.empty())
+                return !std::ranges::all_of(FieldStages(condition).types(), isStored);
             return condition.types.empty() ? mode == StorageMode::Disabled
                                            : std::ranges::none_of(condition.types, isStored);
         });

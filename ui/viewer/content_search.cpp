@@ -2,6 +2,7 @@
 #include "ui/viewer/content_search.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/search_pattern.h"
 
 #include <algorithm>
@@ -94,21 +95,23 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
     }
 }
 
-bool ContentSearch::appliesTo(const Term &term, StageKey stage)
+bool ContentSearch::appliesTo(const Term &term, StageKey stage) const
 {
+    const StageKey stored = storedAs(stage);
+    if (term.field) {
+        const FieldStages stages(term.condition, m_connectors);
+        return stages.roleOf(stored.connector, stored.type) != FieldStages::Role::None;
+    }
+
     const std::vector<ContentType> &types = term.condition.types;
-    return types.empty()
-        || std::find(types.begin(), types.end(), storedAs(stage).type) != types.end();
+    return (types.empty() || std::ranges::count(types, stored.type) > 0)
+        && (m_connectors.empty() || std::ranges::count(m_connectors, stored.connector) > 0);
 }
 
 bool ContentSearch::appliesTo(StageKey stage) const
 {
-    const bool isSelectedConnector = m_connectors.empty()
-        || std::find(m_connectors.begin(), m_connectors.end(), storedAs(stage).connector)
-            != m_connectors.end();
-    return isSelectedConnector
-        && std::any_of(m_terms.begin(), m_terms.end(),
-                       [stage](const Term &term) { return appliesTo(term, stage); });
+    return std::ranges::any_of(m_terms,
+                               [this, stage](const Term &term) { return appliesTo(term, stage); });
 }
 
 std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, const QString &text,

@@ -47,7 +47,7 @@ private:
         qsizetype start = 0;
         qsizetype end = 0;
     };
-    static bool appliesTo(const Term &term, StageKey stage);
+    bool appliesTo(const Term &term, StageKey stage) const;
     static std::vector<Span> foundInField(const Term &term, const QString &text, qsizetype from);
     std::vector<Span> found(const QString &text, qsizetype from, StageKey stage) const;
 

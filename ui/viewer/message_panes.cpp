@@ -2,6 +2,7 @@
 #include "ui/viewer/message_panes.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/field_stage.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
@@ -487,8 +488,17 @@ void MessagePanes::addPane(ContentType type)
     });
 
     connect(pane, &ContentPane::storageRequested, this, &MessagePanes::storageRequested);
-    connect(pane, &ContentPane::filterRequested, this, &MessagePanes::filterRequested);
-    connect(pane, &ContentPane::columnRequested, this, &MessagePanes::columnRequested);
+
+    const auto prefix = [this, pane] {
+        const StageKey stage = storedAs(pane->stage());
+        return stagePrefix(m_channel, stage.connector, stage.type);
+    };
+    connect(pane, &ContentPane::filterRequested, this, [this, prefix](const QString &terms) {
+        Q_EMIT filterRequested(withStagePrefix(terms, prefix()));
+    });
+    connect(pane, &ContentPane::columnRequested, this,
+            [this, prefix](const QString &path) { Q_EMIT columnRequested(prefix() + path); });
+
     connect(pane, &ContentPane::caretMoved, this, [this, pane] { caretMoved(pane); });
     pane->setSearch(m_search);
     connect(pane, &ContentPane::hitsChanged, this, &MessagePanes::updateHits);

@@ -28,6 +28,7 @@ Listing::~Listing()
 void Listing::print(const QJsonObject &record)
 {
     constexpr size_t rowsPerBlock = 500;
+    m_isEmpty = false;
     if (m_tables.empty()) {
         if (printsText(m_line) && std::exchange(m_hasParagraph, true))
             printOut({});

@@ -19,12 +19,14 @@ public:
 
     /// JSON is printed at once. Rows are printed a few hundred at a time, so that they line up.
     void print(const QJsonObject &record);
+    bool isEmpty() const { return m_isEmpty; }
     bool printsParagraphs() const { return m_tables.empty() && printsText(m_line); }
 
 private:
     void printRows(TextTable &table);
 
     const CommandLine &m_line;
+    bool m_isEmpty = true;
     bool m_hasParagraph = false;
     const JsonPrinter m_jsonPrinter;
     std::vector<TextTable> m_tables;

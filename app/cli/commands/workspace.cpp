@@ -12,6 +12,7 @@
 #include "engine/authoring/sent_request.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/list_columns.h"
 #include "engine/search/message_filter.h"
 #include "engine/search/value_lists.h"
@@ -136,6 +137,14 @@ Result<void> printNewestFirst(const EngineServices &services,
     return searched ? failIfDamaged(damaged) : searched;
 }
 
+void offerOtherStages(const std::vector<MessageQuery> &queries)
+{
+    if (std::ranges::any_of(queries, mayMatchInOtherStages))
+        printError(
+            u"nothing was found. A field means Raw unless it has a stage, as in sent:PID-3=1 or all:PID-3=1"_s,
+            LogLevel::Warning);
+}
+
 Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &services,
                              std::vector<MessageQuery> queries, const QStringList &chosenFields)
 {
@@ -160,12 +169,14 @@ Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &s
         return writeOut(csv.record(channelName, match.message));
     };
     RETURN_IF_ERROR(printNewestFirst(services, queries, print));
+    if (hasValue.isEmpty())
+        offerOtherStages(queries);
 
     for (const QString &field : chosenFields) {
         if (hasValue.value(field, true))
             continue;
-        const QString advice = FieldSelector::parse(field)
-            ? QString()
+        const QString advice = FieldSelector::parse(StagedField::parse(field).path)
+            ? u"; a field means Raw unless it has a stage, as in sent:PID-3"_s
             : u"; write a path such as PID-5.1, CLM-1 or $.name.family, or a name such as \"patient/first name\""_s;
         printError(u"warning: the column \"%1\" is empty in all rows%2"_s.arg(field, advice),
                    LogLevel::Warning);
@@ -267,6 +278,8 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         printed = printMessages(engine, services, queries.front(),
                                 filters ? Listed::Matches : Listed::All, *listing);
     }
+    if (printed && listing && listing->isEmpty())
+        offerOtherStages(queries);
     if (printed)
         printed = warnOfUnmatchedValues(services, queries);
     warnOfSearchGaps(services, queries);

@@ -216,8 +216,9 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
             while (mayBePadded && text.condition.text.endsWith(u' '))
                 text.condition.text.chop(1);
             text.pattern = fieldValuePattern(text.condition);
-            if (condition.types.empty())
-                text.condition.types = fieldContentTypes();
+            text.stages.emplace(condition, query.connectors);
+            text.segment = segmentOfPath(condition.field);
+            text.condition.types = text.stages->types();
         }
         matcher.m_contents.push_back(std::move(text));
     }
@@ -249,7 +250,11 @@ QString MessageMatcher::contentClause() const
     else
         clause += u" AND content_type NOT IN (%1)"_s.arg(
             numberList(std::vector{ContentType::FilteredBy, ContentType::RunRecord}));
-    if (!m_connectors.empty()) { // The source holds the earlier attempts of all connectors.
+
+    // A field can be at another connector. The source holds the earlier attempts of all of them.
+    const bool hasField = std::ranges::any_of(
+        m_contents, [](const Text &text) { return text.stages.has_value(); });
+    if (!m_connectors.empty() && !hasField) {
         clause += u" AND (metadata_id IN (%1) OR content_type = %2)"_s.arg(numberList(m_connectors))
                       .arg(int(ContentType::EarlierAttempts));
     }
@@ -258,8 +263,11 @@ QString MessageMatcher::contentClause() const
 
 bool MessageMatcher::mayMatch(const QByteArray &content) const
 {
-    return std::ranges::any_of(m_contents,
-                               [&content](const Text &text) { return text.mayBeIn(content); });
+    return std::ranges::any_of(m_contents, [&content](const Text &text) {
+        const bool needsMisses = text.stages
+            && (text.condition.wanted == Wanted::Absent || text.stages->hasFallback());
+        return needsMisses || text.mayBeIn(content);
+    });
 }
 
 Result<bool> MessageMatcher::columnsMatch(
@@ -345,39 +353,94 @@ Result<bool> MessageMatcher::Column::isMet(const Value &value) const
     return isFound(pattern, condition.value.toText(), value.toText());
 }
 
-Result<void> MessageMatcher::ContentScan::take(ContentType type, const QByteArray &content)
+Result<void> MessageMatcher::ContentScan::take(MetaDataId connector, ContentType type,
+                                               const QByteArray &content)
 {
+    const std::vector<MetaDataId> &connectors = m_matcher.m_connectors;
+    const bool isSearched = connectors.empty() || type == ContentType::EarlierAttempts
+        || std::ranges::count(connectors, connector) > 0;
     // Encoded content is often the same as Raw, and the same at each connector.
     const bool recurs = type == ContentType::Raw || type == ContentType::Encoded;
-    for (size_t i = 0; i < m_found.size(); ++i) {
+
+    for (size_t i = 0; i < m_states.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
+        if (text.field) {
+            RETURN_IF_ERROR(takeField(i, connector, type, content));
+            continue;
+        }
+
+        State &state = m_states[i];
         const std::vector<ContentType> &types = text.condition.types;
-        if (m_found[i]
-            || (!types.empty() && std::find(types.begin(), types.end(), type) == types.end()))
+        const bool hasType = types.empty() || std::ranges::count(types, type) > 0;
+        if (state.read.hasMatch || !isSearched || !hasType)
             continue;
-        if (recurs && std::exchange(m_lastScanned[i], content) == content)
+        if (recurs && std::exchange(state.lastScanned, content) == content)
             continue;
-        ASSIGN_OR_RETURN(const bool found, text.isIn(type, content, m_matcher.m_connectors));
-        m_found[i] = found;
+        ASSIGN_OR_RETURN(state.read.hasMatch, text.isIn(type, content, connectors));
     }
     return {};
+}
+
+Result<void> MessageMatcher::ContentScan::takeField(size_t at, MetaDataId connector,
+                                                    ContentType type, const QByteArray &content)
+{
+    const Text &text = m_matcher.m_contents[at];
+    State &state = m_states[at];
+    const FieldStages::Role role = text.stages->roleOf(connector, type);
+    if (role == FieldStages::Role::None)
+        return {};
+    if (text.stages->hasFallback() && type == ContentType::Raw) {
+        state.hasSegmentInRaw = containsSegment(content, text.segment);
+        if (!state.hasSegmentInRaw)
+            return {};
+    }
+
+    Sightings &seen = role == FieldStages::Role::Read ? state.read : state.fallback;
+    const bool isNegated = text.condition.wanted == Wanted::Absent;
+    if (seen.hasMatch && !isNegated)
+        return {};
+
+    ASSIGN_OR_RETURN(const bool isMatch, text.isIn(type, content, {}));
+    seen.hasMatch |= isMatch;
+    if (isNegated && !isMatch && !seen.hasMiss)
+        seen.hasMiss = hasFormatOfPath(shownMessage(type, content), text.field->syntax(),
+                                       text.segment);
+    return {};
+}
+
+bool MessageMatcher::ContentScan::isMet(size_t at) const
+{
+    const Text &text = m_matcher.m_contents[at];
+    const State &state = m_states[at];
+    const bool fallsBack = text.stages && text.stages->hasFallback() && !state.hasSegmentInRaw;
+    const Sightings &seen = fallsBack ? state.fallback : state.read;
+    if (text.condition.wanted == Wanted::Present)
+        return seen.hasMatch;
+    if (!text.stages)
+        return !seen.hasMatch;
+
+    // `MSA-1!=AA` finds one receiver's NACK even if another has accepted the message.
+    return seen.hasMiss && !(text.stages->coversAllStages() && seen.hasMatch);
 }
 
 bool MessageMatcher::ContentScan::isDecided() const
 {
     bool allFound = true;
-    for (size_t i = 0; i < m_found.size(); ++i) {
-        if (m_found[i] && m_matcher.m_contents[i].condition.wanted == Wanted::Absent)
+    for (size_t i = 0; i < m_states.size(); ++i) {
+        const Text &text = m_matcher.m_contents[i];
+        const bool isNegated = text.condition.wanted == Wanted::Absent;
+        const bool hasMatch = m_states[i].read.hasMatch;
+        if (hasMatch && isNegated && !text.field)
             return true;
-        allFound = allFound && m_found[i];
+        allFound = allFound && hasMatch && !isNegated;
     }
     return allFound;
 }
 
 bool MessageMatcher::ContentScan::matches() const
 {
-    for (size_t i = 0; i < m_found.size(); ++i) {
-        if (m_found[i] != (m_matcher.m_contents[i].condition.wanted == Wanted::Present))
+    for (size_t i = 0; i < m_states.size(); ++i) {
+        if (!isMet(i))
             return false;
     }
     return true;

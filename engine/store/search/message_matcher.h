@@ -4,6 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/model/message_query.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 
 #include <QRegularExpression>
 
@@ -45,19 +46,35 @@ public:
     {
     public:
         explicit ContentScan(const MessageMatcher &matcher)
-            : m_matcher(matcher), m_found(matcher.m_contents.size(), false),
-              m_lastScanned(matcher.m_contents.size())
+            : m_matcher(matcher), m_states(matcher.m_contents.size())
         {}
         /// Scans one uncompressed row. Fails like columnsMatch().
-        Result<void> take(ContentType type, const QByteArray &content);
+        Result<void> take(MetaDataId connector, ContentType type, const QByteArray &content);
         /// Returns true if further rows cannot change matches().
         bool isDecided() const;
         bool matches() const;
 
     private:
+        struct Sightings
+        {
+            bool hasMatch = false;
+            bool hasMiss = false; ///< Some content in the format of a field does not match.
+        };
+        /// What the rows so far say about one condition. They come in no particular order.
+        struct State
+        {
+            Sightings read;
+            Sightings fallback;
+            bool hasSegmentInRaw = false;
+            std::optional<QByteArray> lastScanned;
+        };
+
+        Result<void> takeField(size_t at, MetaDataId connector, ContentType type,
+                               const QByteArray &content);
+        bool isMet(size_t at) const;
+
         const MessageMatcher &m_matcher;
-        std::vector<bool> m_found;
-        std::vector<std::optional<QByteArray>> m_lastScanned;
+        std::vector<State> m_states;
     };
 
 private:
@@ -70,6 +87,8 @@ private:
         /// Stored content can match only if it has one of these, in any case. Empty if none is
         /// known.
         QByteArrayList literals = {};
+        std::optional<FieldStages> stages = {}; ///< Set with `field`.
+        QString segment = {};
 
         bool mayBeIn(const QByteArray &stored) const;
         Result<bool> isIn(ContentType type, const QByteArray &stored,

@@ -396,7 +396,7 @@ public:
 
         const QByteArray searchable = searchableContent(*content, parts.dataType);
         if (holdsWarnings(parts.type) || m_matcher.mayMatch(searchable))
-            m_state = m_scan.take(parts.type, searchable);
+            m_state = m_scan.take(parts.connector, parts.type, searchable);
         else if (m_differing.size() < maxRemembered && parts.type != ContentType::Sent)
             m_differing.append(value.toByteArray());
     }

@@ -8,6 +8,7 @@
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_values.h"
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
+#include "engine/datatype/hl7v2_strict/structures.h"
 #include "engine/datatype/xml/xml_outline.h"
 
 #include <algorithm>
@@ -133,6 +134,35 @@ Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
     }
     }
     return outline;
+}
+
+bool containsSegment(const QByteArray &content, const QString &segment)
+{
+    if (!content.contains(segment.toLatin1()))
+        return false;
+    const Outline outline = outlineIn(FieldSelector::Syntax::Hl7, content);
+    return std::ranges::any_of(outline.fields, [&segment](const FieldRange &each) {
+        return each.path.segment == segment;
+    });
+}
+
+bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
+                     const QString &segment)
+{
+    const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
+    const QByteArrayView text = QByteArrayView(content).sliced(start).trimmed();
+    if (syntax == FieldSelector::Syntax::Xml)
+        return text.startsWith('<');
+    if (syntax == FieldSelector::Syntax::Json)
+        return text.startsWith('{') || text.startsWith('[');
+
+    // Later versions have dropped some segments, such as QRD.
+    const QByteArray name = segment.toLatin1();
+    const bool isOfHl7 = name.startsWith('Z') || Hl7Definitions::of("2.5")->segment(name)
+        || Hl7Definitions::of("2.8")->segment(name);
+    const bool hasHeader = isOfHl7 ? text.startsWith("MSH") || containsSegment(content, u"MSH"_s)
+                                   : text.startsWith("ISA");
+    return hasHeader || containsSegment(content, segment);
 }
 
 Base64Part base64PartOf(QByteArrayView content)

@@ -18,6 +18,12 @@ QByteArray searchableContent(const QByteArray &content, const QString &dataType)
 
 /// Parses `content` for a FieldSelector. Content in another syntax has no parts.
 Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content);
+/// Returns whether `content` has an HL7 v2 or X12 segment of this name.
+bool containsSegment(const QByteArray &content, const QString &segment);
+/// Returns whether `content` has the format that a path is meant for. HL7 v2 and X12 have the same
+/// syntax, so the path's `segment` tells them apart.
+bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
+                     const QString &segment);
 
 /// How much of a content is Base64, judging by its characters.
 enum class Base64Part { None, Embedded, Whole };

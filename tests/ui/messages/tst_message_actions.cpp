@@ -124,6 +124,7 @@ private Q_SLOTS:
     void keepsAnEditThatWasNotSent();
     void filtersByCells();
     void filtersByFields();
+    void aFieldHasTheStageOfItsPane();
     void savesSearches();
     void nothingToDoWithoutMessages();
 
@@ -1115,6 +1116,33 @@ void tst_MessageActions::filtersByFields()
     Q_EMIT pane->text()->customContextMenuRequested({1, 1});
     QCOMPARE(m_browser->filterText(), u"raw:FAM3"_s);
     QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 1);
+}
+
+void tst_MessageActions::aFieldHasTheStageOfItsPane()
+{
+    savePreprocessor("return message.replace('FAM1', 'OTHER');");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 1);
+    open();
+    QVERIFY(waitForIdle());
+    ContentPane *sent = m_browser->panes()->pane(4);
+    const QString name = m_browser->panes()->channel().connector(sent->stage().connector)->name;
+    const QString field = u"sent[%1]:PID-5.1"_s.arg(name);
+    Q_EMIT sent->columnRequested(u"PID-5.1"_s);
+    QVERIFY(model()->fieldColumns().contains(field));
+    Q_EMIT sent->filterRequested(u"PID-5.1=OTHER"_s);
+    QCOMPARE(m_browser->filterText(), u"%1=OTHER"_s.arg(field));
+    QVERIFY(waitForIdle());
+    ui::test::keepScreen(*m_browser, u"messages-field-stage"_s);
+    Q_EMIT m_browser->table()->fieldColumnClosed(field);
+
+    m_browser->setFilterText(u"PID-5.1=OTHER"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 0);
+    ui::test::keepScreen(*m_browser, u"messages-other-stages"_s);
+    choose("allStages");
+    QCOMPARE(m_browser->filterText(), u"all:PID-5.1=OTHER"_s);
     QCOMPARE(model()->rowCount(), 1);
 }
 

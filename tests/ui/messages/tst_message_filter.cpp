@@ -529,6 +529,15 @@ void tst_MessageFilter::savedSearchesAreKept()
     QCOMPARE(savedSearches(key, one).size(), 1u);
     QCOMPARE(savedSearches(key, two).size(), 1u);
 
+    // In version 1.3, fields had no stage.
+    const QByteArray ofVersion13 = "[\"Old\", \"-PID-8:F MSH-7>20260101 sent:/a/b=1 ann\"]";
+    QSettings().setValue(u"messages/old/searches-%1"_s.arg(key.id()),
+                         QString::fromLatin1(*key.encryptText(ofVersion13)));
+    saveSearch(key, u"old"_s, {u"New"_s, u"PID-8=F"_s});
+    QCOMPARE(savedSearches(key, u"old"_s).at(0).line, u"PID-8=F"_s);
+    QCOMPARE(savedSearches(key, u"old"_s).at(1).line,
+             u"-all:PID-8=F MSH-7>20260101 sent:\"/a/b\"=1 ann"_s);
+
     // Earlier versions did not encrypt them.
     QSettings().setValue(u"messages/two/searches"_s, QStringList{u"Ann"_s, u"raw:Sampleson"_s});
     QCOMPARE(savedSearches(key, two).at(0).line, u"raw:Sampleson"_s);

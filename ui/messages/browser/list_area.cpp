@@ -60,10 +60,15 @@ QWidget *ListArea::buildNotice()
     m_widerSearch = new LinkButton(tr("Search all channels"));
     m_widerSearch->setObjectName(u"widerSearch"_s);
     connect(m_widerSearch, &QAbstractButton::clicked, this, &ListArea::widerSearchRequested);
+    m_allStages = new LinkButton(tr("Search these fields in all stages, not only Raw"));
+    m_allStages->setObjectName(u"allStages"_s);
+    connect(m_allStages, &QAbstractButton::clicked, this, &ListArea::allStagesRequested);
+
     auto *layout = new QVBoxLayout(page);
     const int margin = scaled(16, this);
     layout->setContentsMargins(margin, margin, margin, margin);
     layout->addWidget(m_text);
+    layout->addWidget(m_allStages, 0, Qt::AlignLeft);
     layout->addWidget(m_clearFilter, 0, Qt::AlignLeft);
     layout->addWidget(m_widerSearch, 0, Qt::AlignLeft);
     layout->addStretch();
@@ -85,7 +90,13 @@ void ListArea::showNotice(const QString &text, Links links)
     m_text->setText(text);
     m_clearFilter->setVisible(links >= Links::ClearFilter);
     m_widerSearch->setVisible(links >= Links::WiderSearch);
+    m_allStages->hide();
     m_stack->setCurrentWidget(m_notice);
+}
+
+void ListArea::offerAllStages()
+{
+    m_allStages->show();
 }
 
 bool ListArea::awaitsRows() const

@@ -34,6 +34,8 @@ public:
     void showTable();
     void showErrorGroups();
     void showNotice(const QString &text, Links links);
+    /// Adds a link to the notice that emits allStagesRequested().
+    void offerAllStages();
     /// Fills `menu` with the entries that show and hide the columns and the legend.
     void fillColumnMenu(QMenu *menu);
 
@@ -48,6 +50,7 @@ Q_SIGNALS:
     void heightChanged();
     void clearFilterRequested();
     void widerSearchRequested();
+    void allStagesRequested();
 
 private:
     QWidget *buildNotice();
@@ -60,6 +63,7 @@ private:
     QLabel *m_text = nullptr;
     LinkButton *m_clearFilter = nullptr;
     LinkButton *m_widerSearch = nullptr;
+    LinkButton *m_allStages = nullptr;
 };
 
 } // namespace millrace::ui

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/error_groups_view.h"
@@ -686,13 +687,13 @@ void MessageBrowser::connectFieldColumns()
         const QString field =
             QInputDialog::getText(
                 this, tr("Show a field as column"),
-                tr("Field, such as ORC-2, $.subject.reference or //id/@extension:"))
+                tr("Field, such as ORC-2, sent:PID-3, $.subject.reference or //id/@extension:"))
                 .trimmed();
         if (field.isEmpty())
             return;
 
         addColumn(field);
-        if (field != patientField && !FieldSelector::parse(field)) {
+        if (field != patientField && !FieldSelector::parse(StagedField::parse(field).path)) {
             m_sharingBar->show(
                 MessageBar::Kind::Warning,
                 tr("“%1” is not a path such as PID-5.1, CLM-1 or $.name.family.").arg(field),
@@ -939,6 +940,8 @@ void MessageBrowser::showEmpty()
                 + tr("To find each value of a list, put any: or a field such as ORC-2= before it.");
         m_list->showNotice((QStringList{text} + m_status->gaps()).join(u'\n'),
                            m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
+        if (std::ranges::any_of(m_queries, mayMatchInOtherStages))
+            m_list->offerAllStages();
     } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
         m_list->showNotice(tr("No messages: message storage is DISABLED for this channel. New "
                               "messages are counted, but not stored."),
@@ -1065,6 +1068,8 @@ void MessageBrowser::connectTable()
     });
 
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
+    connect(m_list, &ListArea::allStagesRequested, this,
+            [this] { setFilterText(withAllStages(m_ranLine)); });
     connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->clear(); });
     connect(m_list, &ListArea::widerSearchRequested, this,
             [this] { Q_EMIT widerSearchRequested(m_ranLine); });
@@ -1152,8 +1157,9 @@ void MessageBrowser::runFilter()
     m_status->start(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setQueries(m_queries);
-    m_fieldColumns->setAutomatic(
-        automaticFields(m_searched, m_model->metaDataColumns(), filter.conditions));
+    // The name of a connector depends on the channel, which only a query has.
+    const MessageQuery &searched = m_queries.empty() ? filter.conditions : m_queries.front();
+    m_fieldColumns->setAutomatic(automaticFields(m_searched, m_model->metaDataColumns(), searched));
     if (view() != View::List)
         showView();
     updateState();

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/list_columns.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
@@ -84,7 +85,7 @@ bool isShownUnderMask(const QString &field)
 {
     // A control ID is sometimes made from that of the patient.
     static const QRegularExpression header(uR"(^(MSH-([3-79]|1[12])|MSA-1)(?!\d))"_s);
-    return header.match(field).hasMatch();
+    return header.match(StagedField::parse(field).path).hasMatch();
 }
 
 void MessageListModel::setFieldColumns(const QStringList &fields)

@@ -2,6 +2,7 @@
 #include "ui/messages/filter/saved_searches.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/field_stage.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -16,7 +17,7 @@ namespace {
 
 QString settingOfSearches(const SecretKey &key, const ChannelId &channel)
 {
-    return u"messages/%1/searches-%2"_s.arg(channel, key.id());
+    return u"messages/%1/searches2-%2"_s.arg(channel, key.id());
 }
 
 // Stored as a JSON array of alternating names and filters.
@@ -42,15 +43,23 @@ void write(const SecretKey &key, const ChannelId &channel, const std::vector<Sav
 std::vector<SavedSearch> savedSearches(const SecretKey &key, const ChannelId &channel)
 {
     QSettings settings;
-    const Result<QByteArray> json = key.decryptText(
-        settings.value(settingOfSearches(key, channel)).toString().toLatin1());
-    QStringList list = json ? QJsonDocument::fromJson(*json).toVariant().toStringList()
-                            : QStringList();
-    if (const QString plain = u"messages/%1/searches"_s.arg(channel); settings.contains(plain)) {
-        list += settings.value(plain).toStringList();
-        if (storeSearchList(key, channel, list))
-            settings.remove(plain);
+    const auto decrypted = [&](const QString &name) {
+        const Result<QByteArray> json = key.decryptText(settings.value(name).toString().toLatin1());
+        return json ? QJsonDocument::fromJson(*json).toVariant().toStringList() : QStringList();
+    };
+    QStringList list = decrypted(settingOfSearches(key, channel));
+
+    // Up to version 1.3, a field was searched in all stages.
+    const QString plain = u"messages/%1/searches"_s.arg(channel);
+    const QString encrypted = plain + u'-' + key.id();
+    const QStringList earlier = settings.value(plain).toStringList() + decrypted(encrypted);
+    for (qsizetype i = 0; i + 1 < earlier.size(); i += 2)
+        list << earlier[i] << upgradedFilter(earlier[i + 1]);
+    if (!earlier.isEmpty() && storeSearchList(key, channel, list)) {
+        settings.remove(plain);
+        settings.remove(encrypted);
     }
+
     std::vector<SavedSearch> searches;
     for (qsizetype i = 0; i + 1 < list.size(); i += 2)
         searches.push_back({list[i], list[i + 1]});

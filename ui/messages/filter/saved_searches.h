@@ -24,7 +24,7 @@ struct SavedSearch
     bool operator==(const SavedSearch &) const = default;
 };
 
-/// Returns the channel's saved searches, sorted by name. Encrypts those of earlier versions.
+/// Returns the channel's saved searches, sorted by name. Converts those of earlier versions.
 std::vector<SavedSearch> savedSearches(const SecretKey &key, const ChannelId &channel);
 /// Saves `search`, replacing any with the same name.
 void saveSearch(const SecretKey &key, const ChannelId &channel, const SavedSearch &search);
