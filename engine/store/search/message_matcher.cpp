@@ -323,7 +323,9 @@ Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stor
     if (field)
         return isInField(shownMessage(type, stored));
 
-    const QByteArray text = shownText(type, stored, connectors);
+    // Otherwise, the name Ann would be found in "routed successfully to channel".
+    const auto routine = condition.types.empty() ? RoutineWords::Omitted : RoutineWords::Included;
+    const QByteArray text = shownText(type, stored, connectors, routine);
     if (condition.kind == ContentCondition::Kind::Pattern)
         return isFound(pattern, condition.text, QString::fromUtf8(text));
     return lower.isEmpty() ? QString::fromUtf8(text).contains(condition.text, Qt::CaseInsensitive)

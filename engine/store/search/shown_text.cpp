@@ -78,8 +78,11 @@ QByteArrayList sentLines(const PropertyTree &settings)
     return lines;
 }
 
-QByteArrayList responseLines(const Response &response)
+QByteArrayList responseLines(const Response &response, RoutineWords routine)
 {
+    const bool hasFailed = response.status == MessageStatus::Error || !response.error.isEmpty();
+    if (routine == RoutineWords::Omitted && !hasFailed)
+        return {response.message};
     return {response.message, response.statusMessage.toUtf8(), response.error.toUtf8()};
 }
 
@@ -95,7 +98,7 @@ bool isStoredMap(ContentType type)
 }
 
 QByteArrayList shownLines(ContentType type, const QByteArray &stored,
-                          const std::vector<MetaDataId> &connectors)
+                          const std::vector<MetaDataId> &connectors, RoutineWords routine)
 {
     if (type == ContentType::Sent) {
         const std::optional<PropertyTree> settings = sentSettingsIn(stored);
@@ -103,7 +106,7 @@ QByteArrayList shownLines(ContentType type, const QByteArray &stored,
     }
     if (isStoredResponse(type)) {
         const Result<Response> response = Response::fromStored(stored);
-        return response ? responseLines(*response) : QByteArrayList{stored};
+        return response ? responseLines(*response, routine) : QByteArrayList{stored};
     }
 
     QByteArrayList lines;
@@ -119,9 +122,10 @@ QByteArrayList shownLines(ContentType type, const QByteArray &stored,
     if (!map)
         return {stored};
     for (auto entry = map->begin(); entry != map->end(); ++entry) {
-        lines += entry.key().toUtf8();
+        if (routine == RoutineWords::Included || type != ContentType::SourceMap)
+            lines += entry.key().toUtf8();
         if (const Response *response = entry->response())
-            lines += responseLines(*response);
+            lines += responseLines(*response, routine);
         else if (const double *number = entry->get<double>()) // Java writes 4.0012345E7.
             lines += QByteArray::number(*number, 'f', QLocale::FloatingPointShortest);
         else
@@ -158,7 +162,7 @@ QByteArray shownMessage(ContentType type, const QByteArray &stored)
 }
 
 QByteArray shownText(ContentType type, const QByteArray &stored,
-                     const std::vector<MetaDataId> &connectors)
+                     const std::vector<MetaDataId> &connectors, RoutineWords routine)
 {
     if (holdsWarnings(type)) {
         Diagnostics warnings;
@@ -169,7 +173,7 @@ QByteArray shownText(ContentType type, const QByteArray &stored,
 
     if (!isWrappedContent(type))
         return stored;
-    QByteArrayList lines = shownLines(type, stored, connectors);
+    QByteArrayList lines = shownLines(type, stored, connectors, routine);
     lines.removeAll(QByteArray());
     return lines.join('\n');
 }

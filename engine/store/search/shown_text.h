@@ -21,10 +21,14 @@ bool isWrappedContent(ContentType type);
 bool hasBinaryResponse(const QByteArray &stored);
 /// Returns the message in a stage: for Sent its payload, and for a response its body.
 QByteArray shownMessage(ContentType type, const QByteArray &stored);
+/// Whether a text includes the words that the engine adds to any message: the status message of a
+/// response without an error, and the keys of the source map.
+enum class RoutineWords { Included, Omitted };
 /// Returns that message, and what is shown beside it on lines of their own: the address and the SQL
 /// values of Sent, and the status message of a response. A map gives its keys and values. Earlier
 /// attempts give their reasons, and only those at `connectors` unless that is empty.
 QByteArray shownText(ContentType type, const QByteArray &stored,
-                     const std::vector<MetaDataId> &connectors);
+                     const std::vector<MetaDataId> &connectors,
+                     RoutineWords routine = RoutineWords::Included);
 
 } // namespace millrace
