@@ -87,7 +87,7 @@ struct ColumnCondition
     std::vector<ListedValue> listed = {}; ///< Set if the Pattern stands for a list of values.
 };
 
-/// In MessageQuery::fields, this stands for the name and first identifier in an HL7 v2 message.
+/// In MessageQuery::fields, this stands for the name and first identifier of the patient.
 inline const QString patientField = QStringLiteral("Patient");
 
 /// A search in one channel. A message must meet all conditions that are set or non-empty.

@@ -55,7 +55,8 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
             && std::ranges::count(shown, column.name, &MetaDataColumn::name) > 0;
     };
     const auto needsPatient = [&showsPatient](const ChannelConfig &channel) {
-        return channel.source.transformer.inbound.name == "HL7V2"_L1
+        const QString &type = channel.source.transformer.inbound.name;
+        return (type == "HL7V2"_L1 || type == "HL7V3"_L1)
             && std::ranges::none_of(channel.metaDataColumns, showsPatient);
     };
 

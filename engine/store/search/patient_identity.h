@@ -16,7 +16,8 @@ struct PatientIdentity
     QString text() const;
 };
 
-/// Reads the patient from HL7 v2 content, in ER7 or XML. Thread-safe.
+/// Reads the patient from HL7 v2 content, in ER7 or XML, from CDA, or from FHIR in JSON or XML.
+/// Thread-safe.
 PatientIdentity patientIn(const QByteArray &content);
 
 } // namespace millrace

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
+#include "engine/search/list_columns.h"
 #include "ui/messages/browser/message_list_model.h"
 
 #include <QSettings>
@@ -67,6 +68,37 @@ void FieldColumns::reset()
     save();
 }
 
+void FieldColumns::lookForPatient()
+{
+    const bool isShown = m_automatic.contains(patientField)
+        || std::ranges::any_of(m_model.metaDataColumns(), isPatientColumn);
+    if (isShown || m_model.rowCount() == 0 || std::exchange(m_hasLookedForPatient, true))
+        return;
+
+    constexpr int maxRows = 10;
+    std::map<ChannelId, MessageQuery> queries;
+    for (int row = 0; row < std::min(m_model.rowCount(), maxRows); ++row)
+        queries[m_model.channelAt(row)].ids.push_back(m_model.idAt(row));
+
+    for (auto &[channel, query] : queries) {
+        query.channelId = channel;
+        query.fields = QStringList{patientField};
+        whenReady(this, m_service.findMessages(query), [this](const Result<MessagePage> &page) {
+            const auto hasPatient = [](const MessageSummary &each) {
+                return !each.fields.value(0).isEmpty();
+            };
+            if (page && std::ranges::any_of(page->messages, hasPatient))
+                Q_EMIT patientFound();
+        });
+    }
+}
+
+void FieldColumns::showPatient()
+{
+    m_hasFoundPatient = true;
+    apply();
+}
+
 void FieldColumns::save()
 {
     QSettings settings;
@@ -79,7 +111,8 @@ void FieldColumns::save()
 void FieldColumns::apply()
 {
     QStringList searched = m_automatic;
-    const bool showsPatient = searched.removeAll(patientField) > 0 && !m_hidesPatient;
+    const bool showsPatient = (searched.removeAll(patientField) > 0 || m_hasFoundPatient)
+        && !m_hidesPatient;
     QStringList fields = m_chosen + searched;
     if (showsPatient)
         fields.prepend(patientField);

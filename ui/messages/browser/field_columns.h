@@ -30,6 +30,14 @@ public:
     void remove(const QString &field);
     /// Forgets the user's choices.
     void reset();
+    /// Reads the first rows, once there are any, and emits patientFound() if one names a patient.
+    /// The data types XML and JSON do not say whether a channel gets CDA or FHIR.
+    void lookForPatient();
+    /// Adds the Patient column, unless the user has hidden it.
+    void showPatient();
+
+Q_SIGNALS:
+    void patientFound();
 
 private:
     void apply();
@@ -42,6 +50,8 @@ private:
     QStringList m_automatic;
     QStringList m_chosen;
     bool m_hidesPatient = false;
+    bool m_hasLookedForPatient = false;
+    bool m_hasFoundPatient = false;
     std::map<ChannelId, std::vector<MessageId>> m_wanted;
     QTimer m_pause; ///< Collects the rows of one repaint.
 };

@@ -679,6 +679,18 @@ void MessageBrowser::connectFieldColumns()
     connect(m_table, &MessageTableView::columnsReset, this,
             [this, keepingSelection] { keepingSelection([this] { m_fieldColumns->reset(); }); });
 
+    connect(m_model, &MessageListModel::pageLoaded, this, [this] {
+        const auto mayNamePatient = [](const ChannelConfig &channel) {
+            const QString &type = channel.source.transformer.inbound.name;
+            return type == u"XML" || type == u"JSON";
+        };
+        if (std::ranges::any_of(m_searched, mayNamePatient))
+            m_fieldColumns->lookForPatient();
+    });
+    connect(m_fieldColumns, &FieldColumns::patientFound, this, [this, keepingSelection] {
+        keepingSelection([this] { m_fieldColumns->showPatient(); });
+    });
+
     QAction *add = createCommand("messages.addColumn", tr("Show a field as column…"), {}, {},
                                  tr("Show a field of each message in the list"), this);
     addAction(add);
