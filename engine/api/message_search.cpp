@@ -160,15 +160,28 @@ void MessageSearch::dropFarMatches()
     }
 }
 
-void MessageSearch::refresh(const ChannelId &id)
+void MessageSearch::refresh(const QSet<ChannelId> &changed,
+                            const std::map<ChannelId, std::set<MessageId>> &watched)
 {
-    const auto found = m_cursors.find(id);
-    if (found == m_cursors.end())
-        return;
-    Cursor &cursor = found->second;
+    for (auto &[id, cursor] : m_cursors) {
+        cursor.watched = watched.contains(id) ? watched.at(id) : std::set<MessageId>();
+        cursor.hasChanged |= changed.contains(id);
+        if (cursor.hasChanged || !cursor.watched.empty())
+            startRefresh(cursor);
+    }
+}
+
+void MessageSearch::startRefresh(Cursor &cursor)
+{
     cursor.refreshesAgain = cursor.isRefreshing;
-    if (!std::exchange(cursor.isRefreshing, true))
-        loadNewMatches(cursor);
+    if (std::exchange(cursor.isRefreshing, true))
+        return;
+    if (!std::exchange(cursor.hasChanged, false))
+        return reloadMatches(cursor, Reloaded::Watched);
+
+    for (Match &match : m_matches)
+        match.isOutdated |= match.channelId == cursor.query.channelId;
+    loadNewMatches(cursor);
 }
 
 void MessageSearch::loadNewMatches(Cursor &cursor)
@@ -178,6 +191,11 @@ void MessageSearch::loadNewMatches(Cursor &cursor)
     query.since = std::max(query.since.value_or(1), cursor.newestId - recheckedMessages);
     query.limit = maxMatchesPerPage;
     query.maxMillis = millisPerRound;
+    for (const Match &match : m_matches) {
+        if (match.channelId == query.channelId && match.message.messageId >= *query.since)
+            query.withoutIds.push_back(match.message.messageId);
+    }
+
     whenReady(this, m_service.findMessages(query),
               [this, &cursor](const Result<MessagePage> &page) {
                   const bool hasGap = page && (page->more || page->stoppedAt > 0);
@@ -191,19 +209,24 @@ void MessageSearch::loadNewMatches(Cursor &cursor)
                           merge(cursor.query.channelId, page->messages);
                       if (hasGap)
                           fetch(m_wanted);
+                      else if (!page->messages.empty())
+                          Q_EMIT changed();
+                      dropFarMatches();
                   }
-                  reloadMatches(cursor);
+                  reloadMatches(cursor, Reloaded::Watched);
               });
 }
 
-void MessageSearch::reloadMatches(Cursor &cursor)
+void MessageSearch::reloadMatches(Cursor &cursor, Reloaded which)
 {
     MessageQuery query = cursor.query;
     query.before = cursor.upperBound;
     query.limit = maxReloadedMatches;
     query.ids.clear();
     for (const Match &match : m_matches) {
-        if (match.channelId == query.channelId && query.ids.size() < maxReloadedMatches)
+        const bool isWanted = match.isOutdated
+            && (which == Reloaded::All || cursor.watched.contains(match.message.messageId));
+        if (isWanted && match.channelId == query.channelId && query.ids.size() < maxReloadedMatches)
             query.ids.push_back(match.message.messageId);
     }
 
@@ -217,12 +240,15 @@ void MessageSearch::reloadMatches(Cursor &cursor)
                 return match.channelId == id && gone.contains(match.message.messageId);
             });
             merge(id, page->messages);
-            dropFarMatches();
             Q_EMIT changed();
+
+            // Others move into view, and may have been deleted or delivered too.
+            if (!gone.empty())
+                return reloadMatches(cursor, Reloaded::All);
         }
         cursor.isRefreshing = false;
         if (cursor.refreshesAgain)
-            refresh(id);
+            startRefresh(cursor);
     };
 
     if (query.ids.empty())

@@ -4,6 +4,7 @@
 #include "engine/api/message_service.h"
 
 #include <limits>
+#include <set>
 
 namespace millrace {
 
@@ -22,6 +23,7 @@ public:
     {
         ChannelId channelId;
         MessageSummary message;
+        bool isOutdated = false; ///< Its channel has changed since it was read.
     };
 
     /// Takes one query for each channel. `service` must outlive this object.
@@ -32,8 +34,12 @@ public:
     void fetch(size_t count);
     /// Ends the current fetch() and keeps the matches.
     void cancel();
-    /// Looks for new matches in a channel, and reloads those that it had.
-    void refresh(const ChannelId &id);
+    /// Looks for new matches in the `changed` channels. Of the matches that may have changed, now
+    /// or
+    /// before, it reloads those that are `watched`. If one of these has gone, it reloads others
+    /// too.
+    void refresh(const QSet<ChannelId> &changed,
+                 const std::map<ChannelId, std::set<MessageId>> &watched);
     /// Forgets the first `count` matches, for a caller that has used them up.
     void discard(size_t count);
 
@@ -64,12 +70,16 @@ private:
         bool isComplete = false;
         bool isRefreshing = false;
         bool refreshesAgain = false;
+        bool hasChanged = false; ///< Since the last refresh began.
+        std::set<MessageId> watched;
     };
 
     void startRound();
     void takePage(Cursor &cursor, const Result<MessagePage> &page);
+    void startRefresh(Cursor &cursor);
     void loadNewMatches(Cursor &cursor);
-    void reloadMatches(Cursor &cursor);
+    enum class Reloaded { Watched, All };
+    void reloadMatches(Cursor &cursor, Reloaded which);
     void merge(const ChannelId &id, const std::vector<MessageSummary> &messages);
     void dropFarMatches();
 

@@ -136,6 +136,7 @@ struct MessageQuery
     /// One of the warningsOf() a connector has one of these codes or causes; see warningCause().
     QStringList warningCauses = {};
     QStringList withoutWarningCauses = {};
+    std::vector<MessageId> withoutIds = {}; ///< Such as the matches that the caller has already.
 
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;

@@ -346,6 +346,9 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
         sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
     }
 
+    if (!query.withoutIds.empty())
+        sql += u" AND %1 NOT IN (%2)"_s.arg(id, sqlList(query.withoutIds));
+
     QStringList ofMessage = messageClauses(channel.local, query, values);
     ASSIGN_OR_RETURN(const QStringList ofColumns, columnClauses(channel, query, matcher, values));
     ofMessage += ofColumns;

@@ -19,6 +19,7 @@
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/viewer/attachments_page.h"
 #include "ui/viewer/content_pane.h"
@@ -124,6 +125,7 @@ private Q_SLOTS:
     void keepsAnEditThatWasNotSent();
     void filtersByCells();
     void filtersByFields();
+    void reloadsOnlyNewAndVisibleRows();
     void aFieldHasTheStageOfItsPane();
     void savesSearches();
     void nothingToDoWithoutMessages();
@@ -1144,6 +1146,48 @@ void tst_MessageActions::aFieldHasTheStageOfItsPane()
     choose("allStages");
     QCOMPARE(m_browser->filterText(), u"all:PID-5.1=OTHER"_s);
     QCOMPARE(model()->rowCount(), 1);
+}
+
+void tst_MessageActions::reloadsOnlyNewAndVisibleRows()
+{
+    savePreprocessor("throw 'no ward';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 20);
+    MessageService &service = m_engine->messages();
+    MessageQuery query;
+    query.channelId = m_channel;
+    SearchResultsModel ofSeveral(service);
+    MessageTableModel ofOne(
+        [&service](const MessageQuery &each) { return service.findMessages(each); }, {});
+    const std::array<MessageListModel *, 2> lists{&ofSeveral, &ofOne};
+    for (MessageListModel *list : lists) {
+        list->setRowsInView(4);
+        list->setQueries({query});
+    }
+    QVERIFY(waitForIdle());
+
+    QCOMPARE(*service.resolve({.messages = {query}, .note = u"Faxed"_s}).result(), 20);
+    send(21, 21);
+    for (MessageListModel *list : lists) {
+        const auto isUpToDate = [list](int row) {
+            return list->summary(list->index(row, 0))->outcome() == MessageOutcome::Resolved;
+        };
+        list->refreshChannels({m_channel}, 0, 19);
+        QVERIFY(waitForIdle());
+        QCOMPARE(list->rowCount(), 21);
+        QVERIFY(isUpToDate(3) && isUpToDate(20) && !isUpToDate(12));
+
+        list->refreshChannels({}, 10, 13);
+        QVERIFY(waitForIdle());
+        QVERIFY(isUpToDate(12));
+    }
+
+    QVERIFY(service.deleteMessages({{query}}).result());
+    for (MessageListModel *list : lists) {
+        list->refreshChannels({m_channel}, 0, 3);
+        QVERIFY(waitForIdle());
+        QCOMPARE(list->rowCount(), 0);
+    }
 }
 
 void tst_MessageActions::savesSearches()

@@ -90,7 +90,7 @@ Result<void> ListExport::writeMatches()
 {
     const size_t count = std::min(exportedPerStep, m_search.matches().size());
     QByteArray records;
-    for (const auto &[channel, message] : std::span(m_search.matches()).first(count)) {
+    for (const auto &[channel, message, isOutdated] : std::span(m_search.matches()).first(count)) {
         records += m_csv.record(m_channelNames.value(channel),
                                 m_isMasked ? maskedForExport(message, m_csv) : message);
     }

@@ -46,6 +46,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QSettings>
 #include <QShortcut>
 #include <QSplitter>
@@ -180,6 +181,23 @@ void MessageBrowser::followChanges()
                 for (const ChannelId &id : channels)
                     noteChanged(id);
             });
+
+    // A refresh leaves out the rows that are not in view.
+    const QScrollBar *bar = m_table->verticalScrollBar();
+    connect(
+        bar, &QScrollBar::valueChanged, this,
+        [this] {
+            if (m_mayHaveOutdatedRows)
+                refresh();
+        },
+        Qt::QueuedConnection);
+    connect(
+        bar, &QScrollBar::rangeChanged, this,
+        [this] {
+            if (m_mayHaveOutdatedRows && rowsInView() > m_model->rowsInView())
+                refresh();
+        },
+        Qt::QueuedConnection);
 
     // No signal says when a path goes on in another channel, in AS4 or in the publisher.
     auto *followPaths = new QTimer(this);
@@ -524,6 +542,8 @@ void MessageBrowser::connectSearchBar()
 
     connect(m_searchBar, &SearchBar::liveChanged, this, [this](bool isLive) {
         m_model->setLive(isLive ? MessageListModel::Live::On : MessageListModel::Live::Off);
+        if (isLive && m_mayHaveOutdatedRows)
+            refresh();
     });
 
     const auto searchAgain = [this] {
@@ -1180,6 +1200,13 @@ void MessageBrowser::runFilter()
          m_hasSeveralChannels ? std::vector<MetaDataId>() : filter.conditions.connectors});
 }
 
+int MessageBrowser::rowsInView() const
+{
+    constexpr int partlyVisible = 2;
+    const int rowHeight = std::max(1, m_table->heightForRows(2) - m_table->heightForRows(1));
+    return m_table->viewport()->height() / rowHeight + partlyVisible;
+}
+
 void MessageBrowser::refresh()
 {
     if (m_refreshPause->isActive() || !isVisible()) {
@@ -1188,6 +1215,8 @@ void MessageBrowser::refresh()
     }
     m_refreshWaits = false;
     m_refreshPause->start();
+    m_mayHaveOutdatedRows = true;
+    m_model->setRowsInView(rowsInView());
     m_model->refreshChannels(std::exchange(m_changed, {}), m_table->firstVisibleRow(),
                              m_table->lastWantedRow());
 }

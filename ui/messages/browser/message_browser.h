@@ -133,6 +133,7 @@ private:
     void connectActions();
     void connectState();
     void followChanges();
+    int rowsInView() const;
     void updateState();
     void showEmpty();
     void updateActions();
@@ -187,6 +188,7 @@ private:
     /// The selection that this has led to, until the user makes one.
     std::map<ChannelId, std::vector<MessageId>> m_selectedFirst;
     bool m_refreshWaits = false;
+    bool m_mayHaveOutdatedRows = false;
     QString m_formLine; ///< The filter with which the Reprocess form was opened.
     QString m_ranLine; ///< The filter that the table shows.
 

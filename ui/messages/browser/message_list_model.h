@@ -64,8 +64,11 @@ public:
     /// Returns the progress of the search, or 100 if there is none.
     virtual int searchedPercent() const = 0;
     virtual void setLive(Live live) = 0;
-    /// Loads the new and changed messages of `channels`. `visibleRow` is the top row of the view,
-    /// and `lastWantedRow` the last that is visible or selected.
+    /// Sets how many rows, from the top of the view, a refresh keeps up to date.
+    void setRowsInView(int count) { m_rowsInView = count; }
+    int rowsInView() const { return m_rowsInView; }
+    /// Loads the new messages of `channels`, and reloads the rows in view and `lastWantedRow`, the
+    /// last that is visible or selected. `visibleRow` is the top row of the view.
     virtual void refreshChannels(const QSet<ChannelId> &channels, int visibleRow,
                                  int lastWantedRow) = 0;
     /// Returns the number of new messages that were counted but not inserted.
@@ -174,6 +177,7 @@ private:
     std::vector<Column> m_columns;
     std::vector<MetaDataColumn> m_metaDataColumns;
     int m_firstMetaDataColumn = 0;
+    int m_rowsInView = 200;
     QStringList m_fields;
     QHash<ChannelId, QString> m_channelNames;
     QHash<ChannelId, MessageQuery> m_searched;

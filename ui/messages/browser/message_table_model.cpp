@@ -269,8 +269,10 @@ void MessageTableModel::loadAround(int row) const
 
     m_aroundLoading = true;
     MessageQuery query = m_query;
-    const int first = std::max(0, row - pageSize / 2);
-    const int last = std::min(int(m_rows.size()), first + pageSize) - 1;
+    // Rows that were evicted are loaded by the page, because the user is scrolling through them.
+    const int count = m_rows[size_t(row)].summary ? std::min(pageSize, 2 * rowsInView()) : pageSize;
+    const int first = std::max(0, row - count / 2);
+    const int last = std::min(int(m_rows.size()), first + count) - 1;
     const MessageId high = m_rows[size_t(first)].id + 1;
     const MessageId low = m_rows[size_t(last)].id;
     query.before = high;
@@ -331,10 +333,28 @@ void MessageTableModel::refresh(int visibleRow, int lastWantedRow)
     m_lastWantedRow = lastWantedRow;
     const bool mustWait = isFull() && (m_query.isSearch() || lastWantedRow > maxWantedRow);
     beginHead(m_live == Live::On && !mustWait ? Head::TakeIn : Head::Count);
-    // The first page is reloaded anyway, except in a search.
-    const int firstToRead = m_query.isSearch() ? 0 : pageSize;
-    if (m_live == Live::On && visibleRow >= firstToRead && visibleRow < int(m_rows.size()))
+    if (m_live == Live::Off)
+        return;
+
+    // The first rows are reloaded anyway, except in a search.
+    const int firstToRead = m_query.isSearch() ? 0 : rowsInView();
+    if (visibleRow >= firstToRead && visibleRow < rowCount())
         loadAround(visibleRow);
+    if (!m_refreshAgain && lastWantedRow >= visibleRow + rowsInView() && lastWantedRow < rowCount())
+        reloadRow(lastWantedRow);
+}
+
+void MessageTableModel::reloadRow(int row)
+{
+    const MessageId id = idAt(row);
+    MessageQuery query = m_query;
+    query.ids = {id};
+    query.since = id;
+    query.before = id + 1;
+    ask(query, [this, id](const Result<MessagePage> &page) {
+        if (page)
+            reconcile(page->messages, id, id + 1);
+    });
 }
 
 void MessageTableModel::beginHead(Head purpose)
@@ -356,13 +376,19 @@ void MessageTableModel::loadHead(std::optional<MessageId> before)
     MessageQuery query = m_query;
     if (before)
         query.before = before;
-    // Searching and counting read only new messages. Otherwise the newest page is reloaded, because
-    // its statuses may have changed.
+    // Searching and counting read only new messages. Otherwise the newest rows are reloaded,
+    // because
+    // their statuses may have changed.
     if (m_purpose == Head::Count || m_query.isSearch())
         query.since = std::max(
             {m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - recheckedIds});
     else if (m_lowest > 1)
         query.since = m_lowest;
+    if (!before && !m_rows.empty() && !m_query.isSearch()) {
+        const int rowsAboveView = m_visibleRow < rowsInView() ? m_visibleRow : 0;
+        query.limit = std::min(pageSize, rowsAboveView + rowsInView());
+    }
+
     m_headLoading = true;
     ask(query, [this](const Result<MessagePage> &page) { takeHead(page); });
 }

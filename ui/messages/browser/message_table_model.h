@@ -83,6 +83,7 @@ private:
     void loadHead(std::optional<MessageId> before);
     void takeHead(const Result<MessagePage> &page);
     void loadAround(int row) const override;
+    void reloadRow(int row);
     /// Inserts, updates and removes rows so that the IDs in [low, high) match `messages`.
     void reconcile(std::vector<MessageSummary> messages, MessageId low, MessageId high);
     void removeMissing(const std::vector<MessageSummary> &messages, MessageId low, MessageId high);

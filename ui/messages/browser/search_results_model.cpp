@@ -125,13 +125,20 @@ void SearchResultsModel::setLive(Live live)
     refreshChannels({}, 0, 0);
 }
 
-void SearchResultsModel::refreshChannels(const QSet<ChannelId> &channels, int, int)
+void SearchResultsModel::refreshChannels(const QSet<ChannelId> &channels, int visibleRow,
+                                         int lastWantedRow)
 {
     m_outdated += channels;
     if (m_live == Live::Off || !m_search || m_isCanceled)
         return;
-    for (const ChannelId &id : std::exchange(m_outdated, {}))
-        m_search->refresh(id);
+
+    std::map<ChannelId, std::set<MessageId>> watched;
+    for (int row = 0; row < rowCount(); ++row) {
+        const bool isInView = row >= visibleRow && row < visibleRow + rowsInView();
+        if (isInView || row == lastWantedRow)
+            watched[channelAt(row)].insert(idAt(row));
+    }
+    m_search->refresh(std::exchange(m_outdated, {}), watched);
 }
 
 // New messages must not push out a row that the user may be reading.
@@ -151,7 +158,7 @@ void SearchResultsModel::showMatches()
     m_update.stop();
     const auto matches = std::span(m_search->matches()).first(countToShow());
     QSet<std::pair<ChannelId, MessageId>> shown;
-    for (const auto &[channelId, message] : matches)
+    for (const auto &[channelId, message, isOutdated] : matches)
         shown.insert({channelId, message.messageId});
     for (int row = rowCount() - 1; row >= 0; --row) {
         if (shown.contains({channelAt(row), idAt(row)}))
@@ -177,7 +184,7 @@ void SearchResultsModel::showMatches()
         }
         std::vector<Row> added;
         for (size_t next = at; next < matches.size() && !isAt(next, at); ++next) {
-            const auto &[channelId, message] = matches[next];
+            const auto &[channelId, message, isOutdated] = matches[next];
             added.push_back({message.messageId, std::make_unique<MessageSummary>(message),
                              channelId, ++m_lastSerial});
         }

@@ -26,7 +26,8 @@ public:
     bool hasOlder() const override;
     int searchedPercent() const override { return m_search ? m_search->percent() : 100; }
     void setLive(Live live) override;
-    void refreshChannels(const QSet<ChannelId> &channels, int, int) override;
+    void refreshChannels(const QSet<ChannelId> &channels, int visibleRow,
+                         int lastWantedRow) override;
     ChannelId channelAt(int row) const override { return m_rows[size_t(row)].channelId; }
     bool canFetchMore(const QModelIndex &parent) const override;
     void fetchMore(const QModelIndex &parent) override;
