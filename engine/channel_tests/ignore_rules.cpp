@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/ignore_rules.h"
 
+#include "engine/authoring/content/content_structure.h"
+#include "engine/store/search/searchable_content.h"
+
 namespace millrace {
 
 namespace {
@@ -11,7 +14,8 @@ QString rulePattern(const QString &rule)
                                 .replace(uR"(\[\*\])"_s, uR"((?:\[[\d*]+\])?)"_s)
                                 .replace(uR"(\*)"_s, u".*"_s);
     // A rule covers what is below it: "PID-3" covers "PID-3[2].1", but not "PID-30".
-    return uR"(\A%1(?:\z|[/\[]|[-.]\d))"_s.arg(pattern);
+    const bool isJson = rule.contains(u"$.") || rule.contains(u"$[");
+    return (isJson ? uR"(\A%1(?:\z|[/\[.]))"_s : uR"(\A%1(?:\z|[/\[]|[-.]\d))"_s).arg(pattern);
 }
 
 } // namespace
@@ -21,18 +25,64 @@ IgnoreRules::IgnoreRules(const QStringList &rules) : m_rules(rules.begin(), rule
     for (const QString &rule : rules) {
         if (!rule.trimmed().isEmpty())
             m_patterns.emplace_back(rulePattern(rule.trimmed()));
+        if (const Result<FieldSelector> path = FieldSelector::parse(rule.trimmed()))
+            (path->hasQualifier() ? m_qualified : m_paths).push_back(*path);
     }
 }
 
-bool IgnoreRules::matches(const TestDifference &difference) const
+IgnoreRules::Content IgnoreRules::examine(const QByteArray &content, const TextFormat &format) const
+{
+    Content examined{format, {}};
+    if (m_qualified.empty())
+        return examined;
+
+    const RecordFormat records{.content = ContentType::Encoded, .dataType = format.dataType};
+    const std::vector<authoring::ContentField> fields = authoring::contentFields(content, format);
+    for (const FieldSelector &path : m_qualified) {
+        const Outline outline = outlineIn(path.syntax(), content,
+                                          format.kind == TextKind::Records ? &records : nullptr);
+        for (const FieldSelector::Selected &selected : path.select(content, outline)) {
+            for (const authoring::ContentField &field : fields) {
+                if (field.range.start < selected.start || field.range.end > selected.end)
+                    continue;
+                if (path.attribute().isEmpty()) {
+                    examined.qualified.insert(field.name());
+                } else if (field.name().endsWith(u"/@"_s + path.attribute())) {
+                    examined.qualified.insert(field.name());
+                    break; // The range is that of the element, and so includes its children.
+                }
+            }
+        }
+    }
+    return examined;
+}
+
+bool IgnoreRules::matches(const TestDifference &difference, const Content &content) const
 {
     // Most rules were proposed by rulesForPaths(), and those are found without trying each pattern.
     const QString path = difference.path();
     if (m_rules.contains(path) || m_rules.contains(ruleForBatch(path)))
         return true;
-    return std::ranges::any_of(m_patterns, [&](const QRegularExpression &pattern) {
-        return path.contains(pattern) || difference.field.contains(pattern);
-    });
+    if (content.qualified.contains(difference.field))
+        return true;
+
+    const QString slashed = authoring::slashedName(difference.field, content.format);
+    QStringList names{path, difference.field};
+    if (slashed != difference.field) {
+        const QString slashedWithPart = difference.part + u'/' + slashed;
+        if (m_rules.contains(slashedWithPart) || m_rules.contains(ruleForBatch(slashedWithPart)))
+            return true;
+        names << slashed << slashedWithPart;
+    }
+    for (const QRegularExpression &pattern : m_patterns) {
+        if (std::ranges::any_of(names, [&](const QString &name) { return name.contains(pattern); }))
+            return true;
+    }
+
+    const Result<FieldSelector> field = FieldSelector::parse(difference.field);
+    return field && std::ranges::any_of(m_paths, [&field](const FieldSelector &rule) {
+               return rule.covers(*field);
+           });
 }
 
 QStringList rulesForPaths(QStringList paths)

@@ -227,8 +227,9 @@ void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &be
     const std::vector<authoring::ContentField> was = authoring::contentFields(before, format);
     const std::vector<authoring::ContentField> is = authoring::contentFields(after, format);
     const auto pathOf = [](const authoring::ContentField &field) { return field.range.path; };
+    const IgnoreRules::Content content = rules.examine(after, format);
     const auto isIgnored = [&](const authoring::ContentField &field) {
-        return rules.matches({found.front().part, field.name(), {}, {}});
+        return rules.matches({found.front().part, field.name(), {}, {}}, content);
     };
     const auto differsOnlyInIgnored = [&](const auto &own, const auto &others) {
         QHash<FieldPath, QString> values;
@@ -288,8 +289,9 @@ std::vector<TestDifference> compareResults(const TestResults &expected, const Te
 {
     std::vector<TestDifference> differences;
     ContentComparer contents;
-    const auto judged = [&rules](TestDifference difference) {
-        difference.isIgnored = rules.matches(difference);
+    const auto judged = [&rules](TestDifference difference,
+                                 const IgnoreRules::Content &content = {}) {
+        difference.isIgnored = rules.matches(difference, content);
         return difference;
     };
     for (auto was = expected.begin(); was != expected.end(); ++was) {
@@ -298,10 +300,12 @@ std::vector<TestDifference> compareResults(const TestResults &expected, const Te
             differences.push_back(judged({was.key(), {}, QString::fromUtf8(*was), {}}));
         } else if (*is != *was) {
             const TextFormat format = partFormat(was.key(), *was, channel);
+            const IgnoreRules::Content content = rules.examine(*is, format);
             std::vector<TestDifference> own;
             for (const authoring::ContentDifference &found : contents.compare(*was, *is, format))
                 own.push_back(judged(
-                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)}));
+                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)},
+                    content));
             reconcileWithRules(own, *was, *is, format, rules);
             std::ranges::move(own, std::back_inserter(differences));
         }

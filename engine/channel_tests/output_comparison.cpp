@@ -118,7 +118,7 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
             && differsByRun(*difference.expected, stored.span, *difference.actual, rerun.span))
             continue;
         result.fields += groupName(difference);
-        if (!m_rules.matches(difference))
+        if (!difference.isIgnored && !m_rules.matches(difference))
             result.kind = Verdict::Kind::Changed;
     }
     result.fields.removeDuplicates();

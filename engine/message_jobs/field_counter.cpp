@@ -99,7 +99,8 @@ FoundValues valuesOfTree(const Outline &outline, FieldSelector::Syntax syntax)
         const OutlineNode &node = nodes[i];
         paths[i] = paths[size_t(node.parent)];
         if (!node.name.isEmpty()) // The items of an array have the array's path.
-            paths[i] += (isJson ? u'.' : u'/') + node.name;
+            paths[i] = isJson ? jsonMemberPath(paths[i], node.name)
+                              : QString(paths[i] + u'/' + node.name);
         for (const OutlineAttribute &attribute : node.attributes) {
             if (!attribute.name.startsWith("xmlns"_L1))
                 add(paths[i] + u"/@"_s + attribute.name, attribute.value);

@@ -79,7 +79,11 @@ struct TestDifference
     bool isIgnored = false;
 
     /// Returns the name of the value. It is also the rule that ignores it.
-    QString path() const { return field.isEmpty() ? part : part + u'/' + field; }
+    QString path() const
+    {
+        return field.isEmpty() || field.startsWith(u'/') ? QString(part + field)
+                                                         : QString(part + u'/' + field);
+    }
 };
 
 /// Why a channel could not be run as it would run when deployed.

@@ -7,6 +7,7 @@
 /// store runs them.
 
 #include "engine/base/ids.h"
+#include "engine/model/channel_config.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message_origin.h"
 #include "engine/model/message_outcome.h"
@@ -44,6 +45,14 @@ struct ListedValue
     QString pattern; ///< Matches only this value. That of the list joins these with `|`.
 };
 
+/// The data type of a content whose delimiters only the channel knows, such as CSV.
+struct RecordFormat
+{
+    MetaDataId connector = 0;
+    ContentType content = ContentType::Raw;
+    DataTypeConfig dataType = {};
+};
+
 /// A case-insensitive search in stored content.
 struct ContentCondition
 {
@@ -60,6 +69,7 @@ struct ContentCondition
     QString field = {};
     std::vector<ListedValue> listed = {}; ///< Set if the Pattern stands for a list of values.
     std::optional<MetaDataId> connector = {}; ///< For a `field`. Overrides those of the query.
+    std::vector<RecordFormat> formats = {}; ///< For a `field`. See recordFormatsOf().
 };
 
 /// A condition on a custom metadata column.

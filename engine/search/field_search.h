@@ -2,12 +2,15 @@
 #pragma once
 
 /// \file
-/// Searches for values by their path. The paths are described in docs/reference/searching.md.
+/// Reads, writes and matches the path of a field, which is its name in all data types. The paths
+/// are described in docs/reference/searching.md.
 
 #include "engine/model/message_query.h"
 #include "engine/model/outline.h"
 
 #include <QRegularExpression>
+
+#include <memory>
 
 namespace millrace {
 
@@ -16,8 +19,19 @@ namespace millrace {
 class FieldSelector
 {
 public:
-    /// The kind of content that a path applies to. Hl7 covers ER7 and its XML form.
+    /// The form of a path. Hl7 covers ER7, EDI and their XML forms. Xml covers delimited text and
+    /// NCPDP too, whose paths start with "//" because only their XML forms have a root element.
     enum class Syntax { Hl7, Xml, Json };
+    /// The position of a part that is written with `[*]`. One without an index has the position 0.
+    static constexpr int anyPosition = -1;
+    /// A step of an XML or JSON path.
+    struct Step
+    {
+        QString name; ///< "*" for any, and empty for an array item.
+        int position = 0; ///< Among the siblings of that name, from 1.
+
+        bool operator==(const Step &) const = default;
+    };
     /// A selected value with its half-open byte range.
     struct Selected
     {
@@ -28,30 +42,58 @@ public:
 
     /// Returns the length of the path that `text` starts with, or 0 if there is none.
     static qsizetype pathLength(const QString &text);
-    /// Fails with Invalid unless all of `path` is a path.
+    /// Fails with Invalid unless all of `path` is a path. It may end with a qualifier, as in
+    /// "OBX-5 where OBX-3.1 is 718-7".
     static Result<FieldSelector> parse(const QString &path);
 
     Syntax syntax() const { return m_syntax; }
+    /// Only for Syntax::Hl7. Numbers that are not given are 0.
+    const FieldPath &field() const { return m_field; }
+    const std::vector<Step> &steps() const { return m_steps; }
+    const QString &attribute() const { return m_attribute; }
+    bool hasQualifier() const { return m_key != nullptr; }
+    /// Returns the path in its usual spelling, which parse() accepts.
+    QString toString() const;
+
+    /// Returns whether the value at `other` is at this path or below it. Here, a missing index
+    /// means the first item, except in the last step. A qualifier is ignored.
+    bool covers(const FieldSelector &other) const;
     /// Returns the values in `content`, given its outline in syntax(). An HL7 value that has parts
     /// is selected with its first part, its first two parts and so on, joined by `^` and `&`.
     std::vector<Selected> select(QByteArrayView content, const Outline &outline) const;
 
 private:
-    struct Step
-    {
-        QString name; ///< "*" for any, and empty for an array item.
-        int position = 0; ///< Among the siblings of that name, from 1; 0 for any.
-    };
+    static FieldSelector fromMatch(const QRegularExpressionMatch &match);
+    bool coversFrom(const FieldSelector &other, size_t start) const;
+    std::vector<bool> reachedNodes(const Outline &outline, size_t stepCount) const;
+    std::vector<Selected> selectQualified(QByteArrayView content, const Outline &outline) const;
 
     std::vector<Selected> selectFields(QByteArrayView content, const Outline &outline) const;
     std::vector<Selected> selectNodes(const Outline &outline) const;
 
     Syntax m_syntax = Syntax::Hl7;
-    FieldPath m_field; ///< Numbers that are not given are 0.
+    FieldPath m_field;
     std::vector<Step> m_steps;
     bool m_startsAnywhere = false;
     QString m_attribute;
+    std::shared_ptr<const FieldSelector> m_key; ///< The qualifier's field, or null.
+    QString m_keyValue;
 };
+
+/// Returns the path of a member of the JSON object at `parent`. `name` keeps its escapes.
+QString jsonMemberPath(const QString &parent, const QString &name);
+/// Returns a path such as "OBX-5 where OBX-3.1 is 718-7".
+QString qualifiedPath(const QString &path, const QString &key, const QString &value);
+/// Returns `text` in its usual spelling if it is a path, and otherwise unchanged.
+QString normalizedPath(const QString &text);
+
+/// Returns an XML or JSON path with slashes and without its root, as in "name[1]/family". Versions
+/// up to 1.3 used this form in ignore rules and columns. Any other text is unchanged.
+QString slashedPath(const QString &path);
+/// Likewise for EDI: "NM1[2]-3" becomes "NM1[2]/NM1.03".
+QString slashedEdiPath(const QString &path);
+/// Returns whether a word of a search compares a path that lacks its root, such as a slashedPath().
+bool comparesRootlessPath(const QString &word);
 
 /// Returns each value that `selector` selects once, with all of its parts.
 QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &content,
@@ -60,6 +102,8 @@ QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &conte
 QString withoutJsonEscapes(const QString &text);
 /// Returns the expression that the values of a condition with a field must match.
 QRegularExpression fieldValuePattern(const ContentCondition &condition);
+/// Returns the contents of `channel` that are delimited text, NCPDP or EDI.
+std::vector<RecordFormat> recordFormatsOf(const ChannelConfig &channel);
 /// Returns the contents that a search by field reads.
 std::vector<ContentType> fieldContentTypes();
 

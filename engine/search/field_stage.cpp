@@ -165,6 +165,9 @@ QString upgradedFilter(const QString &line)
         if (!StagedField::parse(term.key).types.empty())
             return text.insert(term.key.size(), u'"').insert(text.indexOf(u':') + 1, u'"');
 
+        if (term.key.isEmpty() && comparesRootlessPath(text))
+            return u"\"%1\""_s.arg(QString(term.value).replace(u'"', u"\"\""_s));
+
         // Dates were compared only in Raw.
         const bool comparesDate = term.op >= FilterOperator::Less
             && term.op <= FilterOperator::GreaterOrEqual;

@@ -6,6 +6,7 @@
 #include "engine/model/error_text.h"
 #include "engine/model/quoted_credentials.h"
 #include "engine/model/warning_state.h"
+#include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 
 #include <QDateTime>
@@ -69,7 +70,7 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
         if (path.isEmpty())
             continue;
 
-        StagedField field{path.front().isLetter() ? path.toUpper() : path, condition.types};
+        StagedField field{normalizedPath(path), condition.types};
         if (condition.connector && searched != channels.end())
             field.connector = nameInStage(*searched, *condition.connector);
         fields += field.toString();

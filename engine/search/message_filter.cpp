@@ -59,6 +59,9 @@ public:
                 || (isPattern && keyword->key == FilterKey::Content));
         if (isKeyword)
             return readKeyword(*keyword);
+        if (term.key.contains(u" where "))
+            return MessageFilterTr::tr(
+                "The fields before and after “where” must be in the same segment or item");
         return column ? readColumn(*column) : unknownKey();
     }
 
@@ -426,6 +429,7 @@ private:
         const FilterOperator op = m_term->op;
         ContentCondition condition{value(), ContentCondition::Kind::Pattern, field.types,
                                    wanted(op == NotEqual || op == MatchesNot), field.path};
+        condition.formats = recordFormatsOf(m_channel);
         if (!field.connector.isEmpty()) {
             condition.connector = connectorNamed(m_channel, field.connector);
             if (!condition.connector)
@@ -694,6 +698,11 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
         QString problem = connectiveProblem(terms, at);
         if (problem.isEmpty())
             problem = comparisonProblem(line.mid(term.start, term.length));
+        if (problem.isEmpty() && comparesRootlessPath(line.mid(term.start, term.length))) {
+            problem = MessageFilterTr::tr(
+                "Write a field as $.name[0].family, /Patient/name[1]/family, "
+                "//row[1]/column1 or NM1[2]-3; use quotes to search the content");
+        }
         if (!term.key.isEmpty()) {
             problem = reader.read(term);
         } else if (const QString text = searchedText(term); problem.isEmpty() && !text.isEmpty()) {

@@ -22,6 +22,7 @@ struct ColumnStage
     QByteArray content;
     DataTypeConfig dataType = {};
     ContentDirection direction = ContentDirection::Outbound;
+    std::optional<RecordFormat> records = {};
 };
 
 // Returns the stages in the order in which a field is looked for.
@@ -57,22 +58,30 @@ std::vector<ColumnStage> columnStagesOf(const Message &message, const ChannelCon
         if (row.responseTransformed)
             stages.push_back({row.metaDataId, ResponseTransformed, row.responseTransformed->data});
     }
+
+    const std::vector<RecordFormat> formats = recordFormatsOf(channel);
+    for (ColumnStage &stage : stages) {
+        if (const RecordFormat *format = findRecordFormat(formats, stage.connector, stage.type))
+            stage.records = *format;
+    }
     return stages;
 }
 
 QStringList valuesInStage(const ColumnStage &stage, const QString &field)
 {
+    if (const Result<FieldSelector> selector = FieldSelector::parse(field)) {
+        const RecordFormat *records = stage.records ? &*stage.records : nullptr;
+        return wholeValuesOf(*selector, stage.content,
+                             outlineIn(selector->syntax(), stage.content, records));
+    }
+
+    // What remains is a line of text, or a column that an earlier version has saved.
     TextFormat format(authoring::textKindOf(stage.content, stage.dataType.name));
     format.dataType = stage.dataType;
     format.direction = stage.direction;
-    const Result<FieldSelector> selector = FieldSelector::parse(field);
-    if (selector)
-        return wholeValuesOf(*selector, stage.content,
-                             outlineIn(selector->syntax(), stage.content));
-
     QStringList values;
     for (const authoring::ContentField &each : authoring::contentFields(stage.content, format)) {
-        if (each.name() != field)
+        if (each.name() != field && authoring::slashedName(each.name(), format) != field)
             continue;
         const bool isQuoted = format.kind == TextKind::Json && each.value.size() > 1
             && each.value.startsWith(u'"');
@@ -83,10 +92,12 @@ QStringList valuesInStage(const ColumnStage &stage, const QString &field)
 
 bool isCredentialField(const QString &field)
 {
-    static const QRegularExpression security(uR"((?i)^(MSH-8|ISA-[24])(?!\d))"_s);
-    static const QRegularExpression separator(uR"([/.:@]|\[\d+\])"_s);
-    return security.match(field).hasMatch()
-        || isCredentialName(field.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
+    static const QRegularExpression security(
+        uR"((?i)^(MSH(\[[\d*]+\])?-8|ISA(\[[\d*]+\])?-[24])(?!\d))"_s);
+    static const QRegularExpression separator(uR"([/.:@]|\[[\d*]+\])"_s);
+    const QString path = slashedPath(normalizedPath(field).section(u" where "_s, 0, 0));
+    return security.match(path).hasMatch()
+        || isCredentialName(path.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
 }
 
 struct ColumnField

@@ -186,7 +186,10 @@ void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table 
             || outcome->second.color != Token::Good)
             continue;
 
-        const QString target = targetText(*assignment, table);
+        QString target = targetText(*assignment, table);
+        if (table.targetFormat().kind == mapping::Format::Kind::Xml
+            && !row.step.string("script").section(u'\n', 0, 0).contains(target))
+            target = targetText(*assignment, withFormerIndexes(table));
         for (const Diagnostic &warning : warnings) {
             if (warning.variant == "row" && warning.arguments.value(0) == target) {
                 outcome->second.color = Token::Warning;

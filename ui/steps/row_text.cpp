@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -48,7 +49,7 @@ QString shownSource(const mapping::Source &source, const mapping::Format &inboun
     }
     return source.kind == SourceKind::Field && inbound.kind == FormatKind::Csv
         ? shownField(source.field, inbound, FirstItem::Named)
-        : mapping::sourceText(source, inbound);
+        : mapping::sourceText(source, inbound, mapping::PathRoot::Shown);
 }
 
 QString conversionText(const mapping::Conversion &conversion)
@@ -143,7 +144,7 @@ Path typedCsvPath(const QString &text)
     return {{u"row"_s}, {text}};
 }
 
-Path typedTreePath(const QString &text, QChar separator)
+Path typedTreePath(const QString &text, QChar separator, int firstIndex)
 {
     static const QRegularExpression index(uR"(\[(\d+)\])"_s);
     static const QRegularExpression part(uR"(^([^\[\]]*)((?:\[\d+\])*)$)"_s);
@@ -156,9 +157,49 @@ Path typedTreePath(const QString &text, QChar separator)
         for (auto indexes = index.globalMatch(match.captured(2)); indexes.hasNext();) {
             if (path.back().index != PathPart::single)
                 path.emplace_back();
-            path.back().index = indexes.next().captured(1).toInt();
+            path.back().index = indexes.next().captured(1).toInt() - firstIndex;
+            if (path.back().index < 0)
+                return {};
         }
     }
+    return path;
+}
+
+// Reads a path as a search has it. Returns an empty one if `text` is none of this format.
+Path typedFullPath(const QString &text, const mapping::Format &format)
+{
+    using Syntax = FieldSelector::Syntax;
+    const Result<FieldSelector> selector = FieldSelector::parse(text);
+    if (!selector || selector->hasQualifier())
+        return {};
+    const auto indexAt = [](int position) {
+        return position > 0 ? position - 1 : PathPart::single;
+    };
+
+    Path path;
+    if (selector->syntax() == Syntax::Hl7) {
+        if (format.origin != mapping::Format::Origin::Edi)
+            return {};
+        const FieldPath &field = selector->field();
+        const QString element = u"%1.%2"_s.arg(field.segment).arg(field.field, 2, 10, QChar(u'0'));
+        path = {{field.segment, indexAt(field.occurrence)}, {element, indexAt(field.repetition)}};
+        if (field.component > 0)
+            path.push_back({u"%1.%2"_s.arg(element).arg(field.component)});
+        return path;
+    }
+
+    const bool isJson = selector->syntax() == Syntax::Json;
+    if (isJson != (format.kind == FormatKind::Json))
+        return {};
+    for (const FieldSelector::Step &step : selector->steps()) {
+        if (!step.name.isEmpty() || path.empty() || path.back().index != PathPart::single)
+            path.push_back({isJson ? step.name : step.name.section(u':', -1)});
+        path.back().index = indexAt(step.position);
+    }
+    if (!isJson && !text.startsWith(u"//"))
+        path.erase(path.begin()); // The root element.
+    if (!selector->attribute().isEmpty())
+        path.push_back({u'@' + selector->attribute()});
     return path;
 }
 
@@ -239,13 +280,17 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
                 && (segment.startsWith(u'Z') || !names.segment(segment).isEmpty())};
 }
 
-FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
+enum class TypedFrom { Root, Loop };
+
+FoundField findNamedField(const Path &typed, const FieldLookup &lookup, TypedFrom start)
 {
     std::vector<Path> bases(lookup.lists.rbegin(), lookup.lists.rend());
     bases.emplace_back();
     // The text of the current item itself is the name of its list.
     for (const Path &list : lookup.lists)
         bases.push_back(firstParts(list, list.size() - 1));
+    if (start == TypedFrom::Root)
+        bases.assign(1, Path());
     const auto joined = [&typed](Path base) {
         base.insert(base.end(), typed.begin(), typed.end());
         return base;
@@ -264,7 +309,8 @@ FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
     }
 
     if (lookup.format.kind != FormatKind::Csv)
-        return {joined(bases.front())};
+        return {start == TypedFrom::Root ? withTypedIndexes(typed, typed, lookup)
+                                         : joined(bases.front())};
     Path column = typed;
     column.front().index = 0;
     static const QRegularExpression numbered(uR"(^column\d+$)"_s);
@@ -273,17 +319,22 @@ FoundField findNamedField(const Path &typed, const FieldLookup &lookup)
 
 FoundField findField(const QString &text, const FieldLookup &lookup)
 {
-    Path typed;
+    const bool hasNames = lookup.format.kind != FormatKind::Hl7
+        && lookup.format.kind != FormatKind::Other;
+    Path typed = hasNames ? typedFullPath(text, lookup.format) : Path();
+    if (!typed.empty())
+        return findNamedField(typed, lookup, TypedFrom::Root);
+
     switch (text.isEmpty() ? FormatKind::Other : lookup.format.kind) {
     case FormatKind::Hl7:
         typed = typedHl7Path(text);
         return typed.empty() ? FoundField() : findHl7Field(typed, lookup);
     case FormatKind::Csv: typed = typedCsvPath(text); break;
-    case FormatKind::Xml: typed = typedTreePath(text, u'/'); break;
-    case FormatKind::Json: typed = typedTreePath(text, u'.'); break;
+    case FormatKind::Xml: typed = typedTreePath(text, u'/', 1); break;
+    case FormatKind::Json: typed = typedTreePath(text, u'.', 0); break;
     case FormatKind::Other: break;
     }
-    return typed.empty() ? FoundField() : findNamedField(typed, lookup);
+    return typed.empty() ? FoundField() : findNamedField(typed, lookup, TypedFrom::Loop);
 }
 
 // Returns nothing if `text` is neither a known field nor has the form of another source.
@@ -351,7 +402,8 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
     static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
     static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
                                            QRegularExpression::CaseInsensitiveOption);
-    if (text.contains(script))
+    if (text.contains(script)
+        || (lookup.format.kind != FormatKind::Hl7 && !typedFullPath(text, lookup.format).empty()))
         return true;
     if (const QRegularExpressionMatch match = choice.match(text); match.hasMatch())
         return resemblesField(match.captured(1) + match.captured(2), lookup);
@@ -380,7 +432,7 @@ Error notAField(const QString &text)
 
 QString shownField(const Path &path, const mapping::Format &format, FirstItem first)
 {
-    const QString text = mapping::fieldText(path, format, first);
+    const QString text = mapping::fieldText(path, format, first, mapping::PathRoot::Shown);
     if (format.kind != FormatKind::Csv || path.empty() || text == path.back().name)
         return text;
     const int index = path.front().index;

@@ -116,7 +116,7 @@ void completePaths(SampleTree &tree, const std::optional<Hl7Names> &hl7)
             tree.facts[size_t(child)].item = {path, number, count};
             path += u"[%1]"_s.arg(number);
             if (count > 1)
-                node.label = u"[%1]"_s.arg(number); // HL7 names are appended later.
+                node.label = u"[%1]"_s.arg(number + 1); // HL7 names are appended later.
         }
     }
 }

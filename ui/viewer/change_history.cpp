@@ -6,6 +6,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/hidden_steps.h"
+#include "engine/search/field_search.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
 #include "ui/viewer/sent_properties.h"
@@ -410,8 +411,11 @@ int ChangeHistory::lineOf(const Share &share, const ScriptElement &element) cons
         && content.part(part).role != authoring::ContentPart::Role::Segment;
     const QRegularExpression name(
         isField ? uR"(\b%1\.0?%2\b)"_s.arg(QRegularExpression::escape(path.segment)).arg(path.field)
-                : uR"(\b%1\b(?!\.\d))"_s.arg(QRegularExpression::escape(
-                      content.nameOf(part).section(u'/', -1).section(u'[', 0, 0).remove(u'@'))));
+                : uR"(\b%1\b(?!\.\d))"_s.arg(
+                      QRegularExpression::escape(slashedPath(content.nameOf(part))
+                                                     .section(u'/', -1)
+                                                     .section(u'[', 0, 0)
+                                                     .remove(u'@'))));
     const QStringList script = QString::fromUtf8(element.properties.value("script")).split(u'\n');
 
     std::set<int> found;

@@ -3,10 +3,12 @@
 
 #include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
+#include "ui/viewer/named_fields.h"
 #include "ui/viewer/patient_mask.h"
 
 #include <QApplication>
@@ -88,6 +90,40 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
     });
 }
 
+struct ClickedField
+{
+    QString path;
+    QString pathByCode;
+    QString value; // As a search compares it.
+    QString written;
+};
+
+// Reads the text as it is shown, so that nothing that is masked gets into the menu.
+std::optional<ClickedField> clickedField(const ContentText &text)
+{
+    const DisplayText &shown = text.content();
+    const NamedFields fields(shown, text.format());
+    const NamedFields::Field *field = fields.at(text.textCursor().position(), shown);
+    if (!field || fields.kind() == TextKind::Plain || !FieldSelector::parse(field->name()))
+        return std::nullopt;
+
+    const FieldRange &range = field->range;
+    QString written = shown.text.mid(range.start, range.end - range.start);
+    QString value = written.isEmpty()
+        ? QString()
+        : fields.structure().valueOf(fields.structure().partOf(*field));
+    if (fields.kind() == TextKind::Json) {
+        if (value.size() > 1 && value.startsWith(u'"'))
+            value = value.sliced(1).chopped(1);
+        if (written.contains(value))
+            written = value;
+    } else if (range.path.segment == u"ISA"
+               || (range.path.field == 0 && !field->name().contains(u"/@"))) {
+        value = value.trimmed();
+    }
+    return ClickedField{fields.exactPath(*field), fields.pathByCode(*field), value, written};
+}
+
 } // namespace
 
 void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
@@ -129,11 +165,11 @@ void addCopyActions(QMenu &menu, ContentText *text)
 {
     menu.addAction(ContentMenuTr::tr("Copy"), text, &QPlainTextEdit::copy)
         ->setEnabled(text->textCursor().hasSelection());
-    const FieldRange *field = text->fieldAtCaret();
+    const std::optional<ClickedField> field = clickedField(*text);
     if (!field)
         return;
-    const QString value = text->content().text.mid(field->start, field->end - field->start);
-    const QString name = field->name();
+    const QString value = field->value;
+    const QString name = field->path;
     menu.addAction(ContentMenuTr::tr("Copy value of %1").arg(name), text,
                    [value] { copyText(value); });
     menu.addAction(ContentMenuTr::tr("Copy path %1").arg(name), text, [name] { copyText(name); });
@@ -142,15 +178,15 @@ void addCopyActions(QMenu &menu, ContentText *text)
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
                     const std::function<void(const QString &)> &chosen)
 {
-    const FieldRange *field = text.fieldAtCaret();
-    QString value = text.selectedLine();
-    if (value.isEmpty() && field)
-        value = text.content().text.mid(field->start, field->end - field->start);
+    const std::optional<ClickedField> field = text.textCursor().hasSelection() ? std::nullopt
+                                                                               : clickedField(text);
 
     // A text is searched as it is written, and a field by its decoded value.
-    const QString written = value.trimmed();
-    value = text.kind() == TextKind::Xml ? authoring::plainXmlText(written) : written;
-    if (value.isEmpty())
+    const QString written = (field ? field->written : text.selectedLine()).trimmed();
+    QString value = text.kind() == TextKind::Xml ? authoring::plainXmlText(written) : written;
+    if (field)
+        value = field->value;
+    if (value.trimmed().isEmpty())
         return;
 
     const QString word = contentKeyword(storedAs(stage).type);
@@ -163,17 +199,20 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
                          [chosen, terms = contentTerm(word, written, wanted)] { chosen(terms); });
     };
 
-    if (field && !text.textCursor().hasSelection()) {
-        menu.addAction(ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->name()),
-                       &menu,
-                       [chosen, terms = field->name() + u'=' + quotedFilterValue(value)] {
-                           chosen(terms);
-                       })
+    if (field) {
+        menu.addAction(
+                ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->pathByCode),
+                &menu, [chosen, terms = fieldTerm(field->pathByCode, value)] { chosen(terms); })
             ->setObjectName(u"filterByField"_s);
     }
 
-    add("filterByValue", ContentMenuTr::tr("Only messages with “%1” in %2"), Wanted::Present);
-    add("excludeValue", ContentMenuTr::tr("Exclude messages with “%1” in %2"), Wanted::Absent);
+    // The layout of an indented member or element is not that of the stored content.
+    const bool isAsStored = !field
+        || (text.kind() == TextKind::Json ? written == value.trimmed() : !written.contains(u'\n'));
+    if (isAsStored) {
+        add("filterByValue", ContentMenuTr::tr("Only messages with “%1” in %2"), Wanted::Present);
+        add("excludeValue", ContentMenuTr::tr("Exclude messages with “%1” in %2"), Wanted::Absent);
+    }
     menu.addSeparator();
 }
 

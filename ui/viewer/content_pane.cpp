@@ -335,7 +335,8 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
             const NamedFields fields = NamedFields::unmasked(text()->content(), m_views->format());
             if (const NamedFields::Field *field = fields.at(text()->textCursor().position(),
                                                             text()->content()))
-                Q_EMIT columnRequested(field->name());
+                Q_EMIT columnRequested(m_mask ? fields.exactPath(*field)
+                                              : fields.pathByCode(*field));
             else
                 QToolTip::showText(QCursor::pos(), tr("Click a value first."), this);
         };

@@ -172,7 +172,7 @@ ContentNodes outlineNodes(const DisplayText &text, const TextFormat &format)
         ContentNode node;
         node.name = part.name;
         if (outline.nodes[size_t(part.parent)].isArray)
-            node.name = u"[%1]"_s.arg(nodes[part.parent].children.size() + 1);
+            node.name = u"[%1]"_s.arg(nodes[part.parent].children.size());
         const bool isSegment = format.kind == TextKind::Records
             && format.dataType.name == ediTypeName && part.parent == 0;
         node.label = isSegment ? x12SegmentName(part.name) : attributes.join(u' ');

@@ -64,11 +64,8 @@ public:
     // Returns what tells the segment of `part` from the others, such as the name of its test.
     QString subjectOf(int part) const
     {
-        static const QHash<QString, int> codedFields{{u"OBX"_s, 3}, {u"OBR"_s, 4}, {u"AL1"_s, 3},
-                                                     {u"DG1"_s, 3}, {u"PR1"_s, 3}, {u"RXA"_s, 5},
-                                                     {u"FT1"_s, 7}};
         const FieldPath &path = content.fieldOf(part).range.path;
-        const int field = codedFields.value(path.segment);
+        const int field = fields.codedField(path.segment);
         const bool isOnlyOne = !fields.find({path.segment, 2, 1});
         if (field == 0 || (isOnlyOne && content.part(part).isValue()))
             return {};

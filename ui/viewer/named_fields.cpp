@@ -3,6 +3,7 @@
 
 #include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "ui/viewer/x12_names.h"
 
 namespace millrace::ui {
@@ -11,15 +12,16 @@ namespace {
 
 constexpr QLatin1String hl7Syntax("HL7V2");
 constexpr QLatin1String delimitedSyntax("DELIMITED");
-constexpr QLatin1String delimitedRoot("delimited/");
+constexpr QLatin1String delimitedRoot("/delimited/");
 
-// Turns names such as "NM1[2]/NM1.03" and "X12Transaction/NM1[2]/NM1.03/NM1.03.1" into one path.
+// Turns names such as "NM1[2]-3" and "/X12Transaction/NM1[2]/NM1.03/NM1.03.1" into one path.
 std::vector<NamedFields::Field> ediFields(const std::vector<NamedFields::Field> &named,
                                           TextKind kind)
 {
     std::vector<NamedFields::Field> fields;
     for (NamedFields::Field field : named) {
-        const QStringList names = field.name().split(u'/').mid(kind == TextKind::Xml ? 1 : 0);
+        const QStringList names = kind == TextKind::Xml ? field.name().split(u'/').mid(2)
+                                                        : slashedEdiPath(field.name()).split(u'/');
         if (names.size() < 2 || field.value.trimmed().isEmpty()
             || field.value == u"<%1/>"_s.arg(names.last()))
             continue;
@@ -175,6 +177,70 @@ const NamedFields::Field *NamedFields::at(int position, const DisplayText &text)
 
     const size_t before = next ? size_t(next - all().data()) : all().size();
     return before > 0 && isInLine(all()[before - 1].range.end) ? &all()[before - 1] : nullptr;
+}
+
+QString NamedFields::exactPath(const Field &field) const
+{
+    const FieldPath &path = field.range.path;
+    QString name = field.name();
+    if (path.field > 0) {
+        bool hasOtherSegment = false;
+        bool hasOtherRepetition = false;
+        for (const Field &each : all()) {
+            const FieldPath &other = each.range.path;
+            if (other.segment != path.segment)
+                continue;
+            hasOtherSegment |= other.occurrence > 1;
+            hasOtherRepetition |= other.occurrence == path.occurrence && other.field == path.field
+                && other.repetition > 1;
+        }
+        if (path.repetition == 1 && hasOtherRepetition)
+            name.insert(FieldRange{path}.name().size(), u"[1]"_s);
+        if (path.occurrence == 1 && hasOtherSegment)
+            name.insert(path.segment.size(), u"[1]"_s);
+        return name;
+    }
+
+    // Backward, so that an insertion leaves the shorter paths unchanged.
+    for (qsizetype end = name.size(); name.startsWith(u'/') && end > 1;
+         end = name.lastIndexOf(u'/', end - 1)) {
+        const QString second = name.first(end) + u"[2]"_s;
+        const auto isInSecond = [&second](const Field &each) {
+            return each.name().startsWith(second);
+        };
+        if (std::ranges::any_of(all(), isInSecond))
+            name.insert(end, u"[1]"_s);
+    }
+    return name;
+}
+
+int NamedFields::codedField(const QString &segment) const
+{
+    static const QHash<QString, int> hl7{{u"OBX"_s, 3}, {u"OBR"_s, 4}, {u"AL1"_s, 3}, {u"DG1"_s, 3},
+                                         {u"PR1"_s, 3}, {u"RXA"_s, 5}, {u"FT1"_s, 7}};
+    static const QStringList x12 = u"AMT DTM DTP N1 NM1 PER PRV QTY REF"_s.split(u' ');
+    if (m_syntax == ediTypeName)
+        return x12.contains(segment) ? 1 : 0;
+    return hl7.value(segment);
+}
+
+QString NamedFields::pathByCode(const Field &field) const
+{
+    const FieldPath &path = field.range.path;
+    const int number = codedField(path.segment);
+    const QString code = value({path.segment, path.occurrence, number});
+    const QString exact = exactPath(field);
+    const bool isRepeated = exact.startsWith(path.segment + u'[');
+    const auto hasCode = [&](const Field &each) {
+        const FieldPath &other = each.range.path;
+        return other.field == number && other.component == 1 && other.segment == path.segment
+            && each.value == code;
+    };
+    if (number == 0 || !isRepeated || code.isEmpty() || std::ranges::count_if(all(), hasCode) > 1)
+        return exact;
+
+    const FieldRange key{.path = {path.segment, 1, number}, .hasComponents = m_syntax == hl7Syntax};
+    return qualifiedPath(path.segment + exact.mid(exact.indexOf(u']') + 1), key.name(), code);
 }
 
 QString NamedFields::description(const Field &field) const

@@ -59,6 +59,13 @@ public:
     /// Returns the field that a click at `position` of `text` means, or null. A click on a name or
     /// a tag means the nearest value in its line.
     const Field *at(int position, const DisplayText &text) const;
+    /// Returns a path that selects only `field`. Unlike its name, it has the index of a first item
+    /// that is followed by others.
+    QString exactPath(const Field &field) const;
+    /// Like exactPath(), but names a repeated segment by its code if no other has that code.
+    QString pathByCode(const Field &field) const;
+    /// Returns the number of the field with the code of a segment, such as 3 for OBX, or 0.
+    int codedField(const QString &segment) const;
     /// Returns what HL7 v2 calls `field`, or X12 its segment. Empty for anything else.
     QString description(const Field &field) const;
 

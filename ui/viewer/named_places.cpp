@@ -2,6 +2,7 @@
 #include "ui/viewer/named_places.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "ui/viewer/value_origins.h"
 
 #include <QRegularExpression>
@@ -202,9 +203,13 @@ std::optional<RefusedPlace> placeOfPath(const NamedFields &response, const Named
         uR"(^(.*?/)??(?:source/)?@?(?:expression|location|pointer|field|property|(?:x|json|instance|data)?path))"
         uR"((?:\[\d+\])?(?:/@value)?$)"_s,
         QRegularExpression::CaseInsensitiveOption);
+    QHash<QString, const NamedFields::Field *> fields;
+    for (const NamedFields::Field &field : response.all())
+        fields.insert(slashedPath(field.name()), &field);
+
     std::optional<RefusedPlace> warning;
     for (const NamedFields::Field &field : response.all()) {
-        const QRegularExpressionMatch match = key.match(field.name());
+        const QRegularExpressionMatch match = key.match(slashedPath(field.name()));
         const int part = match.hasMatch()
             ? treePlace(message, readPlacePath(plainValue(response, field)))
             : -1;
@@ -214,7 +219,7 @@ std::optional<RefusedPlace> placeOfPath(const NamedFields &response, const Named
         const auto sibling = [&](const QStringList &names) {
             for (const QString &name : names) {
                 for (const QString &suffix : {QString(), u"/@value"_s}) {
-                    if (const auto *found = response.find({match.captured(1) + name + suffix}))
+                    if (const auto *found = fields.value(match.captured(1) + name + suffix))
                         return plainValue(response, *found);
                 }
             }

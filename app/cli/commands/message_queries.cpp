@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/names.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "engine/search/message_filter.h"
 
 namespace millrace::commands {
@@ -88,6 +89,16 @@ void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQ
     }
 }
 
+void addRecordFormats(const EngineServices &services, MessageQuery &query)
+{
+    for (ContentCondition &condition : query.contents) {
+        if (condition.field.isEmpty())
+            continue;
+        if (const Result<ChannelConfig> channel = services.channels.channelConfig(query.channelId))
+            condition.formats = recordFormatsOf(*channel);
+    }
+}
+
 Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
                                                          const EngineServices &services,
                                                          const MessageSelection &selection)
@@ -101,6 +112,7 @@ Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line
         if (line.has(u"--query"_s))
             each.query = query;
         each.query.channelId = query.channelId;
+        addRecordFormats(services, each.query);
         query = each.query;
     }
     warnOfSearchGaps(services, queries);

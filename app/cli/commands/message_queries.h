@@ -16,6 +16,8 @@ Result<void> checkSearchedChannels(const CommandLine &line);
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const EngineServices &services,
                                                 const QString &option = QStringLiteral("--query"));
+/// Gives the conditions of `--field` the recordFormatsOf() the channel of `query`.
+void addRecordFormats(const EngineServices &services, MessageQuery &query);
 /// Says on stderr what a search for text cannot look into, if anything.
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries);
 /// Adds each searched channel and `--query` to the result of messageSelection(). Calls

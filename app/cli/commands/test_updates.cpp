@@ -151,7 +151,11 @@ Result<ChannelTest> acceptedTest(const EngineServices &services, const PreviewSe
     rules.removeIf([&outcome](const QString &rule) {
         return std::ranges::none_of(outcome.differences, [&rule](const TestDifference &each) {
             const QString path = rule.startsWith(u'*') ? ruleForBatch(each.path()) : each.path();
-            return !each.isIgnored && (rule == path || rule.startsWith(path + u'/'));
+            const auto isBelow = [&](const char *start) {
+                return rule.startsWith(path + QLatin1String(start));
+            };
+            return !each.isIgnored
+                && (rule == path || isBelow("/") || isBelow(".") || isBelow("-") || isBelow("[\""));
         });
     });
     printAssumptions(recording.assumptions);

@@ -177,7 +177,7 @@ Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &s
             continue;
         const QString advice = FieldSelector::parse(StagedField::parse(field).path)
             ? u"; a field means Raw unless it has a stage, as in sent:PID-3"_s
-            : u"; write a path such as PID-5.1, CLM-1 or $.name.family, or a name such as \"patient/first name\""_s;
+            : u"; write a path such as PID-5.1, CLM-1, $.name.family or //row/column1"_s;
         printError(u"warning: the column \"%1\" is empty in all rows%2"_s.arg(field, advice),
                    LogLevel::Warning);
     }
@@ -256,6 +256,7 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
     for (MessageQuery &query : queries) {
         query.since = std::max(*since, query.since.value_or(0));
         std::ranges::copy(*fields, std::back_inserter(query.contents));
+        addRecordFormats(services, query);
         if (line.has(u"--warnings"_s))
             query.hasWarning = true;
     }

@@ -199,8 +199,8 @@ QString nameOfChange(const PartChange &change, const ContentStructure &before,
     FieldRange range = after.fieldOf(change.after).range;
     if (change.kind == PartChange::Kind::Renumbered) {
         const ContentPart &setId = after.part(change.after);
-        return range.path.field > 0 ? u"%1[*]-1"_s.arg(range.path.segment)
-                                    : u"%1[*]/%2"_s.arg(after.part(setId.parent).name, setId.name);
+        return u"%1[*]-1"_s.arg(range.path.field > 0 ? range.path.segment
+                                                     : after.part(setId.parent).name);
     }
     if (change.kind != PartChange::Kind::Changed || change.before < 0 || range.path.field == 0)
         return after.nameOf(change.after);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
+#include "engine/search/field_search.h"
 #include "engine/text/json_tree.h"
 
 #include <QHash>
@@ -230,7 +231,7 @@ public:
         while (m_lastValue > 0 && m_nodes[m_lastValue].value.isEmpty())
             --m_lastValue;
         m_at = root;
-        addChildren({}, 0);
+        addChildren(rootPath(), 0);
         return m_builder.take();
     }
 
@@ -240,6 +241,28 @@ private:
     bool isNextIn(size_t parent) const
     {
         return m_at + 1 < m_nodes.size() && m_nodes[m_at + 1].parent == int(parent);
+    }
+
+    QString rootPath() const
+    {
+        if (m_syntax == Syntax::Json)
+            return u"$"_s;
+        return m_syntax == Syntax::Rows || m_syntax == Syntax::Ncpdp ? u"/"_s : QString();
+    }
+
+    QString childPath(const QString &path, const OutlineNode &node, int number, int depth) const
+    {
+        if (m_nodes[size_t(node.parent)].isArray)
+            return path + u'[' + QString::number(number - 1) + u']';
+        if (m_syntax == Syntax::Json)
+            return numbered(jsonMemberPath(path, node.name), number);
+        if (m_syntax != Syntax::Edi)
+            return path % u'/' % numbered(node.name, number);
+
+        if (depth == 0)
+            return numbered(node.name, number);
+        return path + QChar(depth == 1 ? u'-' : u'.')
+            + QString::number(node.name.section(u'.', -1).toInt());
     }
 
     void addChildren(const QString &path, int depth)
@@ -254,12 +277,7 @@ private:
             }
 
             const int number = ++counts[node.name];
-            QString own = numbered(node.name, number);
-            if (m_nodes[parent].isArray)
-                own = path + u'[' + QString::number(number - 1) + u']';
-            else if (!path.isEmpty())
-                own = path % u'/' % own;
-
+            const QString own = childPath(path, node, number, depth);
             if (m_syntax == Syntax::Xml)
                 addElement(node, own);
             else if (m_syntax == Syntax::Json)
@@ -409,7 +427,7 @@ QString derivedXmlPath(const ContentStructure &content, int index)
     int number = 0;
     for (int at = part.parent + 1; at <= index; at = content.part(at).next)
         number += content.part(at).isItem() && content.part(at).kind == part.kind;
-    return (above.isEmpty() ? above : above + u'/') + numbered(part.name, number);
+    return above + u'/' + numbered(part.name, number);
 }
 
 ContentStructure decodedStructure(const QByteArray &content, const TextFormat &format,
@@ -538,6 +556,12 @@ std::vector<ContentField> contentFields(const QByteArray &content, const TextFor
         return lineFields(content);
     return format.kind == TextKind::Hl7 ? er7Fields(content, format)
                                         : contentStructure(content, format).fields;
+}
+
+QString slashedName(const QString &name, const TextFormat &format)
+{
+    const bool isEdi = format.kind == TextKind::Records && format.dataType.name == u"EDI/X12";
+    return isEdi ? slashedEdiPath(name) : slashedPath(name);
 }
 
 ContentStructure contentStructure(const QByteArray &content, const TextFormat &format,

@@ -16,8 +16,8 @@ struct ContentField
     FieldRange range;
     QString value;
 
-    /// Returns a name such as "PID-5.1", "Patient/name[2]/@use", "entry[0]/id" or "line 3". It is
-    /// empty for a text of one line.
+    /// Returns a FieldSelector's path such as "/Patient/name[2]/@use" or "$.entry[0].id", or "line
+    /// 3". It is empty for a text of one line.
     QString name() const { return range.path.field == 0 ? range.path.segment : range.name(); }
 };
 
@@ -25,6 +25,9 @@ struct ContentField
 /// elements and JSON containers have their markup as value. Plain or malformed text gives its
 /// lines.
 std::vector<ContentField> contentFields(const QByteArray &content, const TextFormat &format);
+
+/// Returns the slashedPath() or slashedEdiPath() of a field of a content in `format`.
+QString slashedName(const QString &name, const TextFormat &format);
 
 /// A value, or something that contains at least one.
 struct ContentPart
@@ -72,7 +75,7 @@ struct ContentStructure
     int partOf(const ContentField &field) const;
     /// Returns the text of a value. It is empty for -1, for markup and for other parts.
     const QString &valueOf(int index) const;
-    /// Returns a name such as "OBX[2]", "PID-3[2]" or "entry[0]/id".
+    /// Returns a name such as "OBX[2]", "PID-3[2]" or "$.entry[0].id".
     QString nameOf(int index) const;
     /// Returns the value of a part that has only one, or else its text in `content`.
     QString textOf(int index, const QByteArray &content) const;

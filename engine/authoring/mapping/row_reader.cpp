@@ -2,6 +2,7 @@
 #include "engine/authoring/mapping/row_reader.h"
 
 #include "engine/authoring/mapping/plain_steps.h"
+#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/several_values.h"
@@ -230,7 +231,17 @@ std::optional<RecognizedStep> recognizeGenerated(const PropertyTree &step, const
             break;
         }
     }
-    return found;
+
+    // The script and the name contain the text of the row, whose XML indexes once counted from 0.
+    const Table &table = scope.table;
+    const bool hasXml = table.inbound.kind == Format::Kind::Xml
+        || table.targetFormat().kind == Format::Kind::Xml;
+    const bool isExact = found && found->generatedName == step.string("name");
+    if (isExact || !hasXml || table.inbound.firstXmlIndex == 0)
+        return found;
+    const Table former = withFormerIndexes(table);
+    const auto older = recognizeGenerated(step, {former, scope.levels, scope.style});
+    return older ? older : found;
 }
 
 // Reads an expression such as msg['OBX'][i]['OBX.5']. Returns an empty path for anything else.

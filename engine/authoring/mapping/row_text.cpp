@@ -3,8 +3,7 @@
 
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
-
-#include <QRegularExpression>
+#include "engine/search/field_search.h"
 
 #include <algorithm>
 
@@ -12,7 +11,7 @@ namespace millrace::authoring::mapping {
 
 namespace {
 
-// HL7 counts from 1, and JSON and XML from 0, as the trees do.
+// HL7 and XML count from 1, and JSON from 0, as the trees do.
 QString indexText(const PathPart &part, FirstItem first, int base)
 {
     return part.index > 0 || (part.index == 0 && first == FirstItem::Named)
@@ -57,10 +56,9 @@ QString conversionLines(const Conversion &conversion)
     return text;
 }
 
-QString pickedFieldText(const Source &source, const Format &inbound)
+QString pickedFieldText(const Source &source, const Format &inbound, PathRoot root)
 {
-    static const QRegularExpression word(uR"(\A[\w.-]+\z)"_s);
-    const QString field = fieldText(source.field, inbound, FirstItem::Named);
+    const QString field = fieldText(source.field, inbound, FirstItem::Named, root);
     switch (source.pick) {
     case Source::Pick::Unchosen:
     case Source::Pick::Joined: return field;
@@ -70,11 +68,9 @@ QString pickedFieldText(const Source &source, const Format &inbound)
     case Source::Pick::MatchOrNone: break;
     }
 
-    const QString &value = source.qualifier.value;
-    return u"%1 where %2 is %3%4"_s.arg(
-        field, fieldText(qualifierField(source), inbound, FirstItem::Named),
-        value.contains(word) ? value : quotedConstant(value),
-        source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
+    const QString key = fieldText(qualifierField(source), inbound, FirstItem::Named, root);
+    return qualifiedPath(field, key, source.qualifier.value)
+        + (source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
 }
 
 QString loopLines(const Loop &loop, const Table &table)
@@ -101,7 +97,7 @@ QString loopLines(const Loop &loop, const Table &table)
 
 } // namespace
 
-QString fieldText(const Path &path, const Format &format, FirstItem first)
+QString fieldText(const Path &path, const Format &format, FirstItem first, PathRoot root)
 {
     if (path.empty())
         return {};
@@ -114,16 +110,37 @@ QString fieldText(const Path &path, const Format &format, FirstItem first)
         return (index == 0 ? u"first row: "_s : u"row %1: "_s.arg(index + 1)) + path.back().name;
     }
 
+    if (format.origin == Format::Origin::Edi && root == PathRoot::Shown
+        && !path.back().name.startsWith(u'@'))
+        return hl7FieldText(path, first).replace(u"-0"_s, u"-"_s);
+
     const bool isJson = format.kind == Format::Kind::Json;
+    const QString xmlRoot = format.origin == Format::Origin::Ncpdp ? u"/"_s : u"/*"_s;
     QString text;
+    if (root == PathRoot::Shown)
+        text = isJson ? u"$"_s : xmlRoot;
+
     for (const PathPart &part : path) {
-        if (!text.isEmpty() && !part.name.isEmpty())
-            text += isJson ? u'.' : u'/';
-        text += part.name + indexText(part, isJson ? FirstItem::Named : first, 0);
+        if (text.isEmpty() || part.name.isEmpty())
+            text += part.name;
+        else if (isJson && root == PathRoot::Shown && text.startsWith(u'$'))
+            text = jsonMemberPath(text, part.name);
+        else
+            text += QChar(isJson ? u'.' : u'/') + part.name;
+
+        text += isJson ? indexText(part, FirstItem::Named, 0)
+                       : indexText(part, first, format.firstXmlIndex);
         if (part.index == PathPart::current && &part != &path.back())
             text.clear();
     }
-    return text.isEmpty() ? u"[0]"_s : text;
+    return text.isEmpty() || text == u"$" ? u"[0]"_s : text;
+}
+
+Table withFormerIndexes(Table table)
+{
+    table.rows.clear();
+    table.inbound.firstXmlIndex = table.outbound.firstXmlIndex = 0;
+    return table;
 }
 
 QString targetText(const Assignment &assignment, const Table &table)
@@ -140,10 +157,10 @@ QString quotedConstant(QString text)
     return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
 }
 
-QString sourceText(const Source &source, const Format &inbound)
+QString sourceText(const Source &source, const Format &inbound, PathRoot root)
 {
     switch (source.kind) {
-    case Source::Kind::Field: return pickedFieldText(source, inbound);
+    case Source::Kind::Field: return pickedFieldText(source, inbound, root);
     case Source::Kind::Variable: return u"${%1}"_s.arg(source.text);
     case Source::Kind::Counter: return u"#"_s;
     case Source::Kind::Expression: return u'=' + source.text;

@@ -12,9 +12,16 @@ namespace millrace::authoring::mapping {
 /// Whether the text of a path says that it names the first item of a list.
 enum class FirstItem { Implied, Named };
 
+/// Whether an XML or JSON path starts with its root, as in a search. The steps have it without.
+enum class PathRoot { Omitted, Shown };
+
 /// Returns a text such as "PID-3[1].1", "row 2: mrn" or "name[0].family". It leaves out what the
 /// enclosing loops say.
-QString fieldText(const Path &path, const Format &format, FirstItem first);
+QString fieldText(const Path &path, const Format &format, FirstItem first,
+                  PathRoot root = PathRoot::Omitted);
+
+/// Returns the settings of `table`, without its rows, for texts as versions up to 1.3 wrote them.
+Table withFormerIndexes(Table table);
 
 /// Returns how the table shows `target`, or "${name}" for a variable.
 QString targetText(const Assignment &assignment, const Table &table);
@@ -23,7 +30,7 @@ QString targetText(const Assignment &assignment, const Table &table);
 QString quotedConstant(QString text);
 
 /// Returns a text such as `PID-5.1`, `"F"`, `${site}`, `#` or `=1 + 2`.
-QString sourceText(const Source &source, const Format &inbound);
+QString sourceText(const Source &source, const Format &inbound, PathRoot root = PathRoot::Omitted);
 
 /// Returns all that an assignment or a loop means: its target and sources, and then a line for each
 /// conversion and code.

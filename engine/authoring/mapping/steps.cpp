@@ -41,6 +41,13 @@ Steps renumbered(Steps steps, const QByteArray &prefix = {})
     return steps;
 }
 
+Format::Origin originOfDataType(const QString &name)
+{
+    if (name == u"EDI/X12")
+        return Format::Origin::Edi;
+    return name == u"NCPDP" ? Format::Origin::Ncpdp : Format::Origin::Xml;
+}
+
 Format::Kind kindOf(const PropertyTree &transformer, const QByteArray &side)
 {
     const QString type = transformer.trimmed(QByteArray(side + "DataType"));
@@ -273,6 +280,8 @@ Table readFormats(const PropertyTree &transformer, Arrival arrival)
                 {kindOf(transformer, "outbound")},
                 outboundTemplateOf(transformer).isEmpty()};
     table.arrival = arrival;
+    table.inbound.origin = originOfDataType(transformer.trimmed("inboundDataType"));
+    table.outbound.origin = originOfDataType(transformer.trimmed("outboundDataType"));
     if (table.inbound.kind == Format::Kind::Csv) {
         table.inbound.hasHeader = arrival == Arrival::Whole
             && transformer.number(headerRecordsKey, 0) == 1;

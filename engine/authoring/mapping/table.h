@@ -201,6 +201,10 @@ struct Format
     /// format, that is the data type's Header records, unless a batch has dropped those.
     bool hasHeader = false;
     QStringList columnNames = {}; ///< Only for inbound Csv: the data type's Column names.
+    /// Only for Xml: what the data type has converted to XML, which decides how fields are named.
+    enum class Origin { Xml, Edi, Ncpdp };
+    Origin origin = Origin::Xml;
+    int firstXmlIndex = 1; ///< In the text of a row. Steps from versions up to 1.3 have 0.
 
     bool operator==(const Format &) const = default;
 };

@@ -64,7 +64,7 @@ QByteArray longestLiteral(const QString &text)
 QByteArrayList literalsOf(const ContentCondition &condition)
 {
     // The text of an XML element is joined from the parts between its children.
-    if (condition.field.startsWith(u'/') && !condition.field.contains(u"/@"))
+    if (condition.field.startsWith(u'/') && !condition.field.section(u' ', 0, 0).contains(u"/@"))
         return {};
 
     QByteArrayList literals;
@@ -292,9 +292,10 @@ Result<bool> MessageMatcher::columnsMatch(
     return true;
 }
 
-Result<bool> MessageMatcher::Text::isInField(const QByteArray &content) const
+Result<bool> MessageMatcher::Text::isInField(const QByteArray &content,
+                                             const RecordFormat *format) const
 {
-    const Outline outline = outlineIn(field->syntax(), content);
+    const Outline outline = outlineIn(field->syntax(), content, format);
     for (const FieldSelector::Selected &selected : field->select(content, outline)) {
         if (const Result<bool> found = isFound(pattern, condition.text, selected.value);
             !found || *found)
@@ -315,13 +316,14 @@ bool MessageMatcher::Text::mayBeIn(const QByteArray &stored) const
 }
 
 Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stored,
-                                        const std::vector<MetaDataId> &connectors) const
+                                        const std::vector<MetaDataId> &connectors,
+                                        const RecordFormat *format) const
 {
     const bool needsDecoding = field || isWrappedContent(type) || !condition.listed.empty();
     if (needsDecoding && !holdsWarnings(type) && !mayBeIn(stored))
         return false;
     if (field)
-        return isInField(shownMessage(type, stored));
+        return isInField(shownMessage(type, stored), format);
 
     // Otherwise, the name Ann would be found in "routed successfully to channel".
     const auto routine = condition.types.empty() ? RoutineWords::Omitted : RoutineWords::Included;
@@ -402,11 +404,17 @@ Result<void> MessageMatcher::ContentScan::takeField(size_t at, MetaDataId connec
     if (seen.hasMatch && !isNegated)
         return {};
 
-    ASSIGN_OR_RETURN(const bool isMatch, text.isIn(type, content, {}));
+    const RecordFormat *format = findRecordFormat(text.condition.formats, connector, type);
+    ASSIGN_OR_RETURN(const bool isMatch, text.isIn(type, content, {}, format));
     seen.hasMatch |= isMatch;
-    if (isNegated && !isMatch && !seen.hasMiss)
-        seen.hasMiss = hasFormatOfPath(shownMessage(type, content), text.field->syntax(),
-                                       text.segment);
+    if (isNegated && !isMatch && !seen.hasMiss) {
+        const QByteArray message = shownMessage(type, content);
+        const FieldSelector::Syntax syntax = text.field->syntax();
+        // Records share the syntax of their paths with XML and HL7.
+        seen.hasMiss = isReadAsRecords(syntax, message, format)
+            ? !text.field->select(message, outlineIn(syntax, message, format)).empty()
+            : hasFormatOfPath(message, syntax, text.segment);
+    }
     return {};
 }
 

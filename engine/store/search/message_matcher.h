@@ -92,8 +92,9 @@ private:
 
         bool mayBeIn(const QByteArray &stored) const;
         Result<bool> isIn(ContentType type, const QByteArray &stored,
-                          const std::vector<MetaDataId> &connectors) const;
-        Result<bool> isInField(const QByteArray &content) const;
+                          const std::vector<MetaDataId> &connectors,
+                          const RecordFormat *format = nullptr) const;
+        Result<bool> isInField(const QByteArray &content, const RecordFormat *format) const;
     };
     struct Column
     {

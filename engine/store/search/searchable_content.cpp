@@ -71,7 +71,8 @@ Outline x12FieldOutline(const QByteArray &content, int start, size_t maxParts)
     range.start = range.outerStart = start;
     for (int at = start; at <= content.size() && !outline.isTruncated; ++at) {
         const char c = at < content.size() ? content[at] : terminator;
-        if (c != element && c != component && c != terminator)
+        const bool isSeparatorItself = at == last + 1;
+        if (isSeparatorItself || (c != element && c != component && c != terminator))
             continue;
 
         range.end = range.outerEnd = at;
@@ -96,7 +97,66 @@ Outline x12FieldOutline(const QByteArray &content, int start, size_t maxParts)
     return outline;
 }
 
+// The nodes of EDI have names such as "NM1", "NM1.03" and "NM1.03.1".
+std::vector<FieldRange> ediFieldRanges(const std::vector<OutlineNode> &nodes)
+{
+    std::vector<FieldRange> ranges;
+    QHash<QString, int> occurrences;
+    FieldPath path;
+    for (size_t i = 1; i < nodes.size(); ++i) {
+        const OutlineNode &node = nodes[i];
+        if (node.parent == 0) {
+            path = {node.name, ++occurrences[node.name]};
+        } else if (i + 1 == nodes.size() || nodes[i + 1].parent != int(i)) {
+            path.field = node.name.section(u'.', 1, 1).toInt();
+            path.component = std::max(1, node.name.section(u'.', 2, 2).toInt());
+            ranges.push_back({path, node.start, node.end, node.start, node.end});
+        }
+    }
+    return ranges;
+}
+
+Outline recordOutline(const QByteArray &content, const RecordFormat &format, size_t maxParts)
+{
+    static const DataTypeRegistry types;
+    const auto type = types.create(format.dataType.name, format.dataType.properties);
+    if (!type)
+        return {};
+
+    const bool isInbound = format.content == ContentType::Raw
+        || format.content == ContentType::ProcessedRaw || format.content == ContentType::Response;
+    Outline outline = (*type)->outline(
+        content, isInbound ? ContentDirection::Inbound : ContentDirection::Outbound, maxParts);
+    if (format.dataType.name == u"EDI/X12")
+        outline.fields = ediFieldRanges(outline.nodes);
+    return outline;
+}
+
 } // namespace
+
+const RecordFormat *findRecordFormat(const std::vector<RecordFormat> &formats, MetaDataId connector,
+                                     ContentType type)
+{
+    const auto found = std::ranges::find_if(formats, [&](const RecordFormat &format) {
+        return format.connector == connector && format.content == type;
+    });
+    return found == formats.end() ? nullptr : &*found;
+}
+
+bool isReadAsRecords(FieldSelector::Syntax syntax, const QByteArray &content,
+                     const RecordFormat *format)
+{
+    if (!format)
+        return false;
+    const QByteArrayView text =
+        QByteArrayView(content).sliced(content.startsWith("\xef\xbb\xbf") ? 3 : 0).trimmed();
+    if (text.isEmpty() || text.startsWith('<') || text.startsWith('{') || text.startsWith("MSH|"))
+        return false;
+
+    if (format->dataType.name == u"EDI/X12")
+        return syntax == FieldSelector::Syntax::Hl7 && !text.startsWith("ISA");
+    return syntax == FieldSelector::Syntax::Xml;
+}
 
 QByteArray searchableContent(const QByteArray &content, const QString &dataType)
 {
@@ -112,9 +172,13 @@ QByteArray searchableContent(const QByteArray &content, const QString &dataType)
     return text;
 }
 
-Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content)
+Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
+                  const RecordFormat *format)
 {
     constexpr size_t maxParts = 2'000'000;
+    if (isReadAsRecords(syntax, content, format))
+        return recordOutline(content, *format, maxParts);
+
     const qsizetype start = content.startsWith("\xef\xbb\xbf") ? 3 : 0;
     const QByteArrayView text = QByteArrayView(content).sliced(start).trimmed();
     const bool isXml = text.startsWith('<');

@@ -17,7 +17,15 @@ namespace millrace {
 QByteArray searchableContent(const QByteArray &content, const QString &dataType);
 
 /// Parses `content` for a FieldSelector. Content in another syntax has no parts.
-Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content);
+/// `format`, unless null, says how to read a content that is neither XML, JSON nor HL7.
+Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
+                  const RecordFormat *format = nullptr);
+/// Returns the one of `formats` that applies to a content, or null.
+const RecordFormat *findRecordFormat(const std::vector<RecordFormat> &formats, MetaDataId connector,
+                                     ContentType type);
+/// Returns whether outlineIn() reads `content` with `format`.
+bool isReadAsRecords(FieldSelector::Syntax syntax, const QByteArray &content,
+                     const RecordFormat *format);
 /// Returns whether `content` has an HL7 v2 or X12 segment of this name.
 bool containsSegment(const QByteArray &content, const QString &segment);
 /// Returns whether `content` has the format that a path is meant for. HL7 v2 and X12 have the same

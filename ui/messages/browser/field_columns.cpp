@@ -44,9 +44,7 @@ void FieldColumns::setAutomatic(const QStringList &fields)
 
 void FieldColumns::add(const QString &field)
 {
-    const Result<FieldSelector> selector = FieldSelector::parse(field);
-    const bool isHl7 = selector && selector->syntax() == FieldSelector::Syntax::Hl7;
-    m_chosen += isHl7 ? field.toUpper() : field;
+    m_chosen += normalizedPath(field);
     m_chosen.removeDuplicates();
     save();
 }
