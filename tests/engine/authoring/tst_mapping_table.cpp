@@ -1045,6 +1045,21 @@ private Q_SLOTS:
         QVERIFY(TransformerRunner().run(transformer, {input}).first().contains(u"has 2 values"));
     }
 
+    void readsStepsWhoseXmlIndexesCountFromZero()
+    {
+        start("XML", "XML", u"<a/>"_s);
+        drop(copy("id", "name[1]/family"));
+        Table former = table;
+        former.inbound.firstXmlIndex = former.outbound.firstXmlIndex = 0;
+        former.rows = {{table.rows.front().content}};
+        need(writeTable(transformer, former));
+        QVERIFY(writeProperties(transformer).contains("Set name[1]/family"));
+
+        const Row read = readTable(transformer).rows.front();
+        QVERIFY(read.isGenerated && read.name.isEmpty());
+        QCOMPARE(std::get<Assignment>(read.content).target.front().index, 1);
+    }
+
     void refusesTheHeaderOfVersion1InABatch()
     {
         const QByteArray functions =

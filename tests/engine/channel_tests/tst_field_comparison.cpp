@@ -50,27 +50,28 @@ private Q_SLOTS:
         hl7("empty repetition", "PID|||~a\r", "PID|||a\r", "PID-3:(empty)>");
         hl7("new IDs stay fields", "ZID|a|b\rZID|c|d\r", "ZID|a|b\rZID|e|f\r",
             "ZID[2]-1:c>e ZID[2]-2:d>f");
-        row("blank row", "DELIMITED", "a\n\nb\n", "a\nb\n\n", "row[2]:(empty)>");
-        row("equal items", "JSON", "[0,0,0,0,0]", "[0,1,0,1,0]", "[1]:0>1 [3]:0>1");
-        row("array or object", "JSON", R"({"a":[]})", R"({"a":{}})", "a:>{} a:[]>");
-        row("X12 component", "EDI/X12", "SV1*HC:1~", "SV1*HC:2~", "SV1/SV1.01/SV1.01.2:1>2");
+        row("blank row", "DELIMITED", "a\n\nb\n", "a\nb\n\n", "//row[2]:(empty)>");
+        row("equal items", "JSON", "[0,0,0,0,0]", "[0,1,0,1,0]", "$[1]:0>1 $[3]:0>1");
+        row("array or object", "JSON", R"({"a":[]})", R"({"a":{}})", "$.a:>{} $.a:[]>");
+        row("X12 component", "EDI/X12", "SV1*HC:1~", "SV1*HC:2~", "SV1-1.2:1>2");
         hl7("not a segment", "PID|1\r", "PID|1\rundefined\r", "(text):>undefined");
         row("line ends", "HL7V2", "MSH|^~\\&|A\rPID|1", "MSH|^~\\&|A\nPID|1", "(line ends):CR>LF");
         row("other format", "", "<a/>", "{}", ":<a/>>{}");
         row("XML layout", "XML", "<a x='1' y='2'><b>1</b></a>",
             "<a y=\"2\" x=\"1\">\n  <b>&#49;</b>\n</a>", "");
         row("XML values", "XML", "<a><b>1</b><b u='x'>2</b></a>", "<a><b>1</b><b u='y'>3</b></a>",
-            "a/b[2]/@u:x>y a/b[2]:2>3");
-        row("XML empty element", "XML", "<a><b>1</b></a>", "<a><b>1</b><c/></a>", "a/c:><c/>");
+            "/a/b[2]/@u:x>y /a/b[2]:2>3");
+        row("XML empty element", "XML", "<a><b>1</b></a>", "<a><b>1</b><c/></a>", "/a/c:><c/>");
         row("XML order", "XML", "<a><b>1</b><c>2</c></a>", "<a><c>2</c><b>1</b></a>",
-            "(order):a/b at position 1>a/b at position 2");
+            "(order):/a/b at position 1>/a/b at position 2");
         row("malformed XML", "XML", "<a>1</a>", "<a>1", ":<a>1</a>><a>1");
         row("JSON layout", "JSON", R"({"a":"\u0041","b":[1]})", R"({ "b": [ 1 ], "a": "A" })", "");
         row("JSON values", "JSON", R"({"n":[{"f":"x"}],"id":5,"e":[]})",
-            R"({"n":[{"f":"y"}],"id":"5","z":null})", R"(n[0]/f:"x">"y" id:5>"5" z:>null e:[]>)");
-        row("delimited", "DELIMITED", "a,b,,\nc,d\n", "a,b\nc,e\n", "row[2]/column2:d>e");
+            R"({"n":[{"f":"y"}],"id":"5","z":null})",
+            R"($.n[0].f:"x">"y" $.id:5>"5" $.z:>null $.e:[]>)");
+        row("delimited", "DELIMITED", "a,b,,\nc,d\n", "a,b\nc,e\n", "//row[2]/column2:d>e");
         row("X12", "EDI/X12", "ST*837*1~NM1*IL*1*DOE**~", "ST*837*1~NM1*IL*1*ROE~",
-            "NM1/NM1.03:DOE>ROE");
+            "NM1-3:DOE>ROE");
         row("lines", "RAW", "a\nb\n", "a\nc\n", "line 2:b>c");
         row("more lines", "RAW", "a", "a\nb", "line 2:>b");
         row("last line end", "RAW", "a\n", "a", ":a\n>a");

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(leaves("<a><b x=1>2</b><!-- > <d> --><c>3 & 4", TextKind::Xml),
                  (QStringList{u"a/b=2@<b x=1>2</b>"_s, u"a/c=3 & 4@<c>3 & 4"_s}));
         QCOMPARE(leaves("{\"a\":[1 2],\"b\":\"cu", TextKind::Json),
-                 (QStringList{u"a/[1]=1@1"_s, u"a/[2]=2@2"_s, u"/b=cu@\"cu"_s}));
+                 (QStringList{u"a/[0]=1@1"_s, u"a/[1]=2@2"_s, u"/b=cu@\"cu"_s}));
     }
 
     void outlinesX12()

@@ -150,7 +150,7 @@ private Q_SLOTS:
         toggleMask();
         m_panes->setMessage(sent("<a><b>Ann</b><b>Bob</b></a>", "<a><b>Bob</b></a>"));
         QCOMPARE(text(1)->lineChanges().at(1), LineChange::Removed);
-        QCOMPARE(changes(), u"a/b:•••>Removed"_s);
+        QCOMPARE(changes(), u"/a/b:•••>Removed"_s);
     }
 
     void equalValuesAreCalledThat()
@@ -161,7 +161,7 @@ private Q_SLOTS:
         click(4, u"family"_s);
         QCOMPARE(marked(1), u"TESTFAMILY"_s);
         QVERIFY(
-            m_panes->statusText().startsWith(u"name[0]/family · Equal value in Raw: PID-5.1"_s));
+            m_panes->statusText().startsWith(u"$.name[0].family · Equal value in Raw: PID-5.1"_s));
 
         toggleMask();
         QVERIFY(!changes().contains(u"MSH-10"_s)); // It is visible, and "id" is not.
@@ -173,16 +173,30 @@ private Q_SLOTS:
     {
         m_panes->setMessage(sent("<a z='>' b=\"old\"><c/></a>", "<a b='new' z='>'><c/></a>"));
         click(1, u"old"_s);
-        QCOMPARE(m_panes->fieldText() + marked(4), u"a/@bnew"_s);
+        QCOMPARE(m_panes->fieldText() + marked(4), u"/a/@bnew"_s);
 
         // Large XML is compared without paths, but gives the same names.
         const QByteArray rest =
             QByteArray("<c>" + QByteArray("x ").repeated(100) + "</c>").repeated(1500) + "</a>";
         m_panes->setMessage(sent("<a><b/><b u='old'/>" + rest, "<a><b/><b u='new'/>" + rest));
         QVERIFY(waitForIdle());
-        QCOMPARE(changes(), u"a/b[2]/@u:old>new"_s);
+        QCOMPARE(changes(), u"/a/b[2]/@u:old>new"_s);
         m_panes->details()->changes()->chooseNext(1);
         QCOMPARE(marked(1), u"old"_s);
+    }
+
+    void aClickNamesOnlyItsValue()
+    {
+        const auto pathsOfX = [](const QByteArray &bytes) {
+            const NamedFields fields(bytes, formatOf({bytes, {}}, {}, ContentType::Raw));
+            const NamedFields::Field &field = *fields.from(int(bytes.indexOf('x')));
+            return u"%1; %2"_s.arg(fields.exactPath(field), fields.pathByCode(field));
+        };
+        QCOMPARE(pathsOfX("MSH|^~\\&\rOBX|||a^b||x\rOBX|||c||y"),
+                 u"OBX[1]-5; OBX-5 where OBX-3.1 is a"_s);
+        QCOMPARE(pathsOfX("MSH|^~\\&\rOBX|||a||y\rOBX|||a||x"), u"OBX[2]-5; OBX[2]-5"_s);
+        QCOMPARE(pathsOfX("MSH|^~\\&\rPID|||x^a~y"), u"PID-3[1].1; PID-3[1].1"_s);
+        QCOMPARE(pathsOfX("<a><b c='x'/><b/></a>"), u"/a/b[1]/@c; /a/b[1]/@c"_s);
     }
 
     void aLoopGivesTheExactSource()
@@ -228,15 +242,15 @@ private Q_SLOTS:
         row("PID-5", results, ack + "ERR|PID^1^5^101&Missing");
         row("PID", results, ack + "ERR||PID^1^19");
         row("PID-3.4", results, "MSH|^~\\&\rMSA|AE|1|Bad PID-3.4");
-        row("entry", bundle, outcome("Bundle.entry.where(id=2).resource.id"));
+        row("$.entry", bundle, outcome("Bundle.entry.where(id=2).resource.id"));
         row("PID-1", results, ack + "ERR||OBX^^6\rERR||PID^^1");
         row("none", results, "MSH|^~\\&\rMSA|AE|1|Bad OBX-5");
-        row("entry[1]/resource/valueQuantity/unit", bundle,
+        row("$.entry[1].resource.valueQuantity.unit", bundle,
             outcome("Bundle.entry[1].resource/*Observation/2*/.value.ofType(Quantity).unit"));
-        row("entry[0]/resource", bundle, outcome("Bundle.entry[0].resource.status"));
-        row("entry[1]/resource/id", bundle,
+        row("$.entry[0].resource", bundle, outcome("Bundle.entry[0].resource.status"));
+        row("$.entry[1].resource.id", bundle,
             R"({"errors":[{"source":{"pointer":"/entry/1/resource/id"}}]})");
-        row("Patient/name[2]/@use", "<Patient><name/><name use='x'/></Patient>",
+        row("/Patient/name[2]/@use", "<Patient><name/><name use='x'/></Patient>",
             "<O><issue><location value='/f:Patient/f:name[2]'/></issue></O>");
         row("NM1[2]-2", isa + "ST*837*1~NM1*a*b~ST*837*2~NM1*c*d~",
             isa + "AK2*837*2~IK3*NM1*2~IK4*2~");

@@ -269,6 +269,25 @@ private Q_SLOTS:
         QVERIFY(!read || (readSources(shown, lookup, again) && again == assignment));
     }
 
+    void readsAndShowsThePathsOfASearch()
+    {
+        using Kind = mapping::Format::Kind;
+        const auto shown = [](const mapping::Format &format, const QString &typed) {
+            const Result<mapping::Path> path = readField(typed, {format});
+            return path ? shownField(*path, format, mapping::FirstItem::Named) : QString();
+        };
+        QVERIFY(*readField(u"/P/name[2]/@use"_s, {{Kind::Xml}})
+                == (mapping::Path{{u"name"_s, 1}, {u"@use"_s}}));
+        QCOMPARE(shown({Kind::Xml}, u"name[2]/family"_s), u"/*/name[2]/family"_s);
+        QCOMPARE(shown({Kind::Xml}, u"name[0]/family"_s), QString());
+        QCOMPARE(shown({Kind::Json}, u"name[1].family"_s), u"$.name[1].family"_s);
+        QCOMPARE(shown({Kind::Json}, uR"($[0]["a.b"][1][2])"_s), uR"($[0]["a.b"][1][2])"_s);
+        QCOMPARE(shown({Kind::Csv}, u"//row[2]/column3"_s), u"row 2: column3"_s);
+        const mapping::Format edi{.kind = Kind::Xml, .origin = mapping::Format::Origin::Edi};
+        QCOMPARE(readField(u"NM1[2]-3.1"_s, {edi})->back().name, u"NM1.03.1"_s);
+        QCOMPARE(shown(edi, u"NM1[2]-3.1"_s), u"NM1[2]-3.1"_s);
+    }
+
     void namesWhatAnHl7OutputLacks()
     {
         TransformerConfig config;
