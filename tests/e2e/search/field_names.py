@@ -50,7 +50,9 @@ def generated_messages(chance):
         keys = chance.sample(["name", "first name", "a.b", "a/b", 'a"b', "größe"], 2)
         return {"k": next(numbers), keys[0]: [member(depth - 1), member(0)], keys[1]: member(0)}
 
-    edi = lambda: several(value, ":")
+    def edi():
+        return several(value, ":")
+
     yield "HL7V2", MSH + segments(
         ["OBX", "ZAB"], lambda: several(lambda: several(value, "^"), "~"), "|", "\r"
     )
