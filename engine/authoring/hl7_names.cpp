@@ -174,6 +174,14 @@ Hl7Names Hl7Names::ofMessage(QStringView text)
     return Hl7Names();
 }
 
+std::vector<Hl7Names> Hl7Names::allVersions()
+{
+    std::vector<Hl7Names> all;
+    for (const NamesVersion &version : namesTable().versions)
+        all.emplace_back(version.number.toString());
+    return all;
+}
+
 QString Hl7Names::version() const
 {
     return versionAt(m_version).number.toString();

@@ -3,6 +3,8 @@
 
 #include <QString>
 
+#include <vector>
+
 namespace millrace {
 
 /// The standard's definition of a field, component or subcomponent. It is empty for anything that
@@ -37,6 +39,9 @@ public:
     explicit Hl7Names(const QString &version = {});
     /// Uses the version that the start of a message declares, in ER7 or XML.
     static Hl7Names ofMessage(QStringView text);
+
+    /// Returns the names of each version, the oldest first.
+    static std::vector<Hl7Names> allVersions();
 
     /// Returns the version actually used.
     QString version() const;

@@ -20,28 +20,13 @@ namespace millrace {
 namespace {
 
 using authoring::ContentField;
-using authoring::PatientData;
+using authoring::FieldContent;
 
-// The Mask leaves the numbers of messages, orders, specimens, documents and appointments visible,
-// but they lead to the patient too.
-std::optional<PatientData> identifyingData(const FieldPath &path)
+// Mask leaves the numbers of messages and orders visible, but they lead to the patient too.
+// Channels decide by codes such as the assigning authority, so those stay.
+bool isIdentifying(FieldContent content)
 {
-    static const QMultiHash<QString, int> numbers{
-        {u"ORC"_s, 2}, {u"ORC"_s, 3},  {u"ORC"_s, 4}, {u"OBR"_s, 2}, {u"OBR"_s, 3},  {u"SPM"_s, 2},
-        {u"SCH"_s, 1}, {u"TXA"_s, 12}, {u"SCH"_s, 2}, {u"FT1"_s, 2}, {u"MSH"_s, 10}, {u"MSA"_s, 2}};
-    if (numbers.contains(path.segment, path.field))
-        return path.component == 1 ? std::optional(PatientData::Identifier) : std::nullopt;
-    const std::optional<PatientData> data = authoring::patientData(path.segment, path.field);
-    if (!data)
-        return std::nullopt;
-    // Channels decide by codes such as the assigning authority, so those components stay.
-    const int component = path.component;
-    const bool isCode = (*data == PatientData::Identifier && component > 2)
-        || (*data == PatientData::Name && component > 3)
-        || (*data == PatientData::Address && (component == 4 || component == 6 || component == 7))
-        || (*data == PatientData::Phone && (component == 2 || component == 3))
-        || (*data == PatientData::Date && component > 1);
-    return isCode ? std::nullopt : data;
+    return content == FieldContent::Personal || content == FieldContent::Reference;
 }
 
 // Delimiters, message type, processing ID and version.
@@ -54,16 +39,17 @@ bool controlsParsing(const FieldPath &path)
             || path.field == 18);
 }
 
-bool mayBeFreeText(const ContentField &field)
+bool mayBeFreeText(const ContentField &field, FieldContent content)
 {
     constexpr qsizetype longestCodedValue = 40;
     const FieldPath &path = field.range.path;
     bool isNumber = false;
     field.value.toDouble(&isNumber);
-    return path.segment.startsWith(u'Z') || path.segment.startsWith(u'(')
-        || (path.segment == u"NTE" && path.field == 3)
-        || (path.segment == u"OBX" && path.field == 5 && !isNumber)
-        || field.value.size() > longestCodedValue;
+    if (path.segment == u"OBX" && path.field == 5)
+        return !isNumber;
+    if (path.field == 0) // A line of another format, whose whole reply is listed, or a stray one.
+        return path.segment.startsWith(u'(');
+    return content == FieldContent::FreeText || field.value.size() > longestCodedValue;
 }
 
 // Returns the date of an HL7 date or time stamp, or an invalid one.
@@ -100,6 +86,11 @@ struct ContentToReplace
     QByteArray *bytes = nullptr;
     std::vector<ContentField> fields;
     bool isXml = false; ///< Whether the values are decoded from XML.
+
+    authoring::FieldClassifier classifier() const
+    {
+        return authoring::FieldClassifier(Hl7Names::ofMessage(QString::fromUtf8(*bytes)));
+    }
 };
 
 class Deidentifier
@@ -110,12 +101,13 @@ public:
     // Collects the values to look for outside their fields. Call it for all contents first.
     void learn(const ContentToReplace &content)
     {
+        authoring::FieldClassifier classifier = content.classifier();
         for (const ContentField &field : content.fields) {
-            const std::optional<PatientData> data = identifyingData(field.range.path);
+            const FieldContent data = classifier.classify(field.range.path, field.value);
             if (field.value.isEmpty())
                 continue;
             // A date that stayed as it is would reveal how far the others have moved.
-            if (!data || data == PatientData::Date) {
+            if (!isIdentifying(data)) {
                 learnDate(hl7Date(field.value));
                 continue;
             }
@@ -130,14 +122,15 @@ public:
     {
         QByteArray result;
         qsizetype copied = 0;
+        authoring::FieldClassifier classifier = content.classifier();
         for (const ContentField &field : content.fields) {
+            const FieldContent data = classifier.classify(field.range.path, field.value);
             const FieldPath &path = field.range.path;
             // An empty segment is listed after its own fields.
             if (field.value.isEmpty() || field.range.start < copied || controlsParsing(path)
                 || field.value == path.segment)
                 continue;
-            const std::optional<PatientData> data = identifyingData(path);
-            if (!data && mayBeFreeText(field))
+            if (!isIdentifying(data) && mayBeFreeText(field, data))
                 report.unverified += wholeFieldName(field);
             const QString replacement = replaceValue(field.value, data);
             if (replacement == field.value)
@@ -226,14 +219,15 @@ private:
         return 0;
     }
 
-    QString replaceValue(const QString &value, std::optional<PatientData> data)
+    QString replaceValue(const QString &value, FieldContent data)
     {
-        if (data && data != PatientData::Date)
+        if (isIdentifying(data))
             return replaceWords(value);
         if (const QDate date = hl7Date(value); date.isValid())
             return date.addDays(m_dayShift).toString(u"yyyyMMdd"_s) + value.mid(8);
-        const bool isYear = value.size() == 4;
-        return data && !isYear ? replaceWords(value) : replaceKnown(value);
+        const bool isYear = value.size() == 4 && value.toInt() > 0;
+        return data == FieldContent::PersonalDate && !isYear ? replaceWords(value)
+                                                             : replaceKnown(value);
     }
 
     QString replaceWords(const QString &text)

@@ -51,7 +51,7 @@ bool variesByNature(const QString &path)
         return inner.contains(personal) && !inner.contains(coded);
     }
     return path.contains(hl7)
-        || authoring::patientData(path.left(3), path.mid(4).section(u'.', 0, 0).toInt());
+        || authoring::isPersonalField(path.left(3), path.mid(4).section(u'.', 0, 0).toInt());
 }
 
 // A patient has many messages, so a handful of patients can shift the share of such a field.

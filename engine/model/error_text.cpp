@@ -243,6 +243,40 @@ QString errorCategory(const QString &summary)
     return category.match(summary).captured();
 }
 
+QList<std::pair<qsizetype, qsizetype>> fixedWordingIn(const QString &error)
+{
+    // Errors are stored as text in OIE's layout. A phrase that is missing here is merely masked.
+    static const QRegularExpression fixed(
+        uR"(:(?=\s)|\b(?:ERROR MESSAGE|DETAILS|CHANNEL|CONNECTOR|SCRIPT SOURCE|SOURCE CODE)(?=:))"
+        uR"(|LINE NUMBER:\s+\d+|, line \d{1,4}\b|\tat (?:(?:step|rule) \d{1,3}\b)?)"
+        uR"(|\b(?:Type|Reference|Syntax|Range)Error\b|Cannot (?:read property|call method))"
+        uR"(|Cannot find function|(?:from|of) (?:undefined|null)\b|is not (?:defined|a function))"
+        uR"(|HTTP(?:/\d(?:\.\d)?)? [1-5]\d\d\b|EBMS:\d{4}\b|the server replied: [2-5]\d\d\b)"
+        uR"(|NACK sent from receiver\. \((?:Error|Rejected)\)|Empty or blank response received\.)"
+        uR"(|Invalid HL7 v2\.x acknowledgement received\.|Message control Ids do not match\.)"
+        uR"(|Received error response from HTTP server|Error connecting to(?: HTTP server)?)"
+        uR"(|Error (?:writing (?:file|to database)|sending(?: email)?(?: message)?|evaluating))"
+        uR"(|(?:Error routing message|Message routed successfully) to channel id)"
+        uR"(|Message successfully sent\.?|File successfully written|Email sent successfully\.?)"
+        uR"(|Database write success|(?:DICOM|JMS) message (?:successfully sent|sent successfully))"
+        uR"(|Invoked (?:one|two) way operation successfully\.|Error receiving response)"
+        uR"(|No client is connected|the channel was halted|no data received for \d+ ms)"
+        uR"(|the peer closed the connection(?: without a response)?|Document successfully written)"
+        uR"(|(?:Failed to|Could not|Couldn't) (?:connect to(?: server)?|resolve host))"
+        uR"(|Connection (?:refused|reset(?: by peer)?|timed out|closed)|Broken pipe|No route to host)"
+        uR"(|Network is unreachable|Name or service not known|TLS handshake failed)"
+        uR"(|Timeout (?:waiting for response|was reached)|(?:Operation|Read) timed out)"
+        uR"(|no (?:connection|TLS handshake|response) within \d+ ms|is already in use)"
+        uR"(|No such file or directory|Permission denied|No space left on device|Not a directory)"
+        uR"(|Read-only file system|is not (?:deployed|started|running))"_s);
+
+    QList<std::pair<qsizetype, qsizetype>> parts{
+        {0, errorCategory(error.section(u'\n', 0, 0)).size()}};
+    for (const QRegularExpressionMatch &match : fixed.globalMatch(error))
+        parts.emplace_back(match.capturedStart(), match.capturedLength());
+    return parts;
+}
+
 QString nackCodes(const QString &error)
 {
     constexpr qsizetype maxLength = 20'000;

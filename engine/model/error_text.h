@@ -20,6 +20,11 @@ QString errorReason(const QString &error);
 /// nothing, such as "Transformer error: TypeError". It may be empty. Thread-safe.
 QString errorCategory(const QString &summary);
 
+/// Returns the start and size of the parts of an error or status message that can reveal nothing:
+/// its errorCategory(), status codes, and the fixed phrases of connectors, scripts and the system.
+/// They may overlap. Thread-safe.
+QList<std::pair<qsizetype, qsizetype>> fixedWordingIn(const QString &error);
+
 /// If the stored `error` is a NACK, returns its error codes and the fields that they concern, such
 /// as "204 PID-3". Returns an empty string if these are missing, or say too little to tell causes
 /// apart. Thread-safe.

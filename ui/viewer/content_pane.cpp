@@ -284,12 +284,14 @@ void ContentPane::showResponse(const Response &response)
                                    response.status);
     }
     if (response.error.isEmpty())
-        return m_header->setDetail(hidden(response.statusMessage), response.status);
+        return m_header->setDetail(
+            m_mask ? maskedError(response.statusMessage) : response.statusMessage, response.status);
     // The reason is stated once: by the response itself, in place of an empty one, or in the title.
     constexpr qsizetype searchedBytes = 1 << 16;
     constexpr qsizetype maxReasonLength = 1000;
     const QString reason = errorReason(response.error);
-    const QString shown = hidden(reason).left(maxReasonLength); // A cut name would not be masked.
+    const QString shown = (m_mask ? errorReason(maskedError(errorSummary(response.error))) : reason)
+                              .left(maxReasonLength);
     const bool isEmpty = m_source.content.data.isEmpty();
     if (isEmpty)
         m_source.emptyNotice = shown;

@@ -235,7 +235,9 @@ void MessageDetails::insertWarnings(QTextCursor &cursor, const ConnectorMessage 
         body.setForeground(tokens[resolved ? Token::Text2 : Token::Warning]);
         cursor.insertBlock(QTextBlockFormat());
         cursor.insertText(
-            shownError(m_mask ? m_mask->hidden(warning.text()) : warning.text()) + u' ', body);
+            shownError(m_mask ? m_mask->withoutKnown(maskedWarning(warning)) : warning.text())
+                + u' ',
+            body);
 
         QTextCharFormat code = quiet;
         if (isSignalConnected(QMetaMethod::fromSignal(&MessageDetails::warningMenuRequested))) {
@@ -323,7 +325,7 @@ void MessageDetails::fillErrors()
                 cursor.insertText(label, linkTo(location));
             }
             cursor.insertBlock(QTextBlockFormat());
-            const QString whole = m_mask ? m_mask->hidden(*text) : *text;
+            const QString whole = m_mask ? maskedError(*text) : *text;
             const int start = cursor.position();
             body.setForeground(tokens[Token::Error]);
             cursor.insertText(shownError(whole), body);
@@ -365,8 +367,7 @@ void MessageDetails::fillErrors()
         cursor.insertBlock(gap);
         cursor.insertText(parts.join(u" · "_s), heading);
         cursor.insertBlock(QTextBlockFormat());
-        cursor.insertText(shownError(m_mask ? m_mask->hidden(attempt.reason) : attempt.reason),
-                          quiet);
+        cursor.insertText(shownError(m_mask ? maskedError(attempt.reason) : attempt.reason), quiet);
     }
 
     // Wrapping would move the caret away from the place that it marks in the line above.

@@ -419,7 +419,6 @@ void MessagePanes::updateMask()
             m_mask = mask;
             m_awaitsMask = false;
             showMessage();
-            Q_EMIT maskBuilt();
         });
 }
 

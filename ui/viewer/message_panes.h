@@ -110,8 +110,6 @@ Q_SIGNALS:
     void scriptRequested(millrace::MetaDataId connector, const millrace::SourceLocation &location);
     /// An attachment of message() is needed. Reply with details()->attachments()->showContent().
     void attachmentRequested(millrace::MessageId message, const QString &id);
-    /// Emitted when the patient of the displayed message has become known to patientMask().
-    void maskBuilt();
     /// The user wants to open the message storage settings of the channel of message().
     void storageRequested();
 

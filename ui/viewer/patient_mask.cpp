@@ -57,9 +57,12 @@ std::vector<qsizetype> wrapPositions(const DisplayText &text)
     return positions;
 }
 
-bool isPatientField(const QString &segment, int field)
+using authoring::FieldContent;
+
+bool isHarmless(FieldContent content)
 {
-    return authoring::patientData(segment, field).has_value();
+    return content == FieldContent::Code || content == FieldContent::Label
+        || content == FieldContent::Reference;
 }
 
 // For each character of a content, whether it may be shown.
@@ -121,27 +124,32 @@ void allowJsonMarkup(const QString &text, Harmless &harmless)
     }
 }
 
-// Free text and the parameters of a query can name anybody.
-bool isFreeText(const FieldPath &path, QStringView valueType)
+// Allows the delimiters and the names of segments, if `text` is an X12 interchange.
+void allowX12Markup(const QString &text, Harmless &harmless)
 {
-    static const QStringList coded{u"NM"_s,  u"SN"_s,  u"NA"_s, u"CE"_s,
-                                   u"CWE"_s, u"CNE"_s, u"ID"_s, u"IS"_s};
-    const QString &segment = path.segment;
-    return (segment == u"OBX" && path.field == 5 && !coded.contains(valueType))
-        || ((segment == u"NTE" || segment == u"DSP" || segment == u"QPD") && path.field >= 3)
-        || (segment == u"QRD" && path.field == 8) || segment == u"RDT" || segment == u"ADD";
+    static const QRegularExpression header(
+        uR"(\A\s*ISA([^\w\s])(?:(?:(?!\1).){0,15}\1){15}(\W)([^\w ]))"_s);
+    const QRegularExpressionMatch match = header.match(text);
+    if (!match.hasMatch())
+        return;
+
+    const auto delimiter = [&match](int group) {
+        return QRegularExpression::escape(match.captured(group));
+    };
+    const QRegularExpression markup(uR"((?:\A|%3)\s*[A-Z][A-Z\d]{1,2}%1|%1|%2|%3)"_s.arg(
+        delimiter(1), delimiter(2), delimiter(3)));
+    for (const QRegularExpressionMatch &each : markup.globalMatch(text))
+        allow(harmless, each.capturedStart(), each.capturedEnd());
 }
 
 void allowHl7Fields(const QString &text, const std::vector<FieldRange> &fields, Harmless &harmless)
 {
     const Hl7Names names = Hl7Names::ofMessage(text);
-    QHash<std::pair<QString, int>, bool> isPlain;
-    QStringView valueType;
+    authoring::FieldClassifier classifier(names);
     const FieldPath *last = nullptr;
     for (const FieldRange &range : fields) {
         const FieldPath &path = range.path;
         if (!last || last->segment != path.segment || last->occurrence != path.occurrence) {
-            valueType = {};
             const qsizetype from = std::max(0, range.start - 4);
             const qsizetype name = QStringView(text).mid(from, 4).indexOf(path.segment);
             if (name >= 0
@@ -149,15 +157,9 @@ void allowHl7Fields(const QString &text, const std::vector<FieldRange> &fields, 
                 allow(harmless, from + name, from + name + path.segment.size());
         }
         last = &path;
-        if (path.field == 2)
-            valueType = QStringView(text).sliced(range.start, range.end - range.start);
-        auto known = isPlain.find({path.segment, path.field});
-        if (known == isPlain.end())
-            known = isPlain.insert({path.segment, path.field},
-                                   !names.element(path.segment, path.field).isEmpty()
-                                       && !isPatientField(path.segment, path.field));
+        const QStringView value = QStringView(text).sliced(range.start, range.end - range.start);
         std::fill(harmless.begin() + range.start, harmless.begin() + range.end,
-                  *known && !isFreeText(path, valueType));
+                  isHarmless(classifier.classify(path, value)));
     }
 }
 
@@ -170,6 +172,8 @@ void hideAllButHarmless(QString &text, TextKind kind, const std::vector<FieldRan
         allowXmlMarkup(text, harmless);
     else if (kind == TextKind::Json)
         allowJsonMarkup(text, harmless);
+    else
+        allowX12Markup(text, harmless);
     for (qsizetype at = 0; kind == TextKind::Hl7 && at < text.size(); ++at) // The delimiters.
         harmless[size_t(at)] = text.at(at).unicode() < 0x80 && !text.at(at).isLetterOrNumber();
     if (!fields.empty())
@@ -192,16 +196,54 @@ QString masked(const QString &text)
     return hidden;
 }
 
-QString maskedError(const QString &summary)
+QString maskedError(const QString &error)
 {
-    const QString category = errorCategory(summary);
-    const qsizetype kept = category.isEmpty() ? 0 : category.size() + 1; // With the colon.
-    return summary.left(kept) + masked(summary.mid(kept));
+    QString shown = masked(error);
+    for (const auto &[start, size] : fixedWordingIn(error))
+        std::copy_n(error.begin() + start, size, shown.begin() + start);
+    return shown;
+}
+
+QString maskedWarning(Diagnostic warning)
+{
+    // The warnings of version 1.3 do not say which of their words quote the message.
+    const qsizetype shown = warning.is("unclassified"_code)
+        ? 0
+        : warning.withoutConfidential().arguments.size();
+    for (qsizetype i = shown; i < warning.arguments.size(); ++i)
+        warning.arguments[i] = masked(warning.arguments[i]);
+    return warning.text();
+}
+
+QString maskedField(const QString &name, const QString &value)
+{
+    static const QRegularExpression hl7Name(
+        uR"(^(\w{3})(?:\[[^\]]*\])?-([1-9]\d*)(?:\[[^\]]*\])?(?:\.(\d+))?(?:\.(\d+))?$)"_s);
+    const QRegularExpressionMatch match = hl7Name.match(name);
+    if (!match.hasMatch())
+        return masked(value);
+
+    const auto number = [&match](int group) { return std::max(1, match.captured(group).toInt()); };
+    FieldPath path{match.captured(1), 1, number(2), 1, number(3), number(4)};
+    authoring::FieldClassifier classifier;
+    for (const QString &repetition : value.split(u'~')) {
+        path.component = number(3);
+        for (const QString &component : repetition.split(u'^')) {
+            // A control ID is sometimes made from that of the patient, who is not known here.
+            const FieldContent content = classifier.classify(path, component);
+            const bool isShown = content == FieldContent::Code || content == FieldContent::Label;
+            if (!component.isEmpty() && (!isShown || component.contains(u'&')))
+                return masked(value);
+            ++path.component;
+        }
+        ++path.repetition;
+    }
+    return value;
 }
 
 QString shownReason(const QString &summary)
 {
-    return isMaskOn() ? maskedError(summary) : errorReason(summary);
+    return errorReason(isMaskOn() ? maskedError(errorSummary(summary)) : summary);
 }
 
 PatientMask::PatientMask(const Message &message)
@@ -212,6 +254,8 @@ PatientMask::PatientMask(const Message &message)
             if (*content)
                 learn((*content)->data, (*content)->dataType);
         }
+        if (connector.response)
+            learn(connector.response->message, {});
         if (connector.sent) {
             if (const auto sent = readSentProperties(connector.sent->data)) {
                 learn(sent->payload, {});
@@ -221,8 +265,10 @@ PatientMask::PatientMask(const Message &message)
             }
         }
     }
-    std::sort(m_values.begin(), m_values.end(),
-              [](const QString &a, const QString &b) { return a.size() > b.size(); });
+    m_freeTexts.removeDuplicates();
+    for (QStringList *list : {&m_values, &m_freeTexts})
+        std::sort(list->begin(), list->end(),
+                  [](const QString &a, const QString &b) { return a.size() > b.size(); });
     for (const QString &value : std::as_const(m_values))
         m_utf8 += value.toUtf8();
 }
@@ -235,17 +281,17 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
         return;
 
     QSet<QString> known(m_values.begin(), m_values.end());
-    const Hl7Names names = Hl7Names::ofMessage(QString::fromUtf8(start));
+    authoring::FieldClassifier classifier(Hl7Names::ofMessage(QString::fromUtf8(start)));
     for (const FieldRange &range : authoring::hl7Fields(start, kind)) {
-        if (!isPatientField(range.path.segment, range.path.field))
-            continue;
-        // The later components of an identifier (authority, type) are not specific to the patient.
-        const QString type = names.element(range.path.segment, range.path.field).dataType;
-        if (range.path.component > 1
-            && (type == QLatin1String("CX") || type == QLatin1String("CK")))
-            continue;
         const QByteArray bytes = start.mid(range.start, range.end - range.start);
         const QString written = QString::fromUtf8(bytes);
+        const FieldContent held = classifier.classify(range.path, written);
+        if (held == FieldContent::FreeText && written.size() >= shortestValue)
+            m_freeTexts += written;
+        if (held != FieldContent::Personal && held != FieldContent::PersonalDate)
+            continue;
+        m_knowsPatient |= range.path.segment == u"PID" && written.size() >= shortestValue;
+
         if (!bytes.isValidUtf8() && !known.contains(written)) // Encoding would not restore them.
             m_utf8 += bytes;
         // Senders use '&' between subcomponents even if the header does not declare it. In XML, a
@@ -296,13 +342,20 @@ void PatientMask::hide(DisplayText &text, TextKind kind) const
 
 QString PatientMask::hidden(const QString &text) const
 {
-    if (m_values.isEmpty())
+    if (!m_knowsPatient)
         return maskedError(text);
     // errorSummary() cuts a long reason after a word, which can be in the middle of a value.
     qsizetype cut = 0;
     for (const QString &value : m_values)
         cut = std::max(cut, cutValueLength(text, value));
-    return withoutKnown(text).chopped(cut) + masked(text.last(cut));
+
+    // A free text and a known value can overlap, so each is looked for in the original.
+    QString shown = withoutKnown(text).chopped(cut) + masked(text.last(cut));
+    for (const QString &freeText : m_freeTexts) {
+        for (qsizetype at = 0; (at = text.indexOf(freeText, at)) >= 0; at += freeText.size())
+            shown.replace(at, freeText.size(), masked(freeText));
+    }
+    return shown;
 }
 
 QString PatientMask::withoutKnown(const QString &text) const
@@ -313,14 +366,14 @@ QString PatientMask::withoutKnown(const QString &text) const
     return result;
 }
 
-QByteArray PatientMask::hidden(const QByteArray &content) const
+QByteArray PatientMask::hidden(const QByteArray &content, char replacement) const
 {
     const TextKind kind = authoring::textKindOf(content, {});
     QString bytes = QString::fromLatin1(content.constData(), content.size());
-    hideAllButHarmless(bytes, kind, authoring::hl7Fields(content, kind), u'*');
+    hideAllButHarmless(bytes, kind, authoring::hl7Fields(content, kind), QLatin1Char(replacement));
     QByteArray result = bytes.toLatin1();
     for (const QByteArray &value : m_utf8)
-        result.replace(value, QByteArray(value.size(), '*'));
+        result.replace(value, QByteArray(value.size(), replacement));
     return result;
 }
 

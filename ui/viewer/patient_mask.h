@@ -10,8 +10,8 @@
 
 namespace millrace::ui {
 
-/// Hides patient data on screen. It shows only what it knows to be harmless: the markup of XML and
-/// JSON, and the standard HL7 v2 fields that hold neither an identifier nor free text. Even there,
+/// Hides patient data on screen. It shows only what it knows to be harmless: the markup of XML,
+/// JSON and X12, and the HL7 v2 values that authoring::FieldClassifier takes for codes. Even there,
 /// it hides the values that identify the patient, also in another case or common date format.
 /// Characters are replaced one for one, so offsets stay valid.
 ///
@@ -26,10 +26,10 @@ public:
 
     /// Masks a content, and discards its folded Base64.
     void hide(DisplayText &text, TextKind kind) const;
-    /// Masks a content like hide(), with an asterisk for each byte.
-    QByteArray hidden(const QByteArray &content) const;
-    /// Masks a sentence that may quote the message, such as an error. If no patient is known, all
-    /// of it is hidden, as by maskedError().
+    /// Masks a content like hide(), with `replacement` for each byte.
+    QByteArray hidden(const QByteArray &content, char replacement = '*') const;
+    /// Masks text that the channel has made from the message, such as an address. If no patient is
+    /// known, it is hidden as by maskedError(). Use that for any text that may quote a peer.
     QString hidden(const QString &text) const;
     /// Replaces only the known values by bullets. This is for names, such as the keys of a map.
     QString withoutKnown(const QString &text) const;
@@ -39,15 +39,20 @@ private:
 
     QStringList m_values; ///< Longest first.
     QByteArrayList m_utf8;
+    QStringList m_freeTexts; ///< Longest first.
+    bool m_knowsPatient = false;
 };
 
 /// Returns `text` with everything except whitespace replaced by bullets.
 QString masked(const QString &text);
 
-/// Masks an errorSummary() except for its category, for use where the patient is not known.
-QString maskedError(const QString &summary);
-/// Returns the errorReason() of an errorSummary(), or its maskedError() while Mask is on. UI thread
-/// only.
+/// Masks an error or a status message, except for its fixedWordingIn(). Offsets stay valid.
+QString maskedError(const QString &error);
+/// Returns the text of a warning with its confidential arguments masked.
+QString maskedWarning(Diagnostic warning);
+/// Masks a value that is shown without its message, unless the HL7 v2 field `name` holds a code.
+QString maskedField(const QString &name, const QString &value);
+/// Returns the errorReason() of an errorSummary(), masked while Mask is on. UI thread only.
 QString shownReason(const QString &summary);
 
 } // namespace millrace::ui

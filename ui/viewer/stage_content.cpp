@@ -208,7 +208,7 @@ std::optional<DataTypeConfig> dataTypeOf(const ConnectorMessage &message,
 
 QString StageContent::maskedReason(const PatientMask *mask) const
 {
-    return mask ? reason.chopped(quotedError.size()) + mask->hidden(quotedError) : reason;
+    return mask ? reason.chopped(quotedError.size()) + maskedError(quotedError) : reason;
 }
 
 std::vector<StageKey> stagesFollowing(const Message *message, const ChannelConfig &channel,

@@ -2,6 +2,7 @@
 // Tests the replacement of what identifies a patient.
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/channel_tests/deidentification.h"
+#include "tests/support/marked_message.h"
 #include "tests/support/test_main.h"
 
 #include <QDate>
@@ -87,9 +88,35 @@ private Q_SLOTS:
                      u"%1_%2.hl7"_s.arg(mrn, family.toLower()));
             QVERIFY(result->replaced.contains(u"PID-5"_s));
             QCOMPARE(result->unverified,
-                     (QStringList{u"replies/d1"_s, u"OBX-5"_s, u"ZPI-1"_s, u"(text)"_s,
+                     (QStringList{u"replies/d1"_s, u"OBX-5"_s, u"ZPI-1"_s, u"(text)"_s, u"MSA-3"_s,
                                   u"sourceMap/originalFilename"_s}));
         }
+    }
+
+    void replacesEachPersonalFieldOfTheStandard()
+    {
+        for (const char *version : {"2.3", "2.8"}) {
+            const millrace::test::MarkedMessage marked(version);
+            QVERIFY(marked.personal.size() > 250);
+            const Result<Deidentified> result = deidentify({{.input = marked.content}}, 1);
+            const QString text = QString::fromUtf8(result->draft.test.input);
+            QCOMPARE(marked.survivors(marked.personal, text), QString());
+            QVERIFY(text.contains(marked.freeText.at(u"OBR-13"_s)));
+            QVERIFY(result->unverified.contains(u"OBR-13"_s));
+        }
+    }
+
+    void replacesTheLaterComponentsOfPeople()
+    {
+        const QByteArray input =
+            "MSH|^~\\&|A||||||ORU^R01|1|P|2.8\rPV1|1|I|||||77^Abel^Beth^Cleo^^^MD\r"
+            "NK1|1||||^NET^Internet^dora@eden.test\rOBX|1|XPN|c||Finn^Gail\rOBR"
+            + QByteArray(32, '|') + "1&Hugh&Iris|2^John^Kate\r";
+        const QByteArray output = deidentify({{.input = input}}, 1)->draft.test.input;
+        for (const char *name : {"Abel", "Beth", "Cleo", "dora", "eden", "Finn", "Gail", "Hugh",
+                                 "Iris", "John", "Kate"})
+            QVERIFY2(!output.contains(name), name);
+        QVERIFY(output.contains("^^^MD") && output.contains("^NET^Internet^"));
     }
 
     void hidesHowFarDatesHaveMoved()

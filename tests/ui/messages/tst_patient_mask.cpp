@@ -2,8 +2,10 @@
 // Tests masking of patient identifiers in all pane views.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
+#include "tests/support/marked_message.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
+#include "ui/messages/browser/ticket_report.h"
 #include "ui/viewer/hex_view.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/pane_panels.h"
@@ -39,6 +41,8 @@ private Q_SLOTS:
     void hidesWhatItCannotMask_data();
     void hidesWhatItCannotMask();
     void keepsTheCategoryOfAnError();
+    void hidesEachPersonalFieldAndFreeText();
+    void hidesTheWordsOfAPeer();
     void showsCredentialsOnRequest();
     void masksLargeMessageInBackground();
 };
@@ -120,7 +124,7 @@ void tst_PatientMask::maskCoversTheReason()
     QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient 000123"_s),
              qPrintable(m_panes->pane(5)->notice()));
     toggleMask();
-    QVERIFY2(m_panes->pane(5)->notice().contains(u"Unknown patient \u2022"_s),
+    QVERIFY2(m_panes->pane(5)->notice().contains(masked(u"Unknown patient 000123"_s)),
              qPrintable(m_panes->pane(5)->notice()));
     QVERIFY(!m_panes->pane(5)->notice().contains(u"000123"_s));
 }
@@ -217,6 +221,12 @@ void tst_PatientMask::hidesWhatItCannotMask_data()
     row("short name", header + "PID|1||||Li", header + "PID|1||||**");
     row("free text", header + "NTE|1||Ann\rOBX|1|TX|c||Ann\rOBX|2|NM|c||70",
         header + "NTE|1||***\rOBX|1|TX|c||***\rOBX|2|NM|c||70");
+    row("text for a code", header + "AL1|1||c^Nut|^Ann\rPV1|1|Ann Lee",
+        header + "AL1|1||c^Nut|^***\rPV1|1|*** ***");
+    row("NACK", header + "MSA|AE|7|Ann\rERR||PID^1^3|204^Ann|E",
+        header + "MSA|AE|7|***\rERR||PID^1^3|204^***|E");
+    const QByteArray interchange = "ISA" + QByteArray(16, '|') + ":~";
+    row("X12", interchange + "NM1|IL|LEE:A~", interchange + "NM1|**|***:*~");
     row("custom segment", header + "ZPI|Ann^Lee", header + "ZPI|***^***");
     row("stray line", header + "Ann Lee\rLEE|x", header + "*** ***\r***|*");
 }
@@ -238,6 +248,53 @@ void tst_PatientMask::keepsTheCategoryOfAnError()
     QCOMPARE(maskedError(u"Transformer error: TypeError: Doe"_s),
              u"Transformer error: TypeError: •••"_s);
     QCOMPARE(maskedError(u"Doe error"_s), u"••• •••••"_s);
+}
+
+void tst_PatientMask::hidesEachPersonalFieldAndFreeText()
+{
+    MarkedMessage marked("2.8");
+    Message shown = message();
+    shown.connectorMessages[0].raw->data = marked.content;
+    m_panes->setMessage(shown);
+    toggleMask();
+    QVERIFY(waitForIdle());
+
+    MarkedMessage::Markers hidden = marked.personal;
+    hidden.merge(marked.freeText);
+    const QString pane = shownText(m_panes->pane(1));
+    QVERIFY(pane.contains(u"\nPV1|Xq"_s));
+    QCOMPARE(marked.survivors(hidden, pane), QString());
+    QCOMPARE(marked.survivors(hidden, ticketReport(shown, 0, {}, m_panes->patientMask())),
+             QString());
+
+    QString cells;
+    for (const auto &[field, marker] : hidden)
+        cells += maskedField(field, marker);
+    QCOMPARE(marked.survivors(hidden, cells), QString());
+    QCOMPARE(maskedField(u"OBX-3"_s, u"2345-7^Glucose^LN"_s), u"2345-7^Glucose^LN"_s);
+}
+
+void tst_PatientMask::hidesTheWordsOfAPeer()
+{
+    Message refused = message();
+    ConnectorMessage &row = refused.connectorMessages[2];
+    const QString words = u"MRN belongs to Otherson"_s;
+    row.processingError = row.response->error = u"NACK sent from receiver. (Error)\n"_s + words;
+    row.response->statusMessage = words;
+    row.response->message = "MSH|^~\\&|EHR\rMSA|AE|1|" + words.toUtf8();
+    m_panes->setMessage(refused);
+    toggleMask();
+    const QString shown = ticketReport(refused, 2, {}, m_panes->patientMask())
+        + shownText(m_panes->pane(5)) + m_panes->details()->errors()->toPlainText()
+        + shownReason(row.processingError);
+    QVERIFY2(shown.contains(u"MSA|AE|1|•"_s) && !shown.contains(u"Otherson"_s), qPrintable(shown));
+
+    QCOMPARE(shownReason(u"TCP Sender error: Error connecting to lab:80: Connection refused"_s),
+             u"Connection refused"_s);
+    QCOMPARE(
+        shownReason(
+            u"HTTP Sender error: Received error response from HTTP server: HTTP/1.1 422 Bad: Ann"_s),
+        u"422 •••"_s);
 }
 
 void tst_PatientMask::showsCredentialsOnRequest()

@@ -94,14 +94,6 @@ Hl7Element definitionOf(const QString &path)
     return Hl7Names().element(path.left(3), numbers.value(0).toInt(), numbers.value(1).toInt());
 }
 
-// A value from one of the standard's tables identifies nobody.
-bool isStandardCode(const QString &path, const QString &value)
-{
-    const int table = definitionOf(path).table;
-    return table > 0 && !hl7CodeMeaning(table, value).isEmpty()
-        && !value.contains(QRegularExpression(u"[~^&]"_s));
-}
-
 // The names in XML and JSON can be data, such as a patient's ID.
 QString pathText(const QString &path)
 {
@@ -110,8 +102,7 @@ QString pathText(const QString &path)
 
 QString valueText(const QString &path, const QString &value, bool isMessageType)
 {
-    const bool isHidden = isMaskOn() && !isMessageType && !isStandardCode(path, value);
-    return isHidden ? masked(value) : value.simplified();
+    return (isMaskOn() && !isMessageType ? maskedField(path, value) : value).simplified();
 }
 
 QString changeName(const FieldChange &change)

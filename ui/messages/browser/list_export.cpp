@@ -23,10 +23,8 @@ MessageSummary maskedForExport(MessageSummary message, const MessageCsv &csv)
         if (!value.isNull() && !isShownUnderMask(column))
             value = masked(value.toText());
     }
-    for (qsizetype at = 0; at < message.fields.size(); ++at) {
-        if (!isShownUnderMask(csv.fields.value(at)))
-            message.fields[at] = masked(message.fields[at]);
-    }
+    for (qsizetype at = 0; at < message.fields.size(); ++at)
+        message.fields[at] = maskedField(csv.fields.value(at), message.fields[at]);
 
     const auto maskArguments = [](Diagnostic &warning) {
         for (QString &argument : warning.arguments)

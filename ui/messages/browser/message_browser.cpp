@@ -622,8 +622,6 @@ void MessageBrowser::connectActions()
         m_toFollow = id;
         rowsArrived(); // Its row may be there already.
     });
-    connect(m_panes, &MessagePanes::maskBuilt, m_model,
-            [this] { m_model->setPatientMask(*m_panes->message(), *m_panes->patientMask()); });
     hideWhileMasked(m_filterLine, [this] {
         const MessageFilter filter = m_filterLine->filter();
         return !filter.isValid() || !filter.conditions.contents.empty()

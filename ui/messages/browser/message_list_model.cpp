@@ -20,11 +20,11 @@ namespace millrace::ui {
 namespace {
 
 // A warning can end with the name of a file.
-QString withoutWarnings(QString note, const MessageSummary &message)
+QString withMaskedWarnings(QString note, const MessageSummary &message)
 {
     for (const ConnectorSummary &connector : message.connectors) {
-        for (const QString &warning : textsOf(connector.warnings))
-            note.replace(warning, masked(warning));
+        for (const Diagnostic &warning : connector.warnings)
+            note.replace(warning.text(), maskedWarning(warning));
     }
     return note;
 }
@@ -81,13 +81,6 @@ bool isShownUnderMask(const MetaDataColumn &column)
         || headerVariables.contains(column.mappingName);
 }
 
-bool isShownUnderMask(const QString &field)
-{
-    // A control ID is sometimes made from that of the patient.
-    static const QRegularExpression header(uR"(^(MSH-([3-79]|1[12])|MSA-1)(?!\d))"_s);
-    return header.match(StagedField::parse(field).path).hasMatch();
-}
-
 void MessageListModel::setFieldColumns(const QStringList &fields)
 {
     if (fields == m_fields)
@@ -132,7 +125,7 @@ QString MessageListModel::fieldText(int row, int column) const
         return u"…"_s;
 
     const QString text = known.fieldValues.value(column - firstFieldColumn()).simplified();
-    return m_texts == Texts::Shown || isShownUnderMask(fieldAt(column)) ? text : masked(text);
+    return m_texts == Texts::Shown ? text : maskedField(fieldAt(column), text);
 }
 
 void MessageListModel::setColumns(std::vector<Column> kinds, std::vector<MetaDataColumn> metaData)
@@ -172,13 +165,6 @@ void MessageListModel::setTexts(Texts texts)
     if (!m_rows.empty())
         Q_EMIT dataChanged(index(0, 0), index(int(m_rows.size()) - 1, columnCount() - 1),
                            {Qt::DisplayRole, Qt::EditRole});
-}
-
-void MessageListModel::setPatientMask(const Message &message, const PatientMask &mask)
-{
-    m_maskedMessage = {message.channelId, message.messageId};
-    m_mask = mask;
-    setTexts(m_texts);
 }
 
 void MessageListModel::updateRow(int row, MessageSummary message)
@@ -421,7 +407,7 @@ QStringList MessageListModel::outcomeParts(int row) const
         parts += doubtText(doubtOf(message.connectors, {}));
     const Continuation *next = decidingContinuation(outcome, message.continuations);
     if (next && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
-        parts += isShown ? errorReason(next->place.error) : maskedError(next->place.error);
+        parts += errorReason(isShown ? next->place.error : maskedError(next->place.error));
         parts += continuationText(*next);
         if (outcome >= MessageOutcome::Waiting)
             return parts;
@@ -431,12 +417,9 @@ QStringList MessageListModel::outcomeParts(int row) const
     const QString &error = failed && !failed->error.isEmpty() ? failed->error : message.note;
     if (error.isEmpty())
         return parts << (isShown ? messageNote(message)
-                                 : withoutWarnings(messageNote(message), message));
+                                 : withMaskedWarnings(messageNote(message), message));
 
-    const bool hasMask = std::pair(channelAt(row), message.messageId) == m_maskedMessage;
-    const QString reason = isShown ? errorReason(error)
-        : hasMask                  ? errorReason(m_mask.hidden(error))
-                                   : maskedError(error);
+    const QString reason = errorReason(isShown ? error : maskedError(error));
     if (!failed || failed->metaDataId == sourceMetaDataId)
         return parts << reason;
 
@@ -484,7 +467,7 @@ QVariant MessageListModel::connectorText(const MessageSummary &message,
     }
     case Column::Note:
         return m_texts == Texts::Shown ? connectorNote(connector)
-                                       : withoutWarnings(connectorNote(connector), message);
+                                       : withMaskedWarnings(connectorNote(connector), message);
     case Column::Channel:
     case Column::Field:
     case Column::MetaData:

@@ -77,9 +77,6 @@ public:
     virtual void showWaiting() {}
 
     void setTexts(Texts texts);
-    /// Lets the note of `message` hide only what `mask` knows. Other masked notes show just their
-    /// category.
-    void setPatientMask(const Message &message, const PatientMask &mask);
     /// Sets the texts of the Channel column.
     void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
     const QHash<ChannelId, QString> &channelNames() const { return m_channelNames; }
@@ -182,14 +179,11 @@ private:
     QHash<ChannelId, QString> m_channelNames;
     QHash<ChannelId, MessageQuery> m_searched;
     Texts m_texts = Texts::Shown;
-    std::pair<ChannelId, MessageId> m_maskedMessage;
-    PatientMask m_mask;
 };
 
 /// Returns a destination's name, shortened in the middle if it would leave a reason no room.
 QString nameInNote(const QString &name);
-/// These return whether Mask leaves a column as it is, because it shows the header of a message.
+/// Returns whether Mask leaves a column as it is, because it shows the header of a message.
 bool isShownUnderMask(const MetaDataColumn &column);
-bool isShownUnderMask(const QString &field);
 
 } // namespace millrace::ui

@@ -15,12 +15,11 @@ QByteArray comparedBytes(const Content &content, ContentType type)
     return type == ContentType::Sent ? authoring::sentPayload(content.data) : content.data;
 }
 
-// A difference lacks the context that tells a harmless value from others.
 void hideValues(authoring::ContentDifference &difference, const PatientMask &mask)
 {
     const bool isMove = difference.field.endsWith(u"(order)"); // It has names instead of values.
     const auto hidden = [&](const QString &text) {
-        return isMove ? mask.withoutKnown(text) : masked(text);
+        return mask.withoutKnown(isMove ? text : maskedField(difference.field, text));
     };
     difference = {mask.withoutKnown(difference.field), hidden(difference.before),
                   hidden(difference.after)};

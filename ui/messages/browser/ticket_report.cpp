@@ -57,7 +57,13 @@ private:
         const QString clean = withoutCredentials(text);
         return m_mask ? m_mask->hidden(clean) : clean;
     }
-    QString reason(const QString &summary) const { return errorReason(quoted(summary)); }
+    // Likewise, for a text that may quote the peer.
+    QString answer(const QString &text) const
+    {
+        const QString clean = withoutCredentials(text);
+        return m_mask ? maskedError(clean) : clean;
+    }
+    QString reason(const QString &summary) const { return errorReason(answer(summary)); }
 
     void addFact(const QString &label, const QString &value)
     {
@@ -77,7 +83,7 @@ private:
 
         QString text = withoutCredentials(QString::fromUtf8(*content));
         if (m_mask) // In X12, asterisks would look like empty elements.
-            text = QString::fromUtf8(m_mask->hidden(text.toUtf8())).replace(u'*', u'•');
+            text = QString::fromUtf8(m_mask->hidden(text.toUtf8(), '\x1a')).replace(u'\x1a', u'•');
         text.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
 
         constexpr qsizetype maxLength = 100'000; // More fits into no ticket.
@@ -93,7 +99,7 @@ private:
         addFact(tr("Last attempt"), timeWithOffset(row.sendDate));
         addFact(tr("End of that attempt"), timeWithOffset(row.responseDate));
         if (row.response)
-            addFact(tr("Status message"), quoted(row.response->statusMessage));
+            addFact(tr("Status message"), answer(row.response->statusMessage));
 
         const bool hasLeft = row.sendResult != SendResult::NotSent;
         const QString title = hasLeft ? tr("Sent message") : tr("Message that was not sent");
