@@ -32,7 +32,6 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/folder_workspace.cpp
         cli/commands/history.cpp
         cli/commands/import.cpp
-        cli/commands/index.cpp
         cli/commands/java.cpp
         cli/commands/listing.cpp
         cli/commands/lookup.cpp

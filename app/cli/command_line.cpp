@@ -164,7 +164,6 @@ CommandParser::CommandParser()
     commands::addCertificateCommands(*this);
     commands::addStorageCommands(*this);
     commands::addPrunerCommands(*this);
-    commands::addIndexCommands(*this);
     commands::addBrokerCommands(*this);
     commands::addPublishCommands(*this);
     commands::addAs4Commands(*this);

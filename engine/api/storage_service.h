@@ -9,19 +9,6 @@
 
 namespace millrace {
 
-/// Whether a channel has a search index. See docs/reference/searching.md.
-enum class Indexing { Disabled, Enabled };
-
-/// The state of a channel's search index.
-struct SearchIndexStatus
-{
-    ChannelId channelId;
-    QString channelName;
-    Indexing indexing = Indexing::Disabled;
-    qint64 pendingMessages = 0; ///< About how many are not indexed yet. Searches scan those.
-    bool isEncrypted = false; ///< Whether new messages are encrypted, and so are never indexed.
-};
-
 /// Backs up, restores and checks a workspace, including its messages, and manages its search
 /// indexes. See docs/reference/backup.md.
 ///
@@ -42,14 +29,6 @@ public:
     /// Writes the workspace key to a private file. Fails with Invalid if the file exists, since it
     /// could be the only copy of another key.
     virtual QFuture<Result<void>> exportKey(const QString &path) = 0;
-
-    /// Returns the state of all channels, sorted by name. This call is not logged.
-    virtual QFuture<Result<std::vector<SearchIndexStatus>>> searchIndexes() = 0;
-    /// Creates an index, which is then filled in the background, or deletes it. Fails with
-    /// NotFound, or with Invalid when enabling it for a channel that encrypts what it would cover.
-    virtual QFuture<Result<void>> setIndexing(const ChannelId &id, Indexing indexing) = 0;
-    /// Finishes when the indexes cover all stored messages. This call is not logged.
-    virtual QFuture<Result<void>> updateIndexes() = 0;
 };
 
 } // namespace millrace

@@ -619,15 +619,6 @@ public:
     }
     QFuture<Result<CheckReport>> check() override { return call(__func__); }
     QFuture<Result<void>> exportKey(const QString &path) override { return call(__func__, path); }
-    QFuture<Result<std::vector<SearchIndexStatus>>> searchIndexes() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<void>> setIndexing(const ChannelId &id, Indexing indexing) override
-    {
-        return call(__func__, id, indexing);
-    }
-    QFuture<Result<void>> updateIndexes() override { return call(__func__); }
 };
 
 class RemotePreviewService final : public PreviewService, private Proxy

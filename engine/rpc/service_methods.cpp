@@ -323,9 +323,6 @@ Methods serviceMethods(const EngineServices &services)
     storage.add("restore", &StorageService::restore);
     storage.add("check", &StorageService::check);
     storage.add("exportKey", &StorageService::exportKey);
-    storage.add("searchIndexes", &StorageService::searchIndexes);
-    storage.add("setIndexing", &StorageService::setIndexing);
-    storage.add("updateIndexes", &StorageService::updateIndexes);
 
     const Table preview{methods, services.preview, u"preview."_s};
     preview.add("preview", &PreviewService::preview);

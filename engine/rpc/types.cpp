@@ -248,7 +248,6 @@ ENUM(FolderSide, Workspace, Files);
 ENUM(HistorySubject::Kind, Channel, Library, GlobalScripts);
 ENUM(ImportPart, CodeTemplates, GlobalScripts, ConfigurationMap, Alerts, Settings, Pruner,
      Resources, LookupTables, ScriptPermissions);
-ENUM(Indexing, Disabled, Enabled);
 ENUM(InitialState, Started, Paused, Stopped);
 ENUM(JavaChoice::Reason, None, Setting, Libraries, Class, Driver);
 ENUM(JavaMode, Automatic, BuiltIn, Jvm);
@@ -522,7 +521,6 @@ STRUCT(LogField, key, value, isConfidential);
 STRUCT(LogEntry, number, time, level, logger, thread, text, fields);
 STRUCT(BackupReport, messages, includesKey);
 STRUCT(CheckReport, messages, problemCount, problems);
-STRUCT(SearchIndexStatus, channelId, channelName, indexing, pendingMessages, isEncrypted);
 STRUCT(PreviewOutput, messages, attachments, response, error);
 STRUCT(ScriptPosition, connector, location);
 STRUCT(Breakpoint, position, condition, kind);

@@ -446,7 +446,7 @@ struct Engine::Components
         runner, reader, status,        deployer,    globalMap, connections, store->eventStore(),
         alerts, tracer, reservedFiles, undelivered, inFlight,  attention,   volumeRecorder,
         audit};
-    LocalStorageService storageService{runner, *store, repository, options.dataDir};
+    LocalStorageService storageService{runner, *store, options.dataDir};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit,  repository,
                                  testRepository, previews, *store, store->configuration()};

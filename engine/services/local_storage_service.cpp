@@ -70,48 +70,4 @@ QFuture<Result<void>> LocalStorageService::exportKey(const QString &path)
     return m_runner.runAudited({u"Export key"_s, {{u"path"_s, path}}}, work);
 }
 
-QFuture<Result<std::vector<SearchIndexStatus>>> LocalStorageService::searchIndexes()
-{
-    return m_runner.run([this]() -> Result<std::vector<SearchIndexStatus>> {
-        ASSIGN_OR_RETURN(const auto pending, m_store.searchIndexes());
-        std::vector<SearchIndexStatus> all;
-        for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
-            const auto index = pending.find(channel->id);
-            all.push_back(index == pending.end()
-                              ? SearchIndexStatus{channel->id, channel->name}
-                              : SearchIndexStatus{channel->id, channel->name, Indexing::Enabled,
-                                                  index->second});
-            all.back().isEncrypted = channel->encryption.content
-                || channel->encryption.customMetaData;
-        }
-        std::ranges::sort(all, {},
-                          [](const auto &each) { return each.channelName.toCaseFolded(); });
-        return all;
-    });
-}
-
-QFuture<Result<void>> LocalStorageService::setIndexing(const ChannelId &id, Indexing indexing)
-{
-    const auto work = [this, id, indexing]() -> Result<void> {
-        ASSIGN_OR_RETURN(const ChannelConfig channel, m_channels.config(id));
-        if (indexing == Indexing::Disabled)
-            return m_store.disableSearchIndex(id);
-        if (channel.encryption.content || channel.encryption.customMetaData) {
-            return Error{ErrorCode::Invalid,
-                         u"Channel \"%1\" encrypts its messages or custom metadata, and "
-                         "encrypted messages are never indexed"_s.arg(channel.name)};
-        }
-        return m_store.enableSearchIndex(id);
-    };
-    const QString name = indexing == Indexing::Enabled ? u"Enable search index"_s
-                                                       : u"Disable search index"_s;
-    return m_runner.change(id, {name, {{u"channelId"_s, id}}}, work);
-}
-
-QFuture<Result<void>> LocalStorageService::updateIndexes()
-{
-    return m_runner.runCancelable(
-        {}, [this](const std::stop_token &stop) { return m_store.updateSearchIndexes(stop); });
-}
-
 } // namespace millrace

@@ -5,7 +5,6 @@
 
 namespace millrace {
 
-class ChannelRepository;
 class RequestRunner;
 class SqlMessageStore;
 
@@ -15,24 +14,19 @@ class SqlMessageStore;
 class LocalStorageService final : public StorageService
 {
 public:
-    /// `runner`, `store` and `channels` must outlive this object.
-    LocalStorageService(RequestRunner &runner, SqlMessageStore &store,
-                        const ChannelRepository &channels, QString dataDir)
-        : m_runner(runner), m_store(store), m_channels(channels), m_dataDir(std::move(dataDir))
+    /// `runner` and `store` must outlive this object.
+    LocalStorageService(RequestRunner &runner, SqlMessageStore &store, QString dataDir)
+        : m_runner(runner), m_store(store), m_dataDir(std::move(dataDir))
     {}
 
     QFuture<Result<BackupReport>> backUp(const QString &folder) override;
     QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override;
     QFuture<Result<CheckReport>> check() override;
     QFuture<Result<void>> exportKey(const QString &path) override;
-    QFuture<Result<std::vector<SearchIndexStatus>>> searchIndexes() override;
-    QFuture<Result<void>> setIndexing(const ChannelId &id, Indexing indexing) override;
-    QFuture<Result<void>> updateIndexes() override;
 
 private:
     RequestRunner &m_runner;
     SqlMessageStore &m_store;
-    const ChannelRepository &m_channels;
     const QString m_dataDir;
 };
 

@@ -48,9 +48,9 @@ millrace_add_module(millrace_store
         search/search_index.cpp
         search/search_indexer.cpp
         search/search_queries.cpp
-        search/search_terms.cpp
         search/searchable_content.cpp
         search/shown_text.cpp
+        search/word_list.cpp
         spool/spool.cpp
         spool/spool_copy.cpp
         spool/spooled_attachments.cpp

@@ -105,12 +105,9 @@ Result<std::shared_ptr<const ChannelTables>> ChannelTables::load(SqlConnection &
                                                                  const ChannelId &channelId,
                                                                  const ContentCodec &codec)
 {
-    const Result<std::vector<MetaDataColumn>> columns = Schema::metaDataColumns(connection, local);
-    const auto isIndexed = columns ? SearchIndex::isEnabled(connection, local) : columns.error();
-    if (!isIndexed)
-        return isIndexed.error();
+    ASSIGN_OR_RETURN(const auto columns, Schema::metaDataColumns(connection, local));
     return std::make_shared<const ChannelTables>(
-        ChannelTables{local, *columns, serverId, channelId, codec, *isIndexed});
+        ChannelTables{local, columns, serverId, channelId, codec});
 }
 
 Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec)
@@ -166,22 +163,22 @@ Result<void> BatchApplier::apply(WriteBatch &batch)
 
     if (!rows.empty())
         RETURN_IF_ERROR(storeContents(rows));
-    return m_tables->isIndexed ? markPending(batch) : Result<void>();
+    return invalidateWordLists(batch);
 }
 
-Result<void> BatchApplier::markPending(const WriteBatch &batch)
+Result<void> BatchApplier::invalidateWordLists(const WriteBatch &batch)
 {
     std::set<SearchIndex::Block> blocks;
     for (const WriteBatch::Operation &operation : batch.operations()) {
         std::visit(
             [&blocks]<typename Operation>(const Operation &each) {
                 if constexpr (changesSearchedValues<Operation>)
-                    blocks.insert(each.messageId / SearchIndex::blockMessages);
+                    blocks.insert(each.messageId / wordListMessages);
             },
             operation);
     }
     for (const SearchIndex::Block block : blocks) {
-        ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::MarkPending));
+        ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::DeleteWordList));
         sql->bind(1, block);
         RETURN_IF_ERROR(sql->post());
     }
@@ -746,7 +743,7 @@ QByteArray BatchApplier::templateText(Sql which) const
         return "DELETE FROM batch_position WHERE channel_id = ?1 AND input_id = ?2";
     case Sql::AddStatistics: return Totals::changeSql(m_connection, m_local);
     case Sql::StoreNextId: return "UPDATE d_msq@ SET id = ?1 WHERE id < ?1";
-    case Sql::MarkPending: return SearchIndex::markingSql(m_local);
+    case Sql::DeleteWordList: return SearchIndex::invalidationSql(m_local);
     case Sql::StoreMetaData:
     case Sql::Count: break;
     }

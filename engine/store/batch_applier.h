@@ -29,7 +29,6 @@ struct ChannelTables
     QByteArray serverId;
     ChannelId channelId;
     ContentCodec codec;
-    bool isIndexed = false; ///< It has a SearchIndex.
 };
 
 /// Replaces the batch's content with its stored form, unless that has been done already. Fails like
@@ -85,7 +84,7 @@ private:
         RemoveBatchPosition,
         AddStatistics,
         StoreNextId,
-        MarkPending,
+        DeleteWordList,
         Count
     };
 
@@ -114,7 +113,7 @@ private:
     Result<void> storeContents(std::span<const WriteBatch::StoreContent *const> rows);
     Result<void> expandDeltas(MessageId messageId);
     Result<void> storeNextId(MessageId next);
-    Result<void> markPending(const WriteBatch &batch);
+    Result<void> invalidateWordLists(const WriteBatch &batch);
     Result<void> lockBefore(WriteBatch::RemovalCondition when, MessageId messageId);
 
     Result<SqlStatement *> statement(Sql which);

@@ -104,6 +104,11 @@ RowIdentity RowIdentity::attachment(const ChannelId &channel, MessageId message,
     return RowIdentity('A', {channel, id, type}, {message, segment, segmentCount});
 }
 
+RowIdentity RowIdentity::wordList(const ChannelId &channel, qint64 block)
+{
+    return RowIdentity('W', {channel}, {block});
+}
+
 RowIdentity RowIdentity::channelDefinition(const ChannelId &channel)
 {
     return RowIdentity('D', {channel}, {});

@@ -24,6 +24,7 @@ public:
     /// `segment` counts from 1. Including `segmentCount` detects a missing last segment.
     static RowIdentity attachment(const ChannelId &channel, MessageId message, const QString &id,
                                   const QString &type, qint64 segment, qint64 segmentCount);
+    static RowIdentity wordList(const ChannelId &channel, qint64 block);
     static RowIdentity channelDefinition(const ChannelId &channel);
     static RowIdentity setting(const QString &category, const QString &name);
     /// A part of a message in the broker. `segment` counts from 0.

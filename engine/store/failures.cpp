@@ -86,7 +86,7 @@ Result<std::vector<MessageId>> resolveInChannel(const ChannelRows &channel,
             RETURN_IF_ERROR(storeResolutionNote(channel, id, *note));
     }
 
-    RETURN_IF_ERROR(SearchIndex::markPending(connection, channel.local, affected));
+    RETURN_IF_ERROR(SearchIndex::invalidate(connection, channel.local, affected));
     return affected;
 }
 

@@ -130,7 +130,7 @@ Result<RemovedSlice> removeSlice(const ChannelRows &channel, const MessageRemova
         if (qstrcmp(step.table, "d_mc") == 0)
             slice.counts.contents = deleted;
     }
-    RETURN_IF_ERROR(SearchIndex::markPending(connection, local, removable));
+    RETURN_IF_ERROR(SearchIndex::invalidate(connection, local, removable));
     const Result<void> committed = transaction.commit();
     return committed ? Result<RemovedSlice>(std::move(slice))
                      : Result<RemovedSlice>(committed.error());

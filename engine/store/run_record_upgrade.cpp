@@ -6,7 +6,6 @@
 #include "engine/store/load_queries.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
-#include "engine/store/search/search_index.h"
 
 namespace millrace {
 
@@ -188,12 +187,6 @@ Result<void> convertToVersion13(SqlConnection &connection, const ContentCodec &c
         RETURN_IF_ERROR(restoreStartsOfRuns(channel));
     }
 
-    // Searches now decode more of Sent content and responses, so the indexes are built again.
-    ASSIGN_OR_RETURN(const auto indexed, SearchIndex::enabledChannels(connection));
-    for (const auto &[id, local] : indexed) {
-        RETURN_IF_ERROR(SearchIndex::disable(connection, local));
-        RETURN_IF_ERROR(SearchIndex::enable(connection, local));
-    }
     return connection.execute("UPDATE schema_version SET version = 13");
 }
 

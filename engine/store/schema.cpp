@@ -114,6 +114,16 @@ CREATE INDEX IF NOT EXISTS d_mc@_trouble ON d_mc@ (content_type, message_id)
 CREATE INDEX IF NOT EXISTS d_mm@_error ON d_mm@ (message_id, id, error_code) WHERE error_code <> 0;
 )sql";
 
+// Added in version 15. It is not one of channelTables, so a copy row by row leaves it empty.
+constexpr const char *wordListTable = R"sql(
+CREATE TABLE IF NOT EXISTS d_mw@ (block KEY PRIMARY KEY, content BYTES);
+)sql";
+constexpr const char *formerSearchIndex = R"sql(
+DROP TABLE IF EXISTS d_mxp@;
+DROP TABLE IF EXISTS d_mx@;
+DROP TABLE IF EXISTS d_mxf@;
+)sql";
+
 constexpr const char *workspaceTables = R"sql(
 CREATE TABLE schema_version (version INT NOT NULL, key_id TEXT);
 CREATE TABLE d_channels (local_channel_id KEY PRIMARY KEY, channel_id VARCHAR(36) NOT NULL UNIQUE);
@@ -178,7 +188,6 @@ constexpr const char *version6Tables = R"sql(
 CREATE TABLE IF NOT EXISTS journal_position (position BIGINT NOT NULL);
 INSERT INTO journal_position (position) SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM journal_position);
 CREATE TABLE IF NOT EXISTS journal_rejected (id KEY PRIMARY KEY, local_channel_id BIGINT NOT NULL, content BYTES NOT NULL);
-CREATE TABLE IF NOT EXISTS indexed_channels (local_channel_id KEY PRIMARY KEY);
 )sql";
 
 // Version 10 has replaced this with path_entry.
@@ -386,15 +395,6 @@ QByteArray renameColumnSql(LocalChannelId local, const QString &from, const QStr
         + " TO " + quoted(to) + ";";
 }
 
-Result<void> rebuildSearchIndex(SqlConnection &connection, LocalChannelId local)
-{
-    const Result<bool> isIndexed = SearchIndex::isEnabled(connection, local);
-    if (!isIndexed || !*isIndexed)
-        return isIndexed ? Result<void>() : isIndexed.error();
-    const Result<void> disabled = SearchIndex::disable(connection, local);
-    return disabled ? SearchIndex::enable(connection, local) : disabled;
-}
-
 Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const SqlDialect &dialect)
 {
     std::set<QString> seen;
@@ -513,7 +513,6 @@ Result<void> alterToVersion7(SqlConnection &connection)
                                    .append(originalIndex)
                                    .replace('@', QByteArray::number(local))));
         RETURN_IF_ERROR(resolveEarlierRepairs(connection, local));
-        RETURN_IF_ERROR(rebuildSearchIndex(connection, local)); // It gains the short words.
     }
     return connection.execute(withTypes(version7Tables, connection.dialect())
                               + "UPDATE schema_version SET version = 7;");
@@ -538,7 +537,6 @@ Result<void> alterToVersion10(SqlConnection &connection)
         sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
                    .append(failureIndex)
                    .replace('@', QByteArray::number(local));
-        RETURN_IF_ERROR(rebuildSearchIndex(connection, local)); // It gains the elements of DICOM.
     }
     RETURN_IF_ERROR(connection.execute(sql + "UPDATE schema_version SET version = 10;"));
     return convertEarlierPaths(connection);
@@ -578,6 +576,28 @@ Result<void> alterToVersion14(SqlConnection &connection)
                    .replace('@', QByteArray::number(local));
     }
     return connection.execute(sql + "UPDATE schema_version SET version = 14;");
+}
+
+Result<void> alterToVersion15(SqlConnection &connection)
+{
+    QByteArray sql = "DROP TABLE IF EXISTS indexed_channels;";
+    ASSIGN_OR_RETURN(
+        QSqlQuery channels,
+        connection.query(
+            u"SELECT local_channel_id FROM d_channels UNION SELECT local_channel_id FROM removed_channels"_s));
+    while (channels.next()) {
+        sql += withTypes(wordListTable, connection.dialect())
+                   .append(formerSearchIndex)
+                   .replace('@', QByteArray::number(channels.value(0).toLongLong()));
+    }
+    channels.finish();
+    return connection.execute(sql + "UPDATE schema_version SET version = 15;");
+}
+
+Result<void> createIndexedChannelsTable(SqlConnection &connection)
+{
+    return connection.execute(withTypes(
+        "CREATE TABLE indexed_channels (local_channel_id KEY PRIMARY KEY)", connection.dialect()));
 }
 
 Result<void> createFailedTransferTable(SqlConnection &connection)
@@ -666,8 +686,9 @@ Result<LocalChannelId> createChannelTables(SqlConnection &connection, const Chan
         if (tables == 1)
             return local;
     }
-    QByteArray sql = withTypes(channelTables, connection.dialect()) + originIndex + originalIndex
-        + repairIndex + failureIndex + importIndex + queuePlaceIndex + troubleIndexes
+    QByteArray sql = withTypes(channelTables, connection.dialect())
+        + withTypes(wordListTable, connection.dialect()) + originIndex + originalIndex + repairIndex
+        + failureIndex + importIndex + queuePlaceIndex + troubleIndexes
         + onlyOnPostgres(channelIdentities, connection);
     const QString &disableCompression = connection.dialect().disableCompression;
     if (!existing.has_value() && !disableCompression.isEmpty()) {
@@ -693,7 +714,6 @@ Result<void> removeChannelNumber(SqlConnection &connection, const ChannelId &cha
     ASSIGN_OR_RETURN(const auto local, localChannelId(connection, channelId));
     if (!local.has_value())
         return {};
-    RETURN_IF_ERROR(SearchIndex::disable(connection, *local));
     const QByteArray number = QByteArray::number(*local);
     return connection.execute(
         QByteArray("INSERT INTO removed_channels VALUES (@);"
@@ -712,18 +732,11 @@ Result<LocalChannelId> recreateChannelTables(SqlConnection &connection, const Ch
         return Error{ErrorCode::NotFound, u"channel %1 has no tables"_s.arg(channelId)};
 
     ASSIGN_OR_RETURN(const std::vector<MetaDataColumn> columns, metaDataColumns(connection, *old));
-    ASSIGN_OR_RETURN(const bool isIndexed, SearchIndex::isEnabled(connection, *old));
     RETURN_IF_ERROR(removeChannelNumber(connection, channelId));
     const Result<LocalChannelId> renewed = createChannelTables(connection, channelId);
     if (!renewed)
         return renewed.error();
     RETURN_IF_ERROR(reconcileMetaDataColumns(connection, *renewed, columns));
-    Result<void> indexed = isIndexed ? SearchIndex::createTables(connection, *renewed)
-                                     : Result<void>();
-    if (isIndexed && indexed)
-        indexed = SearchIndex::enable(connection, *renewed);
-    if (!indexed)
-        return indexed.error();
 
     const QByteArray number = QByteArray::number(*renewed);
     const Result<void> copied = connection.execute(
@@ -746,13 +759,15 @@ Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
     if (!oldest)
         return oldest.error();
 
+    // The word lists go first. Version 1, whose upgrade calls this, has none.
     const QByteArray number = QByteArray::number(**local);
-    QByteArray sql;
+    QByteArray sql = "DROP TABLE IF EXISTS d_mw" + number + ";";
     if (oldest->has_value()) {
         const QByteArray upTo = number + " WHERE message_id < "
             + QByteArray::number(**oldest + messagesPerSlice) + ";";
         for (const char *table : {"d_mc", "d_mcm", "d_mm", "d_ma"})
             sql += "DELETE FROM " + QByteArray(table) + upTo;
+
         sql += "DELETE FROM d_m" + QByteArray(upTo).replace("message_id", "id");
     } else { // Lock the tables in the same order as readers, to avoid a deadlock.
         for (const char *table : {"d_m", "d_mcm", "d_mm", "d_mc", "d_ma", "d_ms", "d_msq"})
@@ -761,13 +776,7 @@ Result<bool> freeRemovedSlice(SqlConnection &connection, int messagesPerSlice)
     }
     SqlTransaction transaction(connection);
     RETURN_IF_ERROR(transaction.begin());
-    // The indexer, too, locks its tables before those of the messages.
-    const Result<bool> hasIndexLeft = oldest->has_value()
-        ? false
-        : SearchIndex::freeSlice(connection, **local, messagesPerSlice);
-    if (!hasIndexLeft)
-        return hasIndexLeft;
-    RETURN_IF_ERROR(*hasIndexLeft ? Result<void>() : connection.execute(sql));
+    RETURN_IF_ERROR(connection.execute(sql));
     const Result<void> committed = transaction.commit();
     return committed ? Result<bool>(true) : Result<bool>(committed.error());
 }
@@ -805,8 +814,8 @@ Result<void> reconcileMetaDataColumns(SqlConnection &connection, LocalChannelId 
         }
     }
     const Result<void> altered = sql.isEmpty() ? Result<void>() : connection.execute(sql);
-    // Messages that were indexed in the meantime lack the terms of the restored values.
-    return altered && restoresValues ? rebuildSearchIndex(connection, local) : altered;
+    // Lists that were made in the meantime lack the words of the restored values.
+    return altered && restoresValues ? SearchIndex::clear(connection, local) : altered;
 }
 
 Result<void> copyMetaDataColumns(SqlConnection &source, SqlConnection &target, LocalChannelId local)

@@ -14,7 +14,7 @@
 /// - d_maN: attachments
 /// - d_msN: statistics; a null metadata_id marks the channel totals
 /// - d_msqN: the next message ID
-/// - d_mxN, d_mxfN, d_mxpN: the optional SearchIndex
+/// - d_mwN: the word lists of the SearchIndex
 ///
 /// Times are milliseconds since the Unix epoch. Call these functions on the connection's thread.
 /// They can all fail with Io, Busy or Corrupt.
@@ -34,7 +34,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 14;
+inline constexpr int currentVersion = 15;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -65,6 +65,10 @@ Result<void> alterToVersion11(SqlConnection &connection);
 Result<void> alterToVersion12(SqlConnection &connection);
 /// Changes the tables of version 13 into those of version 14.
 Result<void> alterToVersion14(SqlConnection &connection);
+/// Replaces the optional search index of version 14 with empty tables for word lists.
+Result<void> alterToVersion15(SqlConnection &connection);
+/// Creates the empty list of search indexes that versions 6 to 14 expect.
+Result<void> createIndexedChannelsTable(SqlConnection &connection);
 /// Creates the table that versions 7 to 9 had in place of path_entry, so that it can be copied.
 Result<void> createFailedTransferTable(SqlConnection &connection);
 /// Fills path_entry and channel_route from that table, which it drops, and from the messages.

@@ -20,7 +20,6 @@
 #include "engine/store/message_paths.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/schema.h"
-#include "engine/store/search/search_index.h"
 #include "engine/store/search/search_indexer.h"
 #include "engine/store/spool/spooled_attachments.h"
 #include "engine/store/sql_message_reader.h"
@@ -174,18 +173,6 @@ Result<void> inTransaction(SqlConnection &connection, const Change &change)
     return state ? transaction.commit() : state;
 }
 
-enum class Marking { Off, On };
-
-// Sets whether the batches of an open channel mark their changes for the SearchIndex.
-void setMarking(OpenChannel *channel, Marking marking)
-{
-    if (!channel || !channel->tables)
-        return;
-    ChannelTables tables = *channel->tables;
-    tables.isIndexed = marking == Marking::On;
-    channel->tables = std::make_shared<const ChannelTables>(std::move(tables));
-}
-
 void takeFromQueue(ChannelStatistics &statistics, MetaDataId connector, qint64 count)
 {
     for (ConnectorStatistics *row : {&statistics.connectors[connector], &statistics.channel}) {
@@ -336,12 +323,7 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         store->m_journal = std::make_unique<Journal>(options.database, position, *store->m_writers,
                                                      options.journalAfterMessages,
                                                      std::move(server));
-        (void)store->m_writers->read([&store](SqlConnection &connection) {
-            const auto indexed = SearchIndex::enabledChannels(connection);
-            if (!indexed || !indexed->empty()) // The indexer reports an error.
-                store->m_indexer->start();
-            return Result<void>();
-        });
+        store->m_indexer->start();
     }
     if (inspected.hasLostLog) {
         reportLogProblem(*store, u"Write-ahead log missing"_s, EventLevel::Warning,
@@ -412,6 +394,7 @@ Result<void> SqlMessageStore::checkJournalAndSpool()
 
 Result<void> SqlMessageStore::changeChannel(const ChannelId &channelId, const SqlTask &task)
 {
+    m_indexer->noteChange();
     return m_writers->write([&](SqlConnection &connection) {
         if (!m_journal)
             return task(connection);
@@ -611,88 +594,10 @@ Result<void> SqlMessageStore::markPossiblySent(const ChannelId &channelId, MetaD
     });
 }
 
-// The outcome of a failed commit can be unknown. So batches begin to mark their changes before the
-// index is enabled, and stop only after it has been disabled.
-Result<void> SqlMessageStore::enableSearchIndex(const ChannelId &channelId)
+Result<void> SqlMessageStore::updateWordLists()
 {
-    const std::unique_lock turn = m_indexer->takeTurn();
-    m_indexer->start();
-    const auto indexes = searchIndexes();
-    if (!indexes || indexes->contains(channelId))
-        return indexes ? Result<void>() : indexes.error();
-    if (const Result<void> removed = removeSearchIndex(channelId); !removed) // Left by a crash.
-        return removed;
-
-    return changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
-        LocalChannelId local = 0;
-        const Result<void> created = inTransaction(connection, [&]() -> Result<void> {
-            const Result<LocalChannelId> number = Schema::createChannelTables(connection,
-                                                                              channelId);
-            local = number ? *number : 0;
-            return number ? SearchIndex::createTables(connection, local) : number.error();
-        });
-        if (!created)
-            return created;
-        setMarking(openedChannel(channelId).get(), Marking::On);
-        return inTransaction(connection, [&] { return SearchIndex::enable(connection, local); });
-    });
-}
-
-Result<void> SqlMessageStore::disableSearchIndex(const ChannelId &channelId)
-{
-    const std::unique_lock turn = m_indexer->takeTurn();
-    return removeSearchIndex(channelId);
-}
-
-Result<void> SqlMessageStore::removeSearchIndex(const ChannelId &channelId)
-{
-    size_t rowsPerSlice = 500;
-    Result<void> state;
-    for (bool hasMore = true; state && hasMore;) {
-        state = changeChannel(channelId, [&](SqlConnection &connection) -> Result<void> {
-            hasMore = false;
-            const auto local = Schema::localChannelId(connection, channelId);
-            if (!local || !*local)
-                return local ? Result<void>() : local.error();
-            return removeWhatFits(connection, rowsPerSlice, [&](size_t rows) -> Result<void> {
-                RETURN_IF_ERROR(SearchIndex::disable(connection, **local));
-                setMarking(openedChannel(channelId).get(), Marking::Off);
-                return inTransaction(connection, [&]() -> Result<void> {
-                    const Result<bool> more = SearchIndex::freeSlice(connection, **local,
-                                                                     int(rows));
-                    hasMore = more && *more;
-                    return more ? Result<void>() : more.error();
-                });
-            });
-        });
-    }
-    return state;
-}
-
-// Uses a connection of its own, because counting can take long enough to delay messages.
-Result<std::map<ChannelId, qint64>> SqlMessageStore::searchIndexes() const
-{
-    ASSIGN_OR_RETURN(const auto opened,
-                     SqlConnection::open(m_options.database, DatabaseAccess::ReadOnly));
-    SqlConnection &connection = *opened;
-    SqlTransaction snapshot(connection);
-    const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read);
-    const auto channels = begun ? SearchIndex::enabledChannels(connection) : begun.error();
-    if (!channels)
-        return channels.error();
-    std::map<ChannelId, qint64> pending;
-    for (const auto &[id, local] : *channels) {
-        ASSIGN_OR_RETURN(const auto blocks,
-                         SearchIndex::pendingBlocks({connection, m_codec, id, local, {}}));
-        pending[id] = blocks * SearchIndex::blockMessages;
-    }
-    return pending;
-}
-
-Result<void> SqlMessageStore::updateSearchIndexes(const std::stop_token &stop)
-{
-    const Result<void> applied = applyJournal();
-    return applied ? m_indexer->update(stop) : applied;
+    RETURN_IF_ERROR(applyJournal());
+    return m_indexer->update();
 }
 
 Result<qint64> SqlMessageStore::reclaimSpace()
@@ -729,6 +634,8 @@ CommitTicket SqlMessageStore::submit(WriteBatch batch, Durability durability)
         return CommitTicket(notOpen(batch.channelId()));
     if (countAtOnce(*channel, batch))
         return CommitTicket(Result<void>());
+
+    m_indexer->noteChange();
 
     // The submitting threads share this work. After a failure, the applier reports the error.
     (void)encodeContents(batch, m_codec);

@@ -84,13 +84,8 @@ public:
     /// have left for new ones. For SQLite only.
     Result<qint64> reclaimSpace();
 
-    /// Creates a channel's SearchIndex, which is then filled in the background, or drops it.
-    Result<void> enableSearchIndex(const ChannelId &channelId);
-    Result<void> disableSearchIndex(const ChannelId &channelId);
-    /// Returns the channels that have an index, with about how many messages it does not cover yet.
-    Result<std::map<ChannelId, qint64>> searchIndexes() const;
-    /// Blocks until the indexes cover all committed messages, or `stop` is requested.
-    Result<void> updateSearchIndexes(const std::stop_token &stop = {});
+    /// Makes the missing word lists now, instead of in the background.
+    Result<void> updateWordLists();
 
     Result<void> openChannel(const ChannelId &channelId,
                              const std::vector<MetaDataColumn> &columns) override;
@@ -114,7 +109,6 @@ private:
     // Runs a task that changes rows or tables of a channel, after applying the journal.
     Result<void> changeChannel(const ChannelId &channelId,
                                const std::function<Result<void>(SqlConnection &)> &task);
-    Result<void> removeSearchIndex(const ChannelId &channelId);
     // Changes the in-memory counters of a channel, open or not. Call it only from a task.
     void changeStatistics(const ChannelId &channelId,
                           const std::function<void(ChannelStatistics &)> &change);

@@ -193,6 +193,8 @@ Result<void> upgradeDatabase(SqlConnection &connection, int version, const Conte
         state = convertToVersion13(connection, codec);
     if (state && version >= 1 && version <= 13)
         state = Schema::alterToVersion14(connection);
+    if (state && version >= 1 && version <= 14)
+        state = Schema::alterToVersion15(connection);
     if (state)
         state = transaction.commit();
     if (state && version == 1) { // Discard the old, unencrypted rows.

@@ -104,7 +104,7 @@ Result<std::set<MessageId>> writeChangedWarnings(const ChannelRows &channel,
 
     const std::vector<MessageId> ids(changed.begin(), changed.end());
     if (!ids.empty())
-        RETURN_IF_ERROR(SearchIndex::markPending(channel.connection, channel.local, ids));
+        RETURN_IF_ERROR(SearchIndex::invalidate(channel.connection, channel.local, ids));
     return changed;
 }
 

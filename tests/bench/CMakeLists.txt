@@ -11,7 +11,6 @@ millrace_add_test_tool(bench_large_store HOT DEPENDS millrace_store SOURCES benc
 millrace_add_test_tool(bench_mapping HOT
     DEPENDS millrace_authoring millrace_channel millrace_script millrace_datatype
     SOURCES bench_mapping.cpp)
-millrace_add_test_tool(bench_search_index HOT DEPENDS millrace_store SOURCES bench_search_index.cpp)
 millrace_add_test_tool(bench_store HOT DEPENDS millrace_store SOURCES bench_store.cpp)
 millrace_add_test_tool(bench_transformers HOT
     DEPENDS millrace_script millrace_datatype

@@ -844,13 +844,7 @@ void benchAllChannels(StallMeter &meter, const QString &folder)
         settle(200);
         meter.setPhase({});
     };
-    const std::vector<SearchIndexStatus> indexes = awaited(engine->storage().searchIndexes());
-    if (indexes.front().indexing == Indexing::Disabled) {
-        search(u"nobody"_s);
-        for (const SearchIndexStatus &index : indexes)
-            (void)engine->storage().setIndexing(index.channelId, Indexing::Enabled).result();
-    }
-    (void)engine->storage().updateIndexes().result();
+    search(u"nobody"_s);
     for (const MessageId id : {1234, 5678, 9012, 345, 6789}) {
         search(u"PID-3.1=%1"_s.arg(100'000 + id));
         search(QString::number(100'000 + id));

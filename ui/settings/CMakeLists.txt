@@ -18,7 +18,6 @@ millrace_add_module(millrace_ui_settings AUTOMOC COLD
         editor_settings_form.cpp
         resource_dialog.cpp
         resources_page.cpp
-        search_index_panel.cpp
         settings_page.cpp
         storage_panel.cpp
         warning_levels_list.cpp

@@ -11,7 +11,6 @@
 #include "ui/forms/metadata_columns.h"
 #include "ui/review/file_differences.h"
 #include "ui/settings/editor_settings_form.h"
-#include "ui/settings/search_index_panel.h"
 #include "ui/settings/storage_panel.h"
 #include "ui/settings/warning_levels_list.h"
 #include "ui/theme/fonts.h"
@@ -155,10 +154,6 @@ SettingsPage::SettingsPage(MessageService &messageService,
     addSection(sections, tr("Changes apply at once, to all workspaces."))
         ->addWidget(new EditorSettingsForm(this));
     makePrunerSection(sections);
-    addSection(sections,
-               tr("An index finds a text or a custom metadata value quickly among millions of "
-                  "messages. It needs disk space and processor time. Changes apply at once."))
-        ->addWidget(new SearchIndexPanel(storageService, this));
     makeEmailSection(sections);
     makeBackupSection(sections, storageService);
     m_currentSection = m_sections.front()->objectName();
@@ -321,7 +316,6 @@ std::vector<SettingsPage::Section> SettingsPage::sections()
             {u"section.scripts"_s, tr("Scripts")},
             {u"section.scriptEditor"_s, tr("Script editor")},
             {u"section.dataPruner"_s, tr("Data Pruner")},
-            {u"section.searchIndex"_s, tr("Search index")},
             {u"section.email"_s, tr("Email")},
             {u"section.backup"_s, tr("Backup")},
             {u"section.export"_s, tr("Export")}};

@@ -122,7 +122,6 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
                                   context.channels, location.subject, parent);
-    page->browser()->setStorageService(context.services.storage);
     page->browser()->setSearchKey(context.services.recoveryKey);
     page->browser()->messageActions()->setUnsavedWork(
         {context.hasUnsavedEdits, context.saveAndDeploy});

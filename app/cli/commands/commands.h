@@ -31,7 +31,6 @@ void addJavaCommands(CommandList &list);
 void addCertificateCommands(CommandList &list);
 void addStorageCommands(CommandList &list);
 void addPrunerCommands(CommandList &list);
-void addIndexCommands(CommandList &list);
 void addBrokerCommands(CommandList &list);
 void addPublishCommands(CommandList &list);
 void addAs4Commands(CommandList &list);

@@ -117,9 +117,6 @@ const std::vector<CommandTables> &commandTables()
             {"QUEUED", "queued", Number}, {"PULLED", "pulled", Number}, {"NOTE", "note"}}}}},
         {"resources", "", {{{
             {"NAME", "name"}, {"DIRECTORY", "directory"}, {"LIBRARIES", "libraries"}}}}},
-        {"index", "list", {{{
-            {"CHANNEL", "name"}, {"ENABLED", "enabled"}, {"ENCRYPTED", "encrypted"},
-            {"PENDING", "pendingMessages", Number}}}}},
         {"as4", "transfers", {{{
             {"ID", "id", Number}, {"DIRECTION", "direction"}, {"STATE", "state"},
             {"PROFILE", "profile"}, {"BYTES", "size", Number}, {"UPDATED", "updated", Time},

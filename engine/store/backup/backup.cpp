@@ -6,7 +6,6 @@
 #include "engine/base/literals.h"
 #include "engine/store/keys/key_location.h"
 #include "engine/store/schema.h"
-#include "engine/store/search/search_index.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/spool/spool_copy.h"
 #include "engine/store/sql_configuration_store.h"
@@ -58,7 +57,6 @@ public:
 private:
     // Later versions have only added optional columns and new tables, which a copy leaves empty.
     static constexpr int oldestCopiedVersion = 2;
-    static constexpr int oldestIndexedVersion = 6;
     // The step from this version to the next needs the key, and is taken when the copy is opened.
     static constexpr int lastVersionWithoutKey = 12;
 
@@ -79,16 +77,14 @@ private:
         if (state && version < 10)
             state = Schema::createFailedTransferTable(m_target);
         for (const QString &table : Schema::workspaceTableNames(version)) {
-            // Removed channels are about to be dropped, and a search index is rebuilt.
-            if (state && table != u"removed_channels" && table != u"indexed_channels")
+            // Removed channels are about to be dropped.
+            if (state && table != u"removed_channels")
                 state = copyTable(table);
         }
 
         for (const auto &[id, local] : channels) {
             if (state)
                 state = copyChannel(id, local);
-            if (state && version >= oldestIndexedVersion)
-                state = enableIndexLikeSource(local);
             if (state && version < 7)
                 state = Schema::resolveEarlierRepairs(m_target, local);
         }
@@ -100,6 +96,8 @@ private:
                                      "(channel_id, input_id)");
         }
 
+        if (state && version < 15)
+            state = Schema::createIndexedChannelsTable(m_target);
         if (state && version >= 14)
             state = Totals::mergeIntoCopy(m_source, m_target);
         if (state)
@@ -121,15 +119,6 @@ private:
                 m_messages += m_rows - rowsBefore;
         }
         return state;
-    }
-
-    Result<void> enableIndexLikeSource(LocalChannelId local)
-    {
-        const Result<bool> isIndexed = SearchIndex::isEnabled(m_source, local);
-        if (!isIndexed || !*isIndexed)
-            return isIndexed ? Result<void>() : isIndexed.error();
-        const Result<void> created = SearchIndex::createTables(m_target, local);
-        return created ? SearchIndex::enable(m_target, local) : created;
     }
 
     Result<QByteArrayList> quotedColumnNames(const QString &table)

@@ -24,7 +24,7 @@ public:
         addMessagingColumns();
         for (const auto &[id, local] : channels) {
             addChannelColumns(id, local);
-            RETURN_IF_ERROR(resetIndex(local));
+            RETURN_IF_ERROR(SearchIndex::clear(m_connection, local)); // The engine makes new lists.
         }
         for (const Column &column : m_columns)
             RETURN_IF_ERROR(convertColumn(column));
@@ -186,26 +186,6 @@ private:
                 return rowError(column, row, {ErrorCode::Corrupt, u"the row can't be replaced"_s});
             return updated ? Result<void>() : updated.error();
         });
-    }
-
-    // The terms are keyed hashes, so the indexer has to read the messages again.
-    Result<void> resetIndex(LocalChannelId local)
-    {
-        constexpr int rowsPerSlice = 10'000;
-        const Result<bool> wasEnabled = SearchIndex::isEnabled(m_connection, local);
-        const Result<void> disabled = wasEnabled ? SearchIndex::disable(m_connection, local)
-                                                 : wasEnabled.error();
-        if (!disabled)
-            return disabled;
-        for (Result<bool> more = true; *more;) {
-            more = SearchIndex::freeSlice(m_connection, local, rowsPerSlice);
-            if (!more)
-                return more.error();
-        }
-        if (!*wasEnabled)
-            return {};
-        const Result<void> created = SearchIndex::createTables(m_connection, local);
-        return created ? SearchIndex::enable(m_connection, local) : created;
     }
 
     SqlConnection &m_connection;

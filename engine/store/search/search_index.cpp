@@ -4,13 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/store/message_rows.h"
-#include "engine/store/schema.h"
 #include "engine/store/search/searchable_content.h"
-#include "engine/store/search/shown_text.h"
 
-#include <QtEndian>
-
-#include <array>
 #include <numeric>
 #include <set>
 
@@ -18,340 +13,208 @@ namespace millrace::SearchIndex {
 
 namespace {
 
-// FTS5 does not store the text here, but needs it to delete a block. Hence the terms in d_mx.
-constexpr const char *sqliteIndexTables = R"sql(
-CREATE TABLE d_mxp@ (id INTEGER PRIMARY KEY, block BIGINT NOT NULL);
-CREATE TABLE d_mx@ (block INTEGER PRIMARY KEY, terms BLOB NOT NULL);
-CREATE VIRTUAL TABLE d_mxf@ USING fts5(terms, content = '', detail = none, columnsize = 0, tokenize = ascii);
-)sql";
-constexpr const char *postgresIndexTables = R"sql(
-CREATE TABLE d_mxp@ (id BIGSERIAL PRIMARY KEY, block BIGINT NOT NULL);
-CREATE TABLE d_mx@ (block BIGINT PRIMARY KEY, terms INT[] NOT NULL);
-CREATE INDEX d_mx@_terms ON d_mx@ USING gin (terms) WITH (gin_pending_list_limit = 512);
-)sql";
-// Marks are not unique, so that parallel writers never wait for each other.
-constexpr const char *markEverything = R"sql(
-INSERT INTO indexed_channels VALUES (@);
-INSERT INTO d_mxp@ (block) SELECT DISTINCT id / # FROM d_m@ ORDER BY 1;
-)sql";
+// This jumps from each block to the next that has a message, instead of reading all IDs.
+constexpr auto unlistedBlocksSql = R"sql(
+WITH RECURSIVE used (block) AS (
+    SELECT (SELECT min(id) FROM d_m%1 WHERE id >= CAST(%2 AS BIGINT) * %4) / %4
+    UNION ALL
+    SELECT (SELECT min(id) FROM d_m%1 WHERE id >= (block + 1) * %4) / %4 FROM used WHERE block < %3)
+SELECT block FROM used WHERE block < %3
+    AND NOT EXISTS (SELECT 1 FROM d_mw%1 w WHERE w.block = used.block AND length(w.content) > 0)
+    ORDER BY block DESC
+)sql"_L1;
 
-constexpr size_t termsPerUpdate = 20'000; // Storing them blocks other commits.
-constexpr size_t marksPerUpdate = 2000;
-constexpr qint64 maxIndexedBytes = 4 << 20;
-constexpr int blocksPerSearchStep = 1000;
-
-QByteArray forChannel(QByteArray sql, LocalChannelId local)
+int positionInList(MessageId id)
 {
-    return sql.replace('@', QByteArray::number(local))
-        .replace('#', QByteArray::number(blockMessages));
+    return int(id % wordListMessages);
 }
 
-template<typename Numbers>
-QByteArray joinedNumbers(const Numbers &numbers, const char *separator, int base = 10)
-{
-    QByteArray text;
-    for (const auto number : numbers)
-        text.append(text.isEmpty() ? "" : separator).append(QByteArray::number(number, base));
-    return text;
-}
-
-QByteArray ftsWords(const std::vector<SearchTerm> &terms, const char *separator = " ")
-{
-    return joinedNumbers(terms, separator, 36);
-}
-
-QByteArray postgresArray(const std::vector<SearchTerm> &terms)
-{
-    return "'{" + joinedNumbers(terms, ",") + "}'::INT[]";
-}
-
-Result<std::vector<SearchTerm>> termsOfBlock(const ChannelRows &channel, Block block)
-{
-    const MessageId first = block * blockMessages;
-    const QString where = u" WHERE message_id BETWEEN %1 AND %2"_s.arg(first).arg(
-        first + blockMessages - 1);
-    MessageTerms terms;
-    const auto addContent = [&](const QSqlQuery &row) -> Result<void> {
-        const QByteArray stored = row.value(4).toByteArray();
-        const bool isWanted = !terms.isIncomplete() && !ContentCodec::isEncrypted(stored)
-            && ContentCodec::originalSize(stored) <= maxIndexedBytes;
-        const Result<QByteArray> content = isWanted ? contentOf(channel, row) : QByteArray();
-        const auto type = ContentType(row.value(2).toInt());
-        if (!isWanted || !content || content->size() > maxIndexedBytes)
-            terms.setIncomplete();
-        else if (holdsWarnings(type))
-            terms.addContent(shownText(type, *content, {}));
-        else
-            terms.addContent(searchableContent(*content, row.value(3).toString()));
-        return {};
-    };
-    // What is cut off here fails to decode, and is too large anyway.
-    const Result<void> scanned = channel.connection.scan(
-        u"SELECT message_id, metadata_id, content_type, data_type, substr(content, 1, %1) FROM d_mc%2"_s
-                .arg(maxIndexedBytes)
-                .arg(channel.local)
-            + where + u" AND content_type <> %1"_s.arg(int(ContentType::RunRecord)),
-        16, addContent);
-    const Result<qint64> encrypted = scanned
-        ? channel.number(u"SELECT count(millrace_encrypted) FROM d_mcm%1"_s.arg(channel.local)
-                         + where)
-        : scanned.error();
-    if (!encrypted)
-        return encrypted.error();
-    if (*encrypted > 0)
-        terms.setIncomplete();
-
-    std::array<MessageId, blockMessages> ids;
-    std::iota(ids.begin(), ids.end(), first);
-    const Result<MetaDataRows> rows = terms.isIncomplete()
-        ? MetaDataRows()
-        : channel.metaData(QString::fromLatin1(joinedNumbers(ids, ",")));
-    if (!rows)
-        return rows.error();
-    for (const auto &[owner, values] : *rows) {
-        for (const Value &value : *values) // Only encrypted rows can fail to decode.
-            terms.addMetaData(value);
-    }
-    return terms.hashed(channel.codec.key());
-}
-
-// Returns the statements that replace the terms of a block.
-Result<QByteArray> sqliteReplacement(SqlConnection &connection, LocalChannelId local, Block block,
-                                     const std::vector<SearchTerm> &terms)
-{
-    ASSIGN_OR_RETURN(
-        QSqlQuery row,
-        connection.query(u"SELECT terms FROM d_mx%1 WHERE block = ?"_s.arg(local), {block}));
-    const QByteArray oldBytes = row.next() ? row.value(0).toByteArray() : QByteArray();
-    std::vector<SearchTerm> old(size_t(oldBytes.size()) / sizeof(SearchTerm));
-    if (!old.empty())
-        qFromLittleEndian<SearchTerm>(oldBytes.constData(), qsizetype(old.size()), old.data());
-    QByteArray sql;
-    if (old == terms)
-        return sql;
-
-    const QByteArray number = QByteArray::number(block);
-    if (!old.empty()) {
-        sql += "INSERT INTO d_mxf@ (d_mxf@, rowid, terms) VALUES ('delete', " + number + ", '"
-            + ftsWords(old) + "'); DELETE FROM d_mx@ WHERE block = " + number + ';';
-    }
-
-    if (!terms.empty()) {
-        QByteArray bytes(qsizetype(terms.size() * sizeof(SearchTerm)), Qt::Uninitialized);
-        qToLittleEndian<SearchTerm>(terms.data(), qsizetype(terms.size()), bytes.data());
-        sql += "INSERT INTO d_mxf@ (rowid, terms) VALUES (" + number + ", '" + ftsWords(terms)
-            + "'); INSERT INTO d_mx@ VALUES (" + number + ", x'" + bytes.toHex() + "');";
-    }
-    return forChannel(sql, local);
-}
-
-QByteArray postgresReplacement(LocalChannelId local, Block block,
-                               const std::vector<SearchTerm> &terms)
-{
-    const QByteArray number = QByteArray::number(block);
-    QByteArray sql = "DELETE FROM d_mx@ WHERE block = " + number + ';';
-    if (!terms.empty())
-        sql += "INSERT INTO d_mx@ VALUES (" + number + ", " + postgresArray(terms) + ");";
-    return forChannel(sql, local);
-}
-
-// One statement reads both tables, so that a block cannot move between them unseen.
-Result<std::vector<Block>> candidateBlocks(const ChannelRows &channel, const QueryTerms &terms,
-                                           IdRange within)
-{
-    const QByteArray range = " BETWEEN " + QByteArray::number(within.lowest / blockMessages)
-        + " AND " + QByteArray::number(within.highest / blockMessages);
-    QByteArray sql = forChannel("SELECT block FROM d_mxp@ WHERE block" + range, channel.local);
-    if (channel.connection.isSqlite()) {
-        sql += forChannel(" UNION SELECT rowid FROM d_mxf@ WHERE d_mxf@ MATCH '("
-                              + ftsWords(terms.required) + ") OR "
-                              + ftsWords(terms.sufficient, " OR ") + "' AND rowid" + range,
-                          channel.local);
-    } else {
-        // The planner overlooks how large the arrays are, and would read them all. Adding 0 keeps
-        // it from the primary key.
-        RETURN_IF_ERROR(
-            channel.connection.execute("SET LOCAL enable_seqscan = off; SET LOCAL jit = off"));
-        sql += forChannel(" UNION SELECT block FROM d_mx@", channel.local) + " WHERE (terms @> "
-            + postgresArray(terms.required) + " OR terms && " + postgresArray(terms.sufficient)
-            + ") AND block + 0" + range;
-    }
-    sql += " ORDER BY 1 DESC LIMIT " + QByteArray::number(blocksPerSearchStep);
-    return channel.idList(QString::fromLatin1(sql), {});
-}
-
-Result<std::vector<IdRange>> readCandidates(const ChannelRows &channel, const MessageQuery &query,
-                                            IdRange within)
+// Adds the content of the group that begins with the message `first`.
+Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuilder &list)
 {
     SqlTransaction snapshot(channel.connection);
-    const Result<void> begun = snapshot.begin(SqlTransaction::Kind::Read);
-    const Result<bool> enabled = begun ? isEnabled(channel.connection, channel.local)
-                                       : begun.error();
-    if (!enabled || !*enabled)
-        return enabled ? Result<std::vector<IdRange>>({within}) : enabled.error();
-    const auto columns = Schema::metaDataColumns(channel.connection, channel.local);
-    const auto terms = columns ? QueryTerms::of(query, *columns, channel.codec.key())
-                               : columns.error();
-    if (terms && terms->required.empty())
-        return std::vector{within};
-    const auto blocks = terms ? candidateBlocks(channel, *terms, within) : terms.error();
-    if (!blocks)
-        return blocks.error();
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
 
-    std::vector<IdRange> ranges;
-    for (const Block block : *blocks) {
-        const MessageId first = block * blockMessages;
-        const IdRange range{std::max(first, within.lowest),
-                            std::min(first + blockMessages - 1, within.highest)};
-        if (!ranges.empty() && ranges.back().lowest == range.highest + 1)
-            ranges.back().lowest = range.lowest;
-        else
-            ranges.push_back(range);
+    // Content that is too large arrives empty, and then fails to decode.
+    const QString sql = u"SELECT message_id, metadata_id, content_type, data_type,"
+                        " CASE WHEN length(content) <= %1 THEN content END FROM d_mc%2"
+                        " WHERE message_id BETWEEN %3 AND %4 AND content_type <> %5"_s
+                            .arg(WordListBuilder::maxContentBytes)
+                            .arg(channel.local)
+                            .arg(first)
+                            .arg(first + wordGroupMessages - 1)
+                            .arg(int(ContentType::RunRecord));
+    constexpr int rowsPerFetch = 64;
+    return channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, [&](const RawRow &raw) {
+        const int position = positionInList(raw.number(0));
+        const ContentRow row{raw.number(0), MetaDataId(raw.number(1)), ContentType(raw.number(2)),
+                             QString::fromUtf8(raw.bytes(3)), raw.bytes(4).toByteArray()};
+        if (list.isLeftOut(position)
+            || ContentCodec::originalSize(row.stored) > WordListBuilder::maxContentBytes)
+            return list.leaveOut(position);
+
+        const Result<QByteArray> content = contentOf(channel, row);
+        if (!content) // A search then reports the damage.
+            return list.leaveOut(position);
+        list.addContent(position, row.type, searchableContent(*content, row.dataType),
+                        row.stored.size());
+    });
+}
+
+Result<void> addColumns(const ChannelRows &channel, Block block, WordListBuilder &list)
+{
+    std::vector<MessageId> ids(wordListMessages);
+    std::iota(ids.begin(), ids.end(), block * wordListMessages);
+    ASSIGN_OR_RETURN(const MetaDataRows rows, channel.metaData(sqlList(ids)));
+
+    for (const auto &[owner, values] : rows) {
+        const int position = positionInList(owner.first);
+        if (!values) {
+            list.leaveOut(position);
+            continue;
+        }
+        for (const Value &value : *values)
+            list.addColumnValue(position, value.toText());
     }
-    return ranges;
+    return {};
+}
+
+// Appends a range that lies below all others.
+void addRange(std::vector<IdRange> &ranges, IdRange range, IdRange within)
+{
+    constexpr MessageId bridgedGap = 8; // Reading that many messages is faster than another query.
+    range = {std::max(range.lowest, within.lowest), std::min(range.highest, within.highest)};
+    if (range.lowest > range.highest)
+        return;
+    if (!ranges.empty() && ranges.back().lowest - range.highest <= bridgedGap)
+        ranges.back().lowest = range.lowest;
+    else
+        ranges.push_back(range);
+}
+
+Result<Candidates> readCandidates(const ChannelRows &channel, const WordQuery &words,
+                                  IdRange within)
+{
+    constexpr int listsPerStep = 64;
+    Candidates found{{}, within.highest + 1};
+    int count = 0;
+    const auto addList = [&](const RawRow &row) {
+        const Block block = row.number(0);
+        const MessageId first = block * wordListMessages;
+        addRange(found.ranges, {first + wordListMessages, found.examinedFrom - 1}, within);
+        found.examinedFrom = first;
+        ++count;
+
+        // A row that is only reserved, or damaged, fails to decode.
+        const Result<QByteArray> list = channel.codec.decode(
+            row.bytes(1).toByteArray(), RowIdentity::wordList(channel.id, block));
+        const ListedMessages possible = list ? words.candidatesIn(*list) : ListedMessages().set();
+        for (int position = wordListMessages - 1; position >= 0; --position) {
+            if (possible[size_t(position)])
+                addRange(found.ranges, {first + position, first + position}, within);
+        }
+    };
+
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    const QString sql =
+        u"SELECT block, content FROM d_mw%1 WHERE block BETWEEN %2 AND %3 ORDER BY block DESC LIMIT %4"_s
+            .arg(channel.local)
+            .arg(within.lowest / wordListMessages)
+            .arg(within.highest / wordListMessages)
+            .arg(listsPerStep);
+    RETURN_IF_ERROR(channel.connection.scanRaw(sql.toUtf8(), listsPerStep, addList));
+
+    if (count < listsPerStep) {
+        addRange(found.ranges, {within.lowest, found.examinedFrom - 1}, within);
+        found.examinedFrom = within.lowest;
+    }
+    return found;
 }
 
 } // namespace
 
-Result<bool> isEnabled(SqlConnection &connection, LocalChannelId local)
+QByteArray invalidationSql(LocalChannelId local)
 {
-    Result<QSqlQuery> row = connection.query(
-        u"SELECT 1 FROM indexed_channels WHERE local_channel_id = ?"_s, {local});
-    return row ? Result<bool>(row->next()) : row.error();
+    return "DELETE FROM d_mw" + QByteArray::number(local) + " WHERE block = ?1";
 }
 
-Result<std::map<ChannelId, LocalChannelId>> enabledChannels(SqlConnection &connection)
+Result<void> invalidate(SqlConnection &connection, LocalChannelId local,
+                        std::span<const MessageId> messageIds)
 {
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        connection.query(
-            u"SELECT channel_id, local_channel_id FROM indexed_channels JOIN d_channels USING (local_channel_id)"_s));
-    std::map<ChannelId, LocalChannelId> channels;
-    while (rows.next())
-        channels[rows.value(0).toString()] = rows.value(1).toLongLong();
-    return channels;
-}
-
-Result<void> createTables(SqlConnection &connection, LocalChannelId local)
-{
-    return connection.execute(
-        forChannel(connection.isSqlite() ? sqliteIndexTables : postgresIndexTables, local));
-}
-
-Result<void> enable(SqlConnection &connection, LocalChannelId local)
-{
-    return connection.execute(forChannel(markEverything, local));
-}
-
-Result<void> disable(SqlConnection &connection, LocalChannelId local)
-{
-    return connection.execute(
-        forChannel("DELETE FROM indexed_channels WHERE local_channel_id = @", local));
-}
-
-Result<bool> freeSlice(SqlConnection &connection, LocalChannelId local, int rows)
-{
-    ASSIGN_OR_RETURN(
-        QSqlQuery tables,
-        connection.query(connection.dialect().tableCountLike.arg(u"d\\_mxp%1"_s.arg(local))));
-    const bool exists = tables.next() && tables.value(0).toInt() > 0;
-    tables.finish();
-    if (!exists)
-        return false;
-
-    int deleted = 0;
-    // FTS5 keeps its structure in the rows up to 10.
-    for (const char *sql : {"DELETE FROM d_mx@ WHERE block IN (SELECT block FROM d_mx@ LIMIT ",
-                            "DELETE FROM d_mxf@_data WHERE id IN "
-                            "(SELECT id FROM d_mxf@_data WHERE id > 10 LIMIT "}) {
-        const Result<int> count = connection.dialect().dropsTablesQuickly
-            ? 0
-            : connection.change(forChannel(sql + QByteArray::number(rows) + ')', local));
-        if (!count)
-            return count.error();
-        deleted += *count;
-    }
-
-    if (deleted > 0)
-        return true;
-    const Result<void> dropped = connection.execute(
-        forChannel("DROP TABLE d_mxp@; DROP TABLE d_mx@; DROP TABLE IF EXISTS d_mxf@", local));
-    return dropped ? Result<bool>(false) : dropped.error();
-}
-
-QByteArray markingSql(LocalChannelId local)
-{
-    return forChannel("INSERT INTO d_mxp@ (block) VALUES (?1)", local);
-}
-
-Result<void> markPending(SqlConnection &connection, LocalChannelId local,
-                         std::span<const MessageId> messageIds)
-{
-    const Result<bool> enabled = isEnabled(connection, local);
-    if (!enabled || !*enabled || messageIds.empty())
-        return enabled ? Result<void>() : enabled.error();
     std::set<Block> blocks;
     for (const MessageId id : messageIds)
-        blocks.insert(id / blockMessages);
-    return connection.execute(forChannel(
-        "INSERT INTO d_mxp@ (block) VALUES (" + joinedNumbers(blocks, "), (") + ')', local));
-}
-
-Result<qint64> pendingBlocks(const ChannelRows &channel)
-{
-    return channel.number(u"SELECT count(DISTINCT block) FROM d_mxp%1"_s.arg(channel.local));
-}
-
-Result<Update> readPending(const ChannelRows &channel)
-{
-    ASSIGN_OR_RETURN(QSqlQuery marks,
-                     channel.connection.query(
-                         u"SELECT id, block FROM d_mxp%1 ORDER BY id LIMIT %2"_s.arg(channel.local)
-                             .arg(marksPerUpdate)));
-    constexpr size_t termsPerBlockRead = 100; // Blocks with few terms take time too.
-    Update update;
-    for (size_t count = 0; marks.next();) {
-        const Block block = marks.value(1).toLongLong();
-        if (!update.terms.contains(block)) {
-            update.hasMore = count >= termsPerUpdate;
-            if (update.hasMore)
-                continue;
-            ASSIGN_OR_RETURN(std::vector<SearchTerm> terms, termsOfBlock(channel, block));
-            count += terms.size() + termsPerBlockRead;
-            update.terms[block] = std::move(terms);
-        }
-        update.marks.push_back(marks.value(0).toLongLong());
-    }
-
-    update.hasMore = update.hasMore || update.marks.size() == marksPerUpdate;
-    return update;
-}
-
-Result<void> store(SqlConnection &connection, LocalChannelId local, const Update &update)
-{
-    for (const auto &[block, terms] : update.terms) {
-        const Result<QByteArray> sql = connection.isSqlite()
-            ? sqliteReplacement(connection, local, block, terms)
-            : postgresReplacement(local, block, terms);
-        RETURN_IF_ERROR(sql ? connection.execute(*sql) : sql.error());
-    }
-    return connection.execute(forChannel(
-        "DELETE FROM d_mxp@ WHERE id IN (" + joinedNumbers(update.marks, ",") + ')', local));
-}
-
-std::vector<IdRange> candidates(const ChannelRows &channel, const MessageQuery &query,
-                                IdRange within)
-{
-    if (within.lowest > within.highest)
+        blocks.insert(id / wordListMessages);
+    if (blocks.empty())
         return {};
-    if (!query.ids.empty() || (query.contents.empty() && query.columns.empty()))
-        return {within};
-    const Result<std::vector<IdRange>> ranges = readCandidates(channel, query, within);
-    if (ranges)
-        return *ranges;
-    Log::warning("store", u"A search index can't be read, so all messages are searched"_s,
-                 {{"channel", channel.id}, Log::reason(ranges.error())});
-    return {within};
+    return connection.execute(
+        u"DELETE FROM d_mw%1 WHERE block IN (%2)"_s.arg(local).arg(sqlList(blocks)).toUtf8());
+}
+
+Result<void> clear(SqlConnection &connection, LocalChannelId local)
+{
+    return connection.execute("DELETE FROM d_mw" + QByteArray::number(local));
+}
+
+Result<std::vector<Block>> unlistedBlocks(const ChannelRows &channel, Block first, Block end)
+{
+    return channel.idList(
+        QString(unlistedBlocksSql).arg(channel.local).arg(first).arg(end).arg(wordListMessages),
+        {});
+}
+
+Result<void> reserve(SqlConnection &connection, LocalChannelId local, std::span<const Block> blocks)
+{
+    // An open transaction may have found no row to delete. The lock waits for it, so that build()
+    // sees its changes. SQLite has only one writer anyway.
+    QString sql = connection.isSqlite()
+        ? QString()
+        : u"LOCK TABLE d_mw%1 IN SHARE ROW EXCLUSIVE MODE;"_s.arg(local);
+    for (const Block block : blocks)
+        sql += u"INSERT INTO d_mw%1 (block) VALUES (%2) ON CONFLICT DO NOTHING;"_s.arg(local).arg(
+            block);
+    return connection.execute(sql.toUtf8());
+}
+
+Result<QByteArray> build(const ChannelRows &channel, Block block, const std::stop_token &stop)
+{
+    WordListBuilder list;
+    Result<void> state = addColumns(channel, block, list);
+    for (int position = 0; state && position < wordListMessages; position += wordGroupMessages) {
+        if (stop.stop_requested())
+            return Error{ErrorCode::Stopped, u"The engine is stopping"_s};
+        state = addGroup(channel, block * wordListMessages + position, list);
+    }
+    if (!state && state.error().code != ErrorCode::Corrupt)
+        return state.error();
+
+    // A damaged page must not keep the other blocks from getting their lists.
+    for (int position = 0; !state && position < wordListMessages; ++position)
+        list.leaveOut(position);
+    return channel.codec.encode(list.finish(), RowIdentity::wordList(channel.id, block),
+                                Protection::Encryption);
+}
+
+Result<void> store(SqlConnection &connection, LocalChannelId local, Block block,
+                   const QByteArray &list)
+{
+    RETURN_IF_ERROR(connection.query(u"UPDATE d_mw%1 SET content = ? WHERE block = ?"_s.arg(local),
+                                     {list, block}));
+    return {};
+}
+
+Candidates candidates(const ChannelRows &channel, const WordQuery &words, IdRange within)
+{
+    const Candidates all{{within}, within.lowest};
+    if (words.isEmpty())
+        return all;
+
+    const Result<Candidates> found = readCandidates(channel, words, within);
+    if (found)
+        return *found;
+    Log::warning("store", u"The word lists can't be read, so all messages are searched"_s,
+                 {{"channel", channel.id}, Log::reason(found.error())});
+    return all;
 }
 
 } // namespace millrace::SearchIndex

@@ -8,7 +8,6 @@
 #include "engine/db/writer_pool.h"
 #include "engine/store/disk_reserve.h"
 #include "engine/store/schema.h"
-#include "engine/store/search/search_index.h"
 
 #include <QFileInfo>
 
@@ -19,108 +18,145 @@ namespace millrace {
 namespace {
 
 // A channel gets another number when all of its messages are removed.
-Result<std::optional<LocalChannelId>> indexedNumber(SqlConnection &connection, const ChannelId &id)
+bool hasLostItsTables(SqlConnection &connection, const ChannelRows &channel)
 {
-    const auto local = Schema::localChannelId(connection, id);
-    if (!local || !*local)
-        return local;
-    ASSIGN_OR_RETURN(const bool isEnabled, SearchIndex::isEnabled(connection, **local));
-    return isEnabled ? *local : std::nullopt;
+    const auto local = Schema::localChannelId(connection, channel.id);
+    return local && *local != channel.local;
 }
 
 } // namespace
 
 void SearchIndexer::start()
 {
-    std::call_once(m_started, [this] {
-        m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
-    });
+    m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
 }
 
 void SearchIndexer::run(const std::stop_token &stop)
 {
+    constexpr std::chrono::seconds pause{2};
+    constexpr int roundsPerSweep = 30;
     const ThreadName name(u"Search Indexer"_s);
-    std::unique_ptr<SqlConnection> reader;
     std::mutex mutex;
     std::unique_lock lock(mutex);
     std::condition_variable_any never;
-    for (bool hasFailed = false; !stop.stop_requested();) {
-        const Result<void> updated = unlessOutOfMemory([&] { return update(reader, stop); });
-        if (!std::exchange(hasFailed, !updated) && !updated) {
-            Log::error("store", u"A search index can't be updated"_s,
-                       {Log::reason(updated.error())});
-        }
-        never.wait_for(lock, stop, std::chrono::seconds(hasFailed ? 10 : 1), [] { return false; });
+
+    std::unique_ptr<SqlConnection> reader;
+    Progress progress;
+    bool needsSweep = false;
+    bool hasFailed = false;
+    for (qint64 round = 1;; ++round) {
+        if (never.wait_for(lock, stop, pause, [&stop] { return stop.stop_requested(); }))
+            return;
+
+        // A sweep looks at all blocks again. It also finds what was still in the journal.
+        const bool hasChanges = m_hasChanges.exchange(false);
+        const bool sweeps = round % roundsPerSweep == 0 && std::exchange(needsSweep, false);
+        if (sweeps)
+            progress.clear();
+        else if (!hasChanges || hasFailed)
+            continue;
+
+        const Result<void> updated = unlessOutOfMemory(
+            [&] { return update(reader, progress, stop); });
+        needsSweep |= hasChanges || !updated;
+        const bool fails = !updated && updated.error().code != ErrorCode::Busy
+            && !stop.stop_requested();
+        if (!std::exchange(hasFailed, fails) && fails)
+            Log::warning("store", u"The word lists can't be updated, so searches may be slow"_s,
+                         {Log::reason(updated.error())});
     }
 }
 
-Result<void> SearchIndexer::update(const std::stop_token &stop)
+Result<void> SearchIndexer::update()
 {
     std::unique_ptr<SqlConnection> reader;
-    return update(reader, stop);
+    Progress progress;
+    return update(reader, progress, {});
 }
 
-// The channels take turns. Only one that had more than a step's worth is looked at again, because
-// indexing each message as it arrives would rewrite its block many times.
-Result<void> SearchIndexer::update(std::unique_ptr<SqlConnection> &reader,
+Result<void> SearchIndexer::update(std::unique_ptr<SqlConnection> &reader, Progress &progress,
                                    const std::stop_token &stop)
 {
+    const std::lock_guard lock(m_updateMutex);
     if (!reader || reader->isLost()) {
-        ASSIGN_OR_RETURN(auto opened, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
-        reader = std::move(opened);
+        ASSIGN_OR_RETURN(reader, SqlConnection::open(m_database, DatabaseAccess::ReadOnly));
     }
-    ASSIGN_OR_RETURN(auto channels, SearchIndex::enabledChannels(*reader));
+
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(*reader));
     Result<void> outcome;
-    while (!channels.empty() && !stop.stop_requested()) {
-        std::erase_if(channels, [&](const auto &channel) {
-            const ChannelId &id = channel.first;
-            const Result<bool> hasMore = stop.stop_requested() ? false : indexSome(*reader, id);
-            if (!hasMore)
-                outcome = Error{hasMore.error().code,
-                                u"channel %1: %2"_s.arg(id, hasMore.error().message)};
-            return !hasMore || !*hasMore;
-        });
+    for (const auto &[id, local] : channels) {
+        if (stop.stop_requested())
+            break;
+        const ChannelRows channel{*reader, m_codec, id, local, {}};
+        const Result<void> updated = updateChannel(channel, progress[local], stop);
+        if (!updated && !hasLostItsTables(*reader, channel))
+            outcome = Error{updated.error().code,
+                            u"channel %1: %2"_s.arg(id, updated.error().message)};
     }
     return outcome;
 }
 
-// Reads without blocking the writers. Returns whether more is pending.
-Result<bool> SearchIndexer::indexSome(SqlConnection &reader, const ChannelId &channelId)
+Result<void> SearchIndexer::updateChannel(const ChannelRows &channel, SearchIndex::Block &next,
+                                          const std::stop_token &stop)
 {
-    const std::unique_lock step = takeTurn();
-    std::optional<SqlTransaction> snapshot(reader);
-    const Result<void> begun = snapshot->begin(SqlTransaction::Kind::Read);
-    const auto local = begun ? indexedNumber(reader, channelId) : begun.error();
-    if (!local || !*local)
-        return local ? Result<bool>(false) : local.error();
-    const auto update = SearchIndex::readPending({reader, m_codec, channelId, **local, {}});
-    if (!update || update->marks.empty())
-        return update ? Result<bool>(false) : update.error();
-    snapshot.reset();
+    constexpr MessageId messagesInProgress = 32; // The newest ones are probably about to change.
+    ASSIGN_OR_RETURN(const MessageId newest,
+                     channel.number(u"SELECT max(id) FROM d_m%1"_s.arg(channel.local)));
+    const SearchIndex::Block end = (newest - messagesInProgress) / wordListMessages;
+    if (end <= next)
+        return {};
+
+    constexpr size_t listsPerCommit = 16;
+    ASSIGN_OR_RETURN(const auto blocks, SearchIndex::unlistedBlocks(channel, next, end));
+    for (std::span rest(blocks); !rest.empty();) {
+        const size_t count = std::min(listsPerCommit, rest.size());
+        RETURN_IF_ERROR(makeLists(channel, rest.first(count), stop));
+        rest = rest.subspan(count);
+    }
+    next = end;
+    return {};
+}
+
+Result<void> SearchIndexer::makeLists(const ChannelRows &channel,
+                                      std::span<const SearchIndex::Block> blocks,
+                                      const std::stop_token &stop)
+{
     // Channels are paused at the margin, and need the space more.
-    const auto space = reader.isSqlite() ? DiskReserve(QFileInfo(m_database).path()).measure()
-                                         : std::nullopt;
+    const auto space = channel.connection.isSqlite()
+        ? DiskReserve(QFileInfo(m_database).path()).measure()
+        : std::nullopt;
     if (space && space->usable() < 3 * space->margin)
         return Error{ErrorCode::Io, u"the disk is nearly full"_s};
 
-    const Result<void> stored = m_writers.write([&](SqlConnection &writer) -> Result<void> {
-        const auto current = indexedNumber(writer, channelId);
-        if (!current || *current != *local)
-            return current ? Result<void>() : current.error();
-        SqlTransaction transaction(writer);
-        Result<void> state = transaction.begin();
-        if (state)
-            state = SearchIndex::store(writer, **local, *update);
-        return state ? transaction.commit() : state;
+    RETURN_IF_ERROR(write(channel, [&](SqlConnection &writer) {
+        return SearchIndex::reserve(writer, channel.local, blocks);
+    }));
+
+    std::map<SearchIndex::Block, QByteArray> lists;
+    for (const SearchIndex::Block block : blocks) {
+        ASSIGN_OR_RETURN(lists[block], SearchIndex::build(channel, block, stop));
+    }
+
+    return write(channel, [&](SqlConnection &writer) -> Result<void> {
+        for (const auto &[block, list] : lists)
+            RETURN_IF_ERROR(SearchIndex::store(writer, channel.local, block, list));
+        return {};
     });
-    return stored ? Result<bool>(update->hasMore) : stored.error();
 }
 
-// A plain mutex would let the indexing thread take it again before a waiting one wakes up.
-std::unique_lock<std::mutex> SearchIndexer::takeTurn()
+Result<void> SearchIndexer::write(const ChannelRows &channel, const SqlTask &task)
 {
-    const std::lock_guard next(m_nextMutex);
-    return std::unique_lock(m_stepMutex);
+    return m_writers.write([&](SqlConnection &writer) -> Result<void> {
+        if (hasLostItsTables(writer, channel))
+            return Error{ErrorCode::NotFound, u"its messages have been removed"_s};
+
+        // All channels wait meanwhile, whereas a list can be made later.
+        const LockTimeout limited(writer, std::chrono::milliseconds(100));
+        SqlTransaction transaction(writer);
+        RETURN_IF_ERROR(transaction.begin());
+        RETURN_IF_ERROR(task(writer));
+        return transaction.commit();
+    });
 }
 
 } // namespace millrace

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/store/content_codec.h"
+#include "engine/store/search/search_index.h"
 
+#include <atomic>
 #include <mutex>
 #include <thread>
 
 namespace millrace {
 
-class SqlConnection;
 class WriterPool;
 
-/// Keeps the search indexes of a workspace up to date, on a thread of its own that looks for
-/// pending messages once a second. Failures are logged, and searches scan what is not indexed.
+/// Makes the missing word lists of a workspace on a thread of its own. A new block gets its list
+/// within seconds of being full. One that has changed since then waits for about a minute, because
+/// a queue that retries would otherwise have it read again and again. Failures are logged.
 ///
 /// Thread-safe.
 class SearchIndexer
@@ -23,25 +24,32 @@ public:
         : m_database(std::move(database)), m_codec(codec), m_writers(writers)
     {}
 
-    /// Starts the thread, unless it is running.
+    /// Starts the thread. Call it at most once.
     void start();
-    /// Indexes on the calling thread until nothing is pending. Fails with Io, Busy or Corrupt.
-    Result<void> update(const std::stop_token &stop);
-    /// Waits for the current step, and prevents others for as long as the lock is held. Needed to
-    /// enable or disable an index.
-    [[nodiscard]] std::unique_lock<std::mutex> takeTurn();
+    /// Says that messages have changed. Otherwise the thread leaves the database alone.
+    void noteChange() { m_hasChanges.store(true, std::memory_order_relaxed); }
+    /// Makes all missing lists on the calling thread. Fails with Io, Busy or Corrupt.
+    Result<void> update();
 
 private:
+    /// For each channel, the first block that has not been looked at.
+    using Progress = std::map<LocalChannelId, SearchIndex::Block>;
+
     void run(const std::stop_token &stop);
-    Result<void> update(std::unique_ptr<SqlConnection> &reader, const std::stop_token &stop);
-    Result<bool> indexSome(SqlConnection &reader, const ChannelId &channelId);
+    Result<void> update(std::unique_ptr<SqlConnection> &reader, Progress &progress,
+                        const std::stop_token &stop);
+    Result<void> updateChannel(const ChannelRows &channel, SearchIndex::Block &next,
+                               const std::stop_token &stop);
+    Result<void> makeLists(const ChannelRows &channel, std::span<const SearchIndex::Block> blocks,
+                           const std::stop_token &stop);
+    Result<void> write(const ChannelRows &channel,
+                       const std::function<Result<void>(SqlConnection &)> &task);
 
     const QString m_database;
     const ContentCodec &m_codec;
     WriterPool &m_writers;
-    std::mutex m_nextMutex;
-    std::mutex m_stepMutex;
-    std::once_flag m_started;
+    std::atomic<bool> m_hasChanges = true;
+    std::mutex m_updateMutex; ///< Held for a whole update, as SearchIndex requires.
     std::jthread m_thread;
 };
 

@@ -689,11 +689,15 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
         rest.lowest = std::max(rest.lowest, lowest);
     }
 
-    while (!found.isAtEnd()) {
-        const std::vector<IdRange> ranges = SearchIndex::candidates(channel, query, rest);
-        if (ranges.empty())
-            break;
-        for (IdRange range : ranges) {
+    std::vector<MetaDataColumn> columns;
+    if (!query.columns.empty()) {
+        ASSIGN_OR_RETURN(columns, Schema::metaDataColumns(channel.connection, channel.local));
+    }
+    const WordQuery words(query.ids.empty() ? query : MessageQuery(), columns);
+
+    while (!found.isAtEnd() && rest.highest >= rest.lowest) {
+        const SearchIndex::Candidates possible = SearchIndex::candidates(channel, words, rest);
+        for (IdRange range : possible.ranges) {
             while (range.highest >= range.lowest && !found.isAtEnd()) {
                 const MessageId lowest = isTimed
                     ? std::max(range.lowest, range.highest - idsPerTimedStep)
@@ -707,7 +711,10 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
                 range.highest = lowest - 1;
             }
         }
-        rest.highest = ranges.back().lowest - 1;
+
+        rest.highest = possible.examinedFrom - 1;
+        if (!found.isAtEnd() && found.deadline.hasExpired())
+            found.stoppedAt = possible.examinedFrom;
     }
 
     if (found.stoppedAt <= rest.lowest)

@@ -493,7 +493,6 @@ def prints_tables(binary, folder):
         ("history",): "KIND ID DELETED NAME",
         ("history", "--channel", NAME): "REVISION TIME CAUSE NAME",
         ("certificates",): "ALIAS STATUS VALID UNTIL KEY SUBJECT HOSTS",
-        ("index", "list"): "CHANNEL ENABLED ENCRYPTED PENDING",
         ("document-types",): "NAME VERSION FORMAT STORAGE TIME TO LIVE CONNECTION",
         ("outbound-store",): "CONNECTION STATE STORED BYTES SENT",
         ("alerts",): "(none)",

@@ -56,7 +56,6 @@ private Q_SLOTS:
     void showsEmptyChannelNotice();
     void newMessagesAppearAndCanBeRead();
     void liveOff();
-    void offersTheIndexInALongSearch();
     void findsTheSameFailureInOtherChannels();
     void marksEditedCopies();
     void marksAttachments();
@@ -186,25 +185,6 @@ void tst_MessageBrowser::findsTheSameFailureInOtherChannels()
     QCOMPARE(found[0].causes, QStringList{errorCause(failed.error, 2, {})});
     failed.errorLocation.line = 3;
     QVERIFY(sameFailuresIn(channels, channels[0], failed).empty());
-}
-
-void tst_MessageBrowser::offersTheIndexInALongSearch()
-{
-    send(1, 3);
-    open();
-    m_browser->setStorageService(m_engine->services().storage);
-    auto *offer = m_browser->findChild<QAbstractButton *>(u"offerIndex"_s);
-
-    m_browser->setFilterText(u"Sampleson"_s);
-    QVERIFY(model()->isLoading() && offer->isHidden());
-    QMetaObject::invokeMethod(m_browser->findChild<QTimer *>(u"indexDelay"_s), "timeout");
-    QTRY_VERIFY(offer->isVisible());
-
-    const QSignalSpy requested(m_browser.get(), &MessageBrowser::indexRequested);
-    offer->click();
-    QCOMPARE(requested.size(), 1);
-    m_browser->setFilterText({});
-    QVERIFY(offer->isHidden());
 }
 
 void tst_MessageBrowser::liveOff()

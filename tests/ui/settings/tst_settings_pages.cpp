@@ -67,7 +67,6 @@ private Q_SLOTS:
     void backsUpRestoresAndChecks();
     void editsWhileTheMapIsSavedStay();
     void thePrunerRunsNow();
-    void searchIndexesAreSwitchedAtOnce();
     void everythingHasAName();
 
 private:
@@ -299,45 +298,6 @@ void tst_SettingsPages::mailServerIsSavedAndTested()
     QCOMPARE(saved.smtpSecure, u"tls"_s);
     QVERIFY(saved.usesSmtpOAuth());
     QCOMPARE(saved.smtpOAuthClientSecret, u"other"_s);
-}
-
-void tst_SettingsPages::searchIndexesAreSwitchedAtOnce()
-{
-    Engine &engine = m_workspace->engine();
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/bench/channels/load_raw_1.xml"));
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QByteArray xml = file.readAll();
-    const auto imported = engine.channels().importXml(xml).result();
-    QVERIFY(imported);
-    SettingsPage page(engine.messages(), engine.configuration(), engine.storage());
-    show(page);
-    QVERIFY(waitForIdle());
-    auto *list = find<QTreeWidget>(page, "searchIndexes");
-    QCOMPARE(list->topLevelItemCount(), 1);
-    const auto toggle = [&] {
-        list->setCurrentItem(list->topLevelItem(0));
-        QTest::keyClick(list, Qt::Key_Space);
-        return waitForIdle() ? list->topLevelItem(0)->text(1) : QString();
-    };
-    QCOMPARE(toggle(), u"Up to date"_s);
-    QCOMPARE(engine.storage().searchIndexes().result()->front().indexing, Indexing::Enabled);
-    QVERIFY(!page.isModified());
-    QVERIFY(engine.channels()
-                .importXml(QByteArray(xml).replace("<encryptData>false", "<encryptData>true"))
-                .result());
-    page.hide();
-    page.show();
-    QVERIFY(waitForIdle());
-    QCOMPARE(list->topLevelItem(0)->text(1), u"Encrypted messages are not indexed"_s);
-    QCOMPARE(toggle(), u"Off"_s);
-
-    QVERIFY(engine.channels().removeChannel(imported->channels.front()).result());
-    QVERIFY(engine.channels()
-                .importXml(QByteArray(xml).replace("<encryptData>false", "<encryptData>true"))
-                .result());
-    QCOMPARE(toggle(), u"Off"_s);
-    QCOMPARE(list->topLevelItem(0)->checkState(0), Qt::Unchecked);
-    QVERIFY(find<ErrorLine>(page, "searchIndexError")->text().contains(u"encrypts"));
 }
 
 void tst_SettingsPages::settingsAreSaved()

@@ -270,11 +270,6 @@ void MessageBrowser::setPreviewService(PreviewService &service, HistoryService &
         });
 }
 
-void MessageBrowser::setStorageService(StorageService &storage)
-{
-    m_status->setStorageService(storage);
-}
-
 void MessageBrowser::setSearchKey(const SecretKey &key)
 {
     m_searchBar->setSearchKey(key);
@@ -534,7 +529,6 @@ QModelIndex MessageBrowser::rowOf(MessageId id) const
 
 void MessageBrowser::connectSearchBar()
 {
-    connect(m_searchBar, &SearchBar::indexRequested, this, &MessageBrowser::indexRequested);
     connect(m_searchBar, &SearchBar::cancelled, this, [this] {
         m_model->cancel();
         m_reports->cancel();

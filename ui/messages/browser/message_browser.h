@@ -6,7 +6,6 @@
 #include "engine/api/history_service.h"
 #include "engine/api/message_service.h"
 #include "engine/api/preview_service.h"
-#include "engine/api/storage_service.h"
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
@@ -72,8 +71,6 @@ public:
     void addScopeWidget(QWidget *widget);
     /// Lets the table of changes name steps, by replaying messages. `service` must outlive this.
     void setPreviewService(PreviewService &service, HistoryService &history);
-    /// Lets a long search offer the index. `storage` must outlive this.
-    void setStorageService(StorageService &storage);
     /// Sets the key that encrypts the saved searches. There are none without it.
     void setSearchKey(const SecretKey &key);
     /// Starts writing all matches to a CSV file; see ListExport.
@@ -115,8 +112,6 @@ Q_SIGNALS:
                          const millrace::SourceLocation &location);
     /// The user wants to open the channel's message storage settings.
     void storageRequested(const QString &channelId);
-    /// The user wants to open the settings of the search index.
-    void indexRequested();
     /// The user wants the menu of a warning, at the global `position`.
     void warningMenuRequested(const QString &channelId, const millrace::Diagnostic &warning,
                               const QPoint &position);

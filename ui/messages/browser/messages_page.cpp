@@ -86,10 +86,6 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace()});
     });
 
-    connect(m_browser, &MessageBrowser::indexRequested, this, [this] {
-        Q_EMIT navigationRequested({PageId::Settings, {}, ItemPlace{u"section.searchIndex"_s}});
-    });
-
     connectEditors(channelService, configurationService);
     connect(m_browser->messageActions(), &MessageActions::traceRequested, this, [this] {
         Q_EMIT navigationRequested({PageId::Trace, m_browser->channelId(),

@@ -18,25 +18,6 @@ namespace millrace::ui {
 namespace {
 
 constexpr int slowSearchMillis = 300;
-constexpr int indexOfferMillis = 2000;
-
-// See "The search index" in docs/reference/searching.md.
-bool canUseIndex(const MessageQuery &query)
-{
-    static const QRegularExpression longEnough(uR"(\pL{4}|[\pL\d._-]{6})"_s);
-    const auto isIndexedText = [](const ContentCondition &each) {
-        const bool isXmlElement = each.field.startsWith(u'/') && !each.field.contains(u"/@");
-        return each.wanted == Wanted::Present && each.kind == ContentCondition::Kind::Text
-            && !isXmlElement && each.text.contains(longEnough);
-    };
-    const auto isIndexedValue = [](const ColumnCondition &each) {
-        return each.wanted == Wanted::Present
-            && each.comparison == ColumnCondition::Comparison::Equal
-            && (each.value.get<QString>() || each.value.get<double>());
-    };
-    return std::ranges::any_of(query.contents, isIndexedText)
-        || std::ranges::any_of(query.columns, isIndexedValue);
-}
 
 QString gapLabel(SearchGap::Kind kind)
 {
@@ -75,13 +56,8 @@ QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, 
 
 SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar,
                            QObject *parent)
-    : QObject(parent), m_service(service), m_model(model), m_bar(bar), m_patience(this),
-      m_indexDelay(this)
+    : QObject(parent), m_service(service), m_model(model), m_bar(bar), m_patience(this)
 {
-    m_indexDelay.setObjectName(u"indexDelay"_s);
-    m_indexDelay.setSingleShot(true);
-    m_indexDelay.setInterval(indexOfferMillis);
-    connect(&m_indexDelay, &QTimer::timeout, this, &SearchStatus::offerIndex);
 
     m_patience.setSingleShot(true);
     m_patience.setInterval(slowSearchMillis);
@@ -126,28 +102,6 @@ void SearchStatus::start(const std::vector<MessageQuery> &queries)
     m_awaitingUnmatched.reset();
     m_hasFailed = m_knowsUnmatched = false;
     setUnmatched({});
-
-    m_awaitingIndexes.reset();
-    m_bar.setIndexOffered(false);
-    m_indexDelay.start();
-}
-
-void SearchStatus::offerIndex()
-{
-    if (!m_storage || !m_model.isLoading())
-        return;
-
-    const auto wouldHelp = [this](const SearchIndexStatus &channel) {
-        const auto query = std::ranges::find(m_queries, channel.channelId,
-                                             &MessageQuery::channelId);
-        return channel.indexing == Indexing::Disabled && !channel.isEncrypted
-            && query != m_queries.end() && canUseIndex(*query);
-    };
-    m_awaitingIndexes = std::make_unique<QObject>();
-    whenReady(m_awaitingIndexes.get(), m_storage->searchIndexes(),
-              [this, wouldHelp](const Result<std::vector<SearchIndexStatus>> &channels) {
-                  m_bar.setIndexOffered(channels && std::ranges::any_of(*channels, wouldHelp));
-              });
 }
 
 void SearchStatus::setMode(Mode mode)

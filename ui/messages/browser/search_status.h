@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/api/message_service.h"
-#include "engine/api/storage_service.h"
 
 #include <QObject>
 #include <QTimer>
@@ -35,8 +34,6 @@ public:
     SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar, QObject *parent);
     ~SearchStatus() override;
 
-    /// Lets a long search offer the index. `storage` must outlive this object.
-    void setStorageService(StorageService &storage) { m_storage = &storage; }
     /// Forgets the last search. Call this before the model is given `queries`.
     void start(const std::vector<MessageQuery> &queries);
     void setMode(Mode mode);
@@ -54,7 +51,6 @@ Q_SIGNALS:
 
 private:
     void update();
-    void offerIndex();
     void findGaps();
     void findUnmatched();
     void setUnmatched(const QStringList &values);
@@ -67,9 +63,6 @@ private:
     Mode m_mode = Mode::Silent;
     QTimer m_patience; ///< Delays the progress display.
     bool m_isSlow = false;
-    StorageService *m_storage = nullptr;
-    QTimer m_indexDelay;
-    std::unique_ptr<QObject> m_awaitingIndexes;
     std::unique_ptr<QObject> m_awaitingGaps; ///< Null until the search is complete.
     QFuture<void> m_findingGaps;
     QStringList m_gaps;

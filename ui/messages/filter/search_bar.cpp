@@ -27,8 +27,7 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
       m_savedMenu(new QMenu(tr("Saved searches"), this)),
       m_live(new QAction(tr("Show new messages as they arrive"), this)),
       m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
-      m_indexOffer(new LinkButton(tr("Speed up…"))), m_problem(new ColorLabel(Token::Error)),
-      m_saveRow(buildSaveRow())
+      m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -45,9 +44,6 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_text->setObjectName(u"searchResult"_s);
     m_text->setForegroundRole(QPalette::PlaceholderText);
     m_cancel->setObjectName(u"cancelSearch"_s);
-    m_indexOffer->setObjectName(u"offerIndex"_s);
-    m_indexOffer->setToolTip(tr("This search reads every message. A search index makes it much "
-                                "faster, but takes disk space."));
     m_problem->setObjectName(u"filterProblem"_s);
     m_problem->setWordWrap(true);
 
@@ -68,13 +64,12 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     status->addWidget(m_progress);
     status->addWidget(m_text);
     status->addWidget(m_cancel);
-    status->addWidget(m_indexOffer);
     m_line->setMinimumSize(scaled(160, this), m_line->sizeHint().height());
     layout->addLayout(row);
     layout->addWidget(m_problem);
     layout->addWidget(m_saveRow);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_progress, m_text, m_cancel,
-                                                            m_indexOffer, m_problem, m_saveRow})
+    for (QWidget *widget :
+         std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_problem, m_saveRow})
         widget->hide();
 
     // A saved search is usually named after its filter.
@@ -86,7 +81,6 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     onMaskChanged(this, followMask);
     connect(m_savedMenu, &QMenu::aboutToShow, this, &SearchBar::fillSaved);
     connect(m_cancel, &QAbstractButton::clicked, this, &SearchBar::cancelled);
-    connect(m_indexOffer, &QAbstractButton::clicked, this, &SearchBar::indexRequested);
     connect(m_live, &QAction::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
 }
@@ -119,8 +113,7 @@ void SearchBar::addToMenu(QMenu *menu) const
 void SearchBar::makeRoomForStatus()
 {
     int room = 0;
-    for (const QWidget *part :
-         std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_indexOffer}) {
+    for (const QWidget *part : std::initializer_list<QWidget *>{m_progress, m_text, m_cancel}) {
         if (!part->isHidden())
             room += std::min(part->sizeHint().width(), part->maximumWidth()) + scaled(6, this);
     }
@@ -253,12 +246,6 @@ void SearchBar::showResult(const QString &text, const QStringList &warnings)
     m_cancel->hide();
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
-    makeRoomForStatus();
-}
-
-void SearchBar::setIndexOffered(bool isOffered)
-{
-    m_indexOffer->setVisible(isOffered);
     makeRoomForStatus();
 }
 

@@ -44,8 +44,6 @@ public:
     /// Replaces the progress display with `text`, which may be empty. `warnings` are plain lines
     /// for its tooltip.
     void showResult(const QString &text, const QStringList &warnings = {});
-    /// Shows or hides the link that emits indexRequested().
-    void setIndexOffered(bool isOffered);
     /// Sets the key of the saved searches. There are none without it.
     void setSearchKey(const SecretKey &key);
     /// Opens the row in which the user names and saves the current filter.
@@ -53,7 +51,6 @@ public:
 
 Q_SIGNALS:
     void cancelled();
-    void indexRequested();
     void liveChanged(bool isLive);
 
 protected:
@@ -76,7 +73,6 @@ private:
     QProgressBar *m_progress;
     QLabel *m_text;
     LinkButton *m_cancel;
-    LinkButton *m_indexOffer;
     QLabel *m_problem;
     QLineEdit *m_name = nullptr;
     QWidget *m_saveRow; ///< Holds m_name.

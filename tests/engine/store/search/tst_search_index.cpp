@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the search index on each database. Channel A has one, and channel B gets the same messages
-// without one, so any difference between their results is a defect.
+// Tests the word lists on each database. A search that names the IDs does not use them, so any
+// difference from its result is a defect.
 #include "engine/db/writer_pool.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/database_check.h"
@@ -55,23 +55,20 @@ class TestSearchIndex : public QObject
     {
         m_store.reset();
         m_store = need(SqlMessageStore::open(m_databases.options()));
-        for (const ChannelId &channel : {channelA, channelB})
-            need(m_store->openChannel(channel, columns));
+        need(m_store->openChannel(channelA, columns));
     }
-    void inBoth(const std::function<void(WriteBatch &)> &fill, const StorageSettings &settings = {})
+    void commit(const std::function<void(WriteBatch &)> &fill, const StorageSettings &settings = {})
     {
-        for (const ChannelId &channel : {channelA, channelB}) {
-            WriteBatch batch(channel, settings);
-            fill(batch);
-            need(m_store->commit(std::move(batch), Durability::Relaxed));
-        }
+        WriteBatch batch(channelA, settings);
+        fill(batch);
+        need(m_store->commit(std::move(batch), Durability::Relaxed));
     }
     void add(MessageId id, const QByteArray &raw, const ValueMap &metaData = {},
              const StorageSettings &settings = {})
     {
         ConnectorMessage source = connectorMessage(id, 0);
         source.metaData = metaData;
-        inBoth(
+        commit(
             [&](WriteBatch &batch) {
                 batch.insertMessage(id, someTime);
                 batch.insertConnectorMessage(source);
@@ -88,24 +85,32 @@ class TestSearchIndex : public QObject
     }
     void index()
     {
-        need(m_store->enableSearchIndex(channelA));
-        need(m_store->updateSearchIndexes());
+        if (!std::exchange(m_hasLastMessage, true)) // The newest block gets no list.
+            add(100'000, "");
+        need(m_store->updateWordLists());
     }
-    Ids found(MessageQuery query, const ChannelId &channel = channelA)
+    Ids found(const MessageQuery &query) { return need(m_store->openReader()->findIds(query)); }
+    static MessageQuery withoutLists(MessageQuery query, const std::set<MessageId> &ids)
     {
-        query.channelId = channel;
-        return need(m_store->openReader()->findIds(query));
+        query.ids = {ids.begin(), ids.end()};
+        return query;
     }
-    // Returns how many of the first 1,000 IDs a search has to look at.
+    // Returns how many messages of the first block a search has to look at.
     qint64 scanned(const MessageQuery &query)
     {
         const auto reader = openConnection();
         const LocalChannelId local = *need(Schema::localChannelId(*reader, channelA));
+        const auto candidates = SearchIndex::candidates(
+            {*reader, m_store->codec(), channelA, local, {}}, {query, columns},
+            {0, wordListMessages - 1});
         qint64 count = 0;
-        for (const IdRange &range : SearchIndex::candidates(
-                 {*reader, m_store->codec(), channelA, local, {}}, query, {1, 1000}))
+        for (const IdRange &range : candidates.ranges)
             count += range.highest - range.lowest + 1;
         return count;
+    }
+    qint64 listBytes()
+    {
+        return m_databases.number(u"SELECT coalesce(sum(length(content)), 0) FROM d_mw1"_s);
     }
     std::unique_ptr<SqlConnection> openConnection() const
     {
@@ -113,6 +118,7 @@ class TestSearchIndex : public QObject
     }
 
     TestDatabases m_databases;
+    bool m_hasLastMessage = false;
     std::unique_ptr<SqlMessageStore> m_store;
 
 private Q_SLOTS:
@@ -120,6 +126,7 @@ private Q_SLOTS:
     void init()
     {
         NEW_DATABASE(m_databases);
+        m_hasLastMessage = false;
         open();
     }
     void cleanup() { m_store.reset(); }
@@ -135,21 +142,19 @@ private Q_SLOTS:
         add(21, dicomFile(DicomUid::explicitLittle, image.bytes).toBase64());
         // Without a preamble, only the data type says what this is.
         const ConnectorMessage source = connectorMessage(22, 0);
-        inBoth([&source](WriteBatch &batch) {
+        commit([&source](WriteBatch &batch) {
             batch.insertMessage(22, someTime);
             batch.insertConnectorMessage(source);
             batch.storeContent(source, ContentType::Raw,
                                sampleDataSet(DicomForm::Implicit).toBase64(), u"DICOM"_s);
         });
         index();
-        for (const ChannelId &channel : {channelA, channelB}) {
-            QCOMPARE(found(withText(u"müller"_s), channel), Ids{21});
-            QCOMPARE(found(withText(u"acc47110"_s), channel), Ids{21});
-            QCOMPARE(found(withText(u"doe^jane"_s), channel), Ids{22});
-            QCOMPARE(found(withText(u"head scan"_s), channel), Ids{22});
-            QCOMPARE(found(withText(u"pixels"_s), channel), Ids{});
-        }
-        QCOMPARE(scanned(withText(u"müller"_s)), SearchIndex::blockMessages);
+        QCOMPARE(found(withText(u"müller"_s)), Ids{21});
+        QCOMPARE(found(withText(u"acc47110"_s)), Ids{21});
+        QCOMPARE(found(withText(u"doe^jane"_s)), Ids{22});
+        QCOMPARE(found(withText(u"head scan"_s)), Ids{22});
+        QCOMPARE(found(withText(u"pixels"_s)), Ids{});
+        QCOMPARE(scanned(withText(u"müller"_s)), wordGroupMessages);
         QVERIFY(need(m_store->openReader()->searchGaps(withText(u"nobody"_s))).empty());
 
         add(23, dicomFile(DicomUid::explicitLittle, image.bytes).chopped(3).toBase64());
@@ -161,23 +166,21 @@ private Q_SLOTS:
     void narrowsASearchToTheBlocksThatCanMatch()
     {
         addPatients(60);
-        QCOMPARE(scanned(withText(u"70022220"_s)), 1000);
+        QCOMPARE(scanned(withText(u"70022220"_s)), wordListMessages);
         index();
-        QCOMPARE(need(m_store->searchIndexes()), (std::map<ChannelId, qint64>{{channelA, 0}}));
         for (const MessageQuery &query :
              {withText(u"70022220"_s), withText(u"022220"_s), withText(u"|70022220^^^h"_s),
               withText(u"70022220"_s, u"PID-3.1"_s), withText(u"*022220"_s, u"PID-3.1"_s),
-              withColumn(u"mrn"_s, u"M20"_s), withColumn(u"DOSE"_s, 5.0)}) {
+              withColumn(u"mrn"_s, u"M20"_s)}) {
             QCOMPARE(found(query), Ids{20});
-            QCOMPARE(scanned(query), SearchIndex::blockMessages);
+            QCOMPARE(scanned(query), wordGroupMessages);
         }
         QCOMPARE(scanned(withText(u"nobody"_s)), 0);
-        QCOMPARE(found(withText(u"22220"_s)), Ids{20}); // Too short for the index.
 
-        need(m_store->disableSearchIndex(channelA));
-        add(61, "newcomer");
-        QCOMPARE(found(withText(u"newcomer"_s)), Ids{61});
-        QVERIFY(need(m_store->searchIndexes()).empty());
+        add(61, "Li");
+        QCOMPARE(found(withText(u"li"_s)), Ids{61});
+        index();
+        QCOMPARE(scanned(withText(u"li"_s)), wordGroupMessages);
     }
 
     void findsWhatAScanFinds()
@@ -208,17 +211,17 @@ private Q_SLOTS:
         };
         MessageId id = 0;
         for (const auto &row : rows)
-            add(id += SearchIndex::blockMessages, row.content);
+            add(id += wordGroupMessages, row.content);
         index();
         id = 0;
         for (const auto &row : rows) {
-            id += SearchIndex::blockMessages;
-            QCOMPARE(found(row.query, channelB), Ids{id});
+            id += wordGroupMessages;
+            QCOMPARE(found(withoutLists(row.query, {id})), Ids{id});
             QCOMPARE(found(row.query), Ids{id});
         }
         MessageQuery negated = withText(u"enormous"_s);
         negated.contents.front().wanted = Wanted::Absent;
-        QCOMPARE(found(negated).size(), std::size(rows) - 1);
+        QCOMPARE(found(negated).size(), std::size(rows));
     }
 
     void findsTheValuesOfARestoredColumn()
@@ -232,80 +235,89 @@ private Q_SLOTS:
 
     void followsRandomChanges()
     {
-        std::mt19937 random(20261226);
-        const auto word = [&random] { return "Word" + QByteArray::number(random() % 12) + "text"; };
-        need(m_store->enableSearchIndex(channelA));
+        std::mt19937 random(20270102);
+        const auto word = [&random] { return "Word" + QByteArray::number(random() % 40) + "text"; };
         const auto reader = m_store->openReader(); // Connecting takes longer than a search.
+        constexpr MessageId spacing = 13;
         std::set<MessageId> ids;
         for (MessageId step = 1; step <= 120; ++step) {
-            const MessageId id = ids.empty() ? 0 : *std::next(ids.begin(), random() % ids.size());
+            const MessageId id = ids.size() < 2 ? 0
+                                                : *std::next(ids.begin(), random() % ids.size());
             ConnectorMessage source = connectorMessage(id, 0);
             const QByteArray text = word();
             switch (id == 0 ? 0 : random() % 8) {
             case 1:
-                inBoth([&](WriteBatch &batch) {
+                commit([&](WriteBatch &batch) {
                     batch.storeContent(source, ContentType::Encoded, text);
                 });
                 break;
             case 2:
                 source.metaData = {{u"MRN"_s, QString::fromLatin1(text)}};
-                inBoth([&](WriteBatch &batch) { batch.storeMetaData(source); });
+                commit([&](WriteBatch &batch) { batch.storeMetaData(source); });
                 break;
             case 3:
-                for (const ChannelId &channel : {channelA, channelB})
-                    need(m_store->removeMessages({channel, {id}}));
+                need(m_store->removeMessages({channelA, {id}}));
                 ids.erase(id);
                 break;
-            case 4: need(m_store->updateSearchIndexes()); break;
-            default: add(step, text); ids.insert(step);
+            case 4:
+            case 5: index(); break;
+            default: add(step * spacing, text); ids.insert(step * spacing);
             }
+
             for (MessageQuery query :
                  {withText(QString::fromLatin1(text)),
                   withColumn(u"MRN"_s, QString::fromLatin1(text)),
                   withColumn(u"MRN"_s, QString::fromLatin1(text.chopped(1) + '*'),
                              Comparison::Wildcards)}) {
                 if (random() % 3 == 0) {
-                    query.since = random() % step;
-                    query.before = *query.since + random() % 40;
+                    query.since = random() % (step * spacing);
+                    query.before = *query.since + random() % 600;
                     query.limit = 1 + int(random() % 3);
                 }
-                const Ids withIndex = need(reader->findIds(query));
-                query.channelId = channelB;
-                const Ids withoutIndex = need(reader->findIds(query));
-                QCOMPARE(withIndex, withoutIndex);
+                QCOMPARE(need(reader->findIds(query)),
+                         need(reader->findIds(withoutLists(query, ids))));
             }
         }
+
+        index();
+        QVERIFY(listBytes() > 0);
         need(m_store->removeMessages({channelA, {ids.begin(), ids.end()}}));
-        need(m_store->updateSearchIndexes());
-        QCOMPARE(m_databases.number(u"SELECT count(*) FROM d_mx1"_s), 0);
-        for (int number = 0; number < 12; ++number)
-            QCOMPARE(scanned(withText(u"word%1text"_s.arg(number))), 0);
+        QCOMPARE(listBytes(), 0);
     }
 
-    void aBlockThatChangesWhileItIsReadStaysPending()
+    void aBlockThatChangesWhileItIsReadGetsNoList()
     {
-        add(9, "earlier");
-        // Unlike enableSearchIndex(), this starts no indexer.
+        add(9, "earlier"); // The indexer leaves the newest block alone.
         need(m_store->writers().write([](SqlConnection &writer) {
-            need(SearchIndex::createTables(writer, localA));
-            return SearchIndex::enable(writer, localA);
+            SqlTransaction transaction(writer);
+            need(transaction.begin());
+            need(SearchIndex::reserve(writer, localA, std::array{SearchIndex::Block(0)}));
+            return transaction.commit();
         }));
-        need(m_store->openChannel(channelA, columns));
         const auto reader = openConnection();
-        std::optional<SqlTransaction> snapshot(*reader);
-        need(snapshot->begin(SqlTransaction::Kind::Read));
-        const auto update = need(
-            SearchIndex::readPending({*reader, m_store->codec(), channelA, localA, {}}));
-        snapshot.reset();
+        const QByteArray list = need(
+            SearchIndex::build({*reader, m_store->codec(), channelA, localA, {}}, 0));
+        QCOMPARE(found(withText(u"earlier"_s)), Ids{9});
+
         add(10, "meanwhile");
         need(m_store->writers().write(
-            [&](SqlConnection &writer) { return SearchIndex::store(writer, localA, update); }));
+            [&](SqlConnection &writer) { return SearchIndex::store(writer, localA, 0, list); }));
         QCOMPARE(found(withText(u"meanwhile"_s)), Ids{10});
-        QCOMPARE(need(m_store->searchIndexes()).at(channelA), SearchIndex::blockMessages);
+        QCOMPARE(listBytes(), 0);
+    }
 
-        open(); // The indexer resumes by itself.
-        QTRY_COMPARE_WITH_TIMEOUT(need(m_store->searchIndexes()).at(channelA), 0, pollTimeoutMs);
-        QCOMPARE(found(withText(u"meanwhile"_s)), Ids{10});
+    void base64IsSearchedButNotListed()
+    {
+        std::mt19937 random(1);
+        QByteArray document(100'000, Qt::Uninitialized);
+        std::ranges::generate(document, [&random] { return char(random()); });
+        addPatients(40);
+        add(41, "OBX|" + document.toBase64());
+        index();
+
+        QVERIFY(listBytes() < 2000);
+        QCOMPARE(found(withText(QString::fromLatin1(document.toBase64().mid(5000, 12)))), Ids{41});
+        QCOMPARE(scanned(withText(u"nobody"_s)), 1);
     }
 
     void journaledMessagesAreIndexed()
@@ -319,11 +331,11 @@ private Q_SLOTS:
         WriteBatch batch = received(20, patient(20));
         batch.setSeries(std::make_shared<BatchSeries>());
         need(m_store->commit(std::move(batch), Durability::Durable));
-        need(m_store->updateSearchIndexes());
+        need(m_store->updateWordLists());
         QCOMPARE(found(withText(u"70022220"_s)), Ids{20});
     }
 
-    void encryptedMessagesAreScannedInstead()
+    void encryptedMessagesHaveEncryptedLists()
     {
         StorageSettings content;
         content.encryption.content = true;
@@ -334,36 +346,23 @@ private Q_SLOTS:
         index();
         QCOMPARE(found(withText(u"confidential"_s)), Ids{8});
         QCOMPARE(found(withColumn(u"MRN"_s, u"classified"_s)), Ids{24});
-        // Each block has only the term that says so.
-        QCOMPARE(m_databases.number(m_databases.isPostgres()
-                                        ? u"SELECT sum(cardinality(terms)) FROM d_mx1"_s
-                                        : u"SELECT sum(length(terms)) / 4 FROM d_mx1"_s),
-                 2);
+        QCOMPARE(scanned(withText(u"confidential"_s)), wordGroupMessages);
+
+        const auto reader = openConnection();
+        QSqlQuery list = need(reader->query(u"SELECT content FROM d_mw1"_s));
+        QVERIFY(list.next() && ContentCodec::isEncrypted(list.value(0).toByteArray()));
     }
 
-    void aDamagedOrHalfDeletedIndexHidesNothing()
+    void aDamagedListHidesNothing()
     {
         addPatients(40);
         index();
-        const auto write = [this](const SqlTask &task) { need(m_store->writers().write(task)); };
-        write([](SqlConnection &writer) { return SearchIndex::disable(writer, localA); });
-        open();
-        add(41, "newcomer");
-        index();
-        QCOMPARE(found(withText(u"newcomer"_s)), Ids{41});
-        QCOMPARE(scanned(withText(u"newcomer"_s)), SearchIndex::blockMessages);
-
-        write([](SqlConnection &writer) {
-            return writer.execute(writer.isSqlite() ? "DROP TABLE d_mxf1" : "DROP TABLE d_mx1");
-        });
-        QCOMPARE(found(withText(u"70022220"_s)), Ids{20});
-    }
-
-    void termsDependOnTheKey()
-    {
-        MessageTerms terms;
-        terms.addContent("70022220");
-        QVERIFY(need(terms.hashed(m_store->key())) != need(terms.hashed(SecretKey::generate())));
+        for (const char *damage :
+             {"UPDATE d_mw1 SET content = substr(content, 1, 99)", "DROP TABLE d_mw1"}) {
+            need(m_store->writers().write(
+                [damage](SqlConnection &writer) { return writer.execute(damage); }));
+            QCOMPARE(found(withText(u"70022220"_s)), Ids{20});
+        }
     }
 
     void survivesRemovingAllMessagesAndABackup()
@@ -376,8 +375,7 @@ private Q_SLOTS:
                          folder.filePath(u"backup"_s), proceed));
         need(restoreBackup(folder.filePath(u"backup"_s), folder.filePath(u"copy"_s), {}, proceed));
         const auto copy = need(SqlMessageStore::open({folder.filePath(u"copy/millrace.db"_s)}));
-        need(copy->updateSearchIndexes());
-        QCOMPARE(need(copy->searchIndexes()), (std::map<ChannelId, qint64>{{channelA, 0}}));
+        need(copy->updateWordLists());
         QCOMPARE(need(copy->openReader()->findIds(withText(u"70022220"_s))), Ids{20});
         QCOMPARE(
             need(checkDatabase(m_databases.current(), m_store->key(), m_store->spool(), proceed))
@@ -385,15 +383,15 @@ private Q_SLOTS:
             0);
 
         need(m_store->removeAllMessages(channelA));
+        m_hasLastMessage = false;
         add(40, "afterwards");
-        need(m_store->updateSearchIndexes());
+        index();
         QCOMPARE(found(withText(u"afterwards"_s)), Ids{40});
         QCOMPARE(scanned(withText(u"70022220"_s)), 0);
         need(m_store->removeChannel(channelA));
         const QString indexTables =
-            SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(u"d\\_mx%"_s);
+            SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(u"d\\_mw%"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_databases.number(indexTables), 0, pollTimeoutMs);
-        QCOMPARE(m_databases.number(u"SELECT count(*) FROM indexed_channels"_s), 0);
     }
 };
 

@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/store/search/word_list.h"
+
+#include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/warning_state.h"
+#include "engine/search/field_search.h"
+#include "engine/store/search/shown_text.h"
+
+#include <QRegularExpression>
+#include <QtEndian>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+
+namespace millrace {
+
+namespace {
+
+// A list begins with the bits of the messages that are left out, and two sets of groups.
+constexpr qsizetype joinedGroupsOffset = wordListMessages / 8;
+constexpr qsizetype warningGroupsOffset = joinedGroupsOffset + 2;
+constexpr qsizetype wordsOffset = warningGroupsOffset + 2;
+// The words that are in the same groups form a line, which four letters from A to P follow. Those
+// are the bits of the groups. Since no word has capitals, a search cannot find anything in them.
+constexpr int groupLetters = 4;
+
+// Maps each byte of a word to its lower case, and all others to a space.
+constexpr auto wordBytes = [] {
+    std::array<char, 256> bytes{};
+    for (size_t c = 0; c < bytes.size(); ++c) {
+        const bool isKept = c >= 0x80 || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z');
+        bytes[c] = isKept ? char(c) : ' ';
+        if (c >= 'A' && c <= 'Z')
+            bytes[c] = char(c - 'A' + 'a');
+    }
+    return bytes;
+}();
+
+bool isAsciiOnly(QByteArrayView text)
+{
+    uchar all = 0;
+    for (const char c : text)
+        all |= uchar(c);
+    return all < 0x80;
+}
+
+// Returns the words of `text` with spaces between them.
+QByteArray foldedWords(QByteArray text)
+{
+    // PostgreSQL's lower(), which compares columns, also turns the dotted capital I into an i.
+    if (!isAsciiOnly(text))
+        text = QString::fromUtf8(text).replace(u'\u0130', u'i').toCaseFolded().toUtf8();
+    for (char &c : text)
+        c = wordBytes[uchar(c)];
+    return text;
+}
+
+std::vector<std::string_view> splitWords(const QByteArray &folded)
+{
+    std::vector<std::string_view> words;
+    words.reserve(size_t(folded.size() / 4));
+    for (const char *at = folded.begin(); at != folded.end();) {
+        const char *end = std::find(at, folded.end(), ' ');
+        if (end != at)
+            words.emplace_back(at, end);
+        at = end == folded.end() ? end : end + 1;
+    }
+    return words;
+}
+
+QByteArrayList wordsOfSearch(const QString &text)
+{
+    QByteArrayList words = foldedWords(text.toUtf8()).split(' ');
+    words.removeAll(QByteArray());
+    return words;
+}
+
+// Base64 and hexadecimal data have no repeated words, and any name can occur in them by chance.
+bool hasEncodedData(const std::vector<std::string_view> &words)
+{
+    constexpr size_t longWord = 40;
+    constexpr size_t toleratedBytes = 512; // A few checksums or a token.
+    size_t bytes = 0;
+    for (const std::string_view word : words) {
+        if (word.size() >= longWord && isAsciiOnly(word))
+            bytes += word.size();
+    }
+    return bytes > toleratedBytes;
+}
+
+// Returns whether `text` has `escape` followed by something other than one of `harmless`.
+bool hasEscape(std::string_view text, std::string_view escape,
+               std::initializer_list<std::string_view> harmless = {})
+{
+    for (size_t at = 0; (at = text.find(escape)) != text.npos;) {
+        text.remove_prefix(at + escape.size());
+        if (std::ranges::none_of(harmless, [text](auto each) { return text.starts_with(each); }))
+            return true;
+    }
+    return false;
+}
+
+// Removes one level of XML's escapes. Unlike a parser, it leaves a malformed one as it is.
+QByteArray withoutXmlEscapes(const QByteArray &text)
+{
+    static const QRegularExpression escape(u"&(?:#x([[:xdigit:]]+)|#(\\d+)|(amp));"_s);
+    const QString source = QString::fromUtf8(
+        QByteArray(text).replace("&lt;", "<").replace("&gt;", ">"));
+    QString result;
+    qsizetype done = 0;
+    for (const QRegularExpressionMatch &match : escape.globalMatch(source)) {
+        const char32_t code = match.hasCaptured(1) ? match.captured(1).toUInt(nullptr, 16)
+                                                   : match.captured(2).toUInt();
+        result += QStringView(source).sliced(done, match.capturedStart() - done);
+        result += QStringView(QChar::fromUcs4(match.hasCaptured(3) ? U'&' : code));
+        done = match.capturedEnd();
+    }
+    return result.append(QStringView(source).sliced(done)).toUtf8();
+}
+
+// The value of <a>mix<b/>ture</a> is "mixture", which is no word of its XML. Returns whether a word
+// may continue in that way after an element, a comment or a border of CDATA.
+bool mayJoinText(std::string_view xml)
+{
+    constexpr std::string_view section = "<![CDATA[";
+    bool isInEndTag = false;
+    for (size_t at = xml.find('<'); at < xml.size() - 1; ++at) {
+        const std::string_view rest = xml.substr(at + 1);
+        if (xml[at] == '<') {
+            isInEndTag = rest.starts_with('/') || rest.starts_with("\\/");
+            if (at > 0 && xml[at - 1] != '>' && xml.substr(at).starts_with(section))
+                return true;
+        } else if (xml[at] == '>' && (isInEndTag || std::strchr("/-]?", xml[at - 1]))) {
+            if (wordBytes[uchar(rest[0])] != ' ' || rest.starts_with(section))
+                return true;
+        }
+    }
+    return false;
+}
+
+// The words of a warning come from the table of the running version, and not from the message.
+bool isInTextOfAnyWarning(const QByteArray &word)
+{
+    static const QByteArray texts = [] {
+        QByteArray all;
+        for (const DiagnosticType &type : diagnosticTable()) {
+            if (type.category != DiagnosticCategory::Message)
+                continue;
+            for (const DiagnosticType::Text &each : type.texts)
+                all.append(each.text).append(' ');
+        }
+        return foldedWords(all);
+    }();
+    return texts.contains(word);
+}
+
+quint16 groupBitOf(int position)
+{
+    return quint16(1 << (position / wordGroupMessages));
+}
+
+// Returns the groups that have a word which contains `part`.
+quint16 groupsWithPart(QByteArrayView lines, const QByteArray &part)
+{
+    quint16 groups = 0;
+    while (const void *found = memmem(lines.data(), size_t(lines.size()), part.constData(),
+                                      size_t(part.size()))) {
+        const qsizetype end = lines.indexOf('\n', static_cast<const char *>(found) - lines.data());
+        if (end < 0 || end + groupLetters >= lines.size())
+            return 0xffff;
+        for (int i = 0; i < groupLetters; ++i)
+            groups |= quint16((lines[end + 1 + i] - 'A') << (4 * i));
+        lines = lines.sliced(end + 1 + groupLetters);
+    }
+    return groups;
+}
+
+} // namespace
+
+void WordListBuilder::addContent(int position, ContentType type, const QByteArray &content,
+                                 qint64 storedBytes)
+{
+    const quint16 group = groupBitOf(position);
+    if (std::exchange(m_currentGroup, group) != group)
+        m_contentsOfGroup.clear();
+    m_bytesLeft += storedBytes / 3;
+    if (m_bytesLeft < 0 || content.size() > maxContentBytes)
+        leaveOut(position);
+    if (isLeftOut(position))
+        return;
+
+    // Sent content and a response only escape what they show. A map also formats numbers and dates.
+    const bool onlyEscapes = type == ContentType::Sent || type == ContentType::Response
+        || type == ContentType::ProcessedResponse;
+    const bool showsOtherWords = holdsWarnings(type)
+        || (isWrappedContent(type) && (!onlyEscapes || hasBinaryResponse(content)));
+    const QByteArray key = showsOtherWords ? QByteArray(char(type) + content) : content;
+    if (m_contentsOfGroup.contains(key))
+        return;
+
+    constexpr int escapeLevels = 2; // Those of the wrapper and of the message.
+    addText(position, content, escapeLevels);
+    if (showsOtherWords)
+        addText(position, shownText(type, content, {}), escapeLevels);
+    if (holdsWarnings(type))
+        m_groupsWithWarnings |= group;
+    if (!isLeftOut(position))
+        m_contentsOfGroup.insert(key);
+}
+
+void WordListBuilder::addColumnValue(int position, const QString &value)
+{
+    addWords(position, value.toUtf8());
+}
+
+// A search by field compares decoded values, so "M&#252;ller" needs the word "müller" too. Escaped
+// control characters are common, and harmless since they end a word.
+void WordListBuilder::addText(int position, const QByteArray &text, int escapeLevels)
+{
+    addWords(position, text);
+    if (text.isEmpty() || isLeftOut(position))
+        return;
+
+    const std::string_view bytes(text.constData(), size_t(text.size()));
+    if (mayJoinText(bytes))
+        m_groupsWithJoinedText |= groupBitOf(position);
+    if (escapeLevels == 0)
+        return;
+
+    if (hasEscape(bytes, "\\u", {"000", "001"}))
+        addText(position, withoutJsonEscapes(QString::fromUtf8(text)).toUtf8(), escapeLevels - 1);
+    if (hasEscape(bytes, "&#", {"xd;", "xD;", "xa;", "xA;", "x9;", "13;", "10;", "9;"})
+        || hasEscape(bytes, "&amp;#") || hasEscape(bytes, "&lt;/"))
+        addText(position, withoutXmlEscapes(text), escapeLevels - 1);
+}
+
+void WordListBuilder::addWords(int position, const QByteArray &text)
+{
+    const QByteArray folded = foldedWords(text);
+    const std::vector<std::string_view> words = splitWords(folded);
+    if (hasEncodedData(words))
+        return leaveOut(position);
+
+    for (const std::string_view word : words) {
+        auto entry = m_groupsByWord.find(word);
+        if (entry == m_groupsByWord.end()) {
+            m_bytesLeft -= std::ssize(word) + 1;
+            if (m_bytesLeft < 0)
+                return leaveOut(position);
+            entry = m_groupsByWord.emplace(word, 0).first;
+        }
+        entry->second |= groupBitOf(position);
+    }
+}
+
+QByteArray WordListBuilder::finish() const
+{
+    QByteArray list(wordsOffset, '\0');
+    for (int position = 0; position < wordListMessages; ++position)
+        list[position / 8] |= char(isLeftOut(position) << (position % 8));
+    qToLittleEndian(m_groupsWithJoinedText, list.data() + joinedGroupsOffset);
+    qToLittleEndian(m_groupsWithWarnings, list.data() + warningGroupsOffset);
+
+    std::vector<std::pair<quint16, std::string_view>> sorted;
+    for (const auto &[word, groups] : m_groupsByWord)
+        sorted.emplace_back(groups, word);
+    std::ranges::sort(sorted);
+
+    for (size_t at = 0; at < sorted.size(); ++at) {
+        const auto &[groups, word] = sorted[at];
+        const bool endsLine = at + 1 == sorted.size() || sorted[at + 1].first != groups;
+        list.append(word).append(endsLine ? '\n' : ' ');
+        for (int i = 0; endsLine && i < groupLetters; ++i)
+            list.append(char('A' + ((groups >> (4 * i)) & 0xf)));
+    }
+    return list;
+}
+
+WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn> &columns)
+{
+    for (const ContentCondition &condition : query.contents) {
+        if (condition.wanted != Wanted::Present)
+            continue;
+        const auto requireOneOf = [&](const QByteArrayList &words) {
+            m_requirements.push_back({words, !condition.field.isEmpty(),
+                                      std::ranges::any_of(words, isInTextOfAnyWarning)});
+        };
+
+        // A wildcard ends a word like any other punctuation.
+        if (condition.kind == ContentCondition::Kind::Text) {
+            for (const QByteArray &word : wordsOfSearch(condition.text))
+                requireOneOf({word});
+        }
+
+        QByteArrayList longest;
+        for (const ListedValue &value : condition.listed)
+            longest += std::ranges::max(wordsOfSearch(value.text) << QByteArray(), {},
+                                        &QByteArray::size);
+        if (!longest.isEmpty() && !longest.contains(QByteArray()))
+            requireOneOf(longest);
+    }
+
+    for (const ColumnCondition &condition : query.columns) {
+        using enum ColumnCondition::Comparison;
+        const auto column = std::ranges::find(columns, condition.column.toUpper(),
+                                              &MetaDataColumn::name);
+        const bool comparesText = column != columns.end()
+            && column->type == MetaDataColumnType::String && condition.value.get<QString>();
+        const bool needsValue = condition.wanted == Wanted::Present
+            && (condition.comparison == Equal || condition.comparison == Wildcards);
+        if (!comparesText || !needsValue)
+            continue;
+        for (const QByteArray &word : wordsOfSearch(condition.value.toText()))
+            m_requirements.push_back({{word}});
+    }
+
+    // Most lists lack the longest word, and then the others need not be looked for.
+    std::ranges::stable_sort(m_requirements, std::greater(), [](const Requirement &each) {
+        return each.alternatives.first().size();
+    });
+}
+
+ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
+{
+    if (list.size() < wordsOffset)
+        return ListedMessages().set();
+
+    quint16 groups = 0xffff;
+    for (const Requirement &requirement : m_requirements) {
+        quint16 possible = 0;
+        if (requirement.isInField)
+            possible = qFromLittleEndian<quint16>(list.constData() + joinedGroupsOffset);
+        else if (requirement.isInWarningText)
+            possible = qFromLittleEndian<quint16>(list.constData() + warningGroupsOffset);
+        for (const QByteArray &word : requirement.alternatives)
+            possible |= groupsWithPart(QByteArrayView(list).sliced(wordsOffset), word);
+
+        groups &= possible;
+        if (groups == 0)
+            break;
+    }
+
+    ListedMessages candidates;
+    for (int position = 0; position < wordListMessages; ++position) {
+        const bool isLeftOut = (uchar(list[position / 8]) >> (position % 8)) & 1;
+        candidates[size_t(position)] = isLeftOut || (groups & groupBitOf(position));
+    }
+    return candidates;
+}
+
+} // namespace millrace

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The distinct words of 256 messages with consecutive IDs, from which a search learns which of
+/// them it need not read. docs/reference/storage.md has the layout.
+///
+/// A word is a run of ASCII letters, digits and other characters than ASCII, without its case. If
+/// a message contains "Lee^Ann", one of its words contains "lee" and one contains "ann". So a list
+/// can name too many messages, but never too few.
+
+#include "engine/model/channel_config.h"
+#include "engine/model/message_query.h"
+
+#include <QSet>
+
+#include <bitset>
+#include <string>
+#include <unordered_map>
+
+namespace millrace {
+
+inline constexpr int wordListMessages = 256;
+/// A list says in which groups of this many messages each word occurs.
+inline constexpr int wordGroupMessages = 16;
+/// Has one bit for each message of a list.
+using ListedMessages = std::bitset<wordListMessages>;
+
+/// Collects the words for one list. `position` is that of a message in it, from 0. Not thread-safe.
+class WordListBuilder
+{
+public:
+    /// Larger content is not worth reading for a list.
+    static constexpr qint64 maxContentBytes = 1 << 20;
+
+    /// Adds a result of searchableContent(), which takes `storedBytes` in the database. It leaves
+    /// the message out if that has Base64, or if the list is becoming too large.
+    void addContent(int position, ContentType type, const QByteArray &content, qint64 storedBytes);
+    void addColumnValue(int position, const QString &value);
+    /// Makes every search read the message.
+    void leaveOut(int position) { m_leftOut.set(size_t(position)); }
+    bool isLeftOut(int position) const { return m_leftOut.test(size_t(position)); }
+
+    QByteArray finish() const;
+
+private:
+    struct Hash : std::hash<std::string_view>
+    {
+        using is_transparent = void;
+    };
+
+    void addText(int position, const QByteArray &text, int escapeLevels);
+    void addWords(int position, const QByteArray &text);
+
+    std::unordered_map<std::string, quint16, Hash, std::equal_to<>> m_groupsByWord;
+    ListedMessages m_leftOut;
+    quint16 m_groupsWithJoinedText = 0;
+    quint16 m_groupsWithWarnings = 0;
+    qint64 m_bytesLeft = 64 << 10;
+    quint16 m_currentGroup = 0;
+    QSet<QByteArray> m_contentsOfGroup; ///< Many stages and maps are the same.
+};
+
+/// The words that each match of a query must have. Immutable and thread-safe.
+class WordQuery
+{
+public:
+    /// `columns` are those of the query's channel.
+    WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn> &columns);
+
+    /// Returns true if no list can help, as for a negation or a regular expression.
+    bool isEmpty() const { return m_requirements.empty(); }
+    /// Returns the messages of a result of WordListBuilder::finish() that may match.
+    ListedMessages candidatesIn(const QByteArray &list) const;
+
+private:
+    struct Requirement
+    {
+        QByteArrayList alternatives; ///< One of them is part of a word of the message.
+        bool isInField = false;
+        bool isInWarningText = false;
+    };
+
+    std::vector<Requirement> m_requirements;
+};
+
+} // namespace millrace
