@@ -258,6 +258,33 @@ Result<void> SqliteConnection::scanRaw(const QByteArray &sql, int,
     return code == SQLITE_DONE ? Result<void>() : sqliteError(m_handle, code);
 }
 
+Result<void> SqliteConnection::copy(const QString &database, const QString &path,
+                                    const std::function<Result<void>()> &proceed)
+{
+    struct Progress
+    {
+        const std::function<Result<void>()> &proceed;
+        Result<void> state = {};
+    } progress{proceed};
+    const auto onProgress = [](void *data) {
+        auto &self = *static_cast<Progress *>(data);
+        if (self.state)
+            self.state = self.proceed();
+        return int(!self.state);
+    };
+
+    // The file stays open for reading only, but query_only would forbid writing the copy too.
+    ASSIGN_OR_RETURN(const auto source, open(database, DatabaseAccess::ReadOnly));
+    RETURN_IF_ERROR(source->execute("PRAGMA query_only = OFF"));
+    constexpr int instructionsPerCall = 200;
+    sqlite3_progress_handler(static_cast<SqliteConnection &>(*source).m_handle, instructionsPerCall,
+                             onProgress, &progress);
+
+    const QByteArray name = QFileInfo(path).absoluteFilePath().toUtf8().replace('\'', "''");
+    const Result<void> copied = source->execute("VACUUM INTO '" + name + '\'');
+    return progress.state ? copied : progress.state;
+}
+
 Result<void> SqliteConnection::execute(const QByteArray &sql)
 {
     const int code = sqlite3_exec(m_handle, sql.constData(), nullptr, nullptr, nullptr);

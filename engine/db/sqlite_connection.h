@@ -23,6 +23,11 @@ public:
     /// Returns the version of the SQLite library.
     static QString version();
 
+    /// Writes a compact snapshot of the database into the empty or missing file `path`. `proceed`
+    /// is called every few milliseconds, and its error ends the copy. The file is not synced.
+    static Result<void> copy(const QString &database, const QString &path,
+                             const std::function<Result<void>()> &proceed);
+
     bool isLost() const override { return false; }
     Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) override;
     Result<void> scanRaw(const QByteArray &sql, int rowsPerFetch,

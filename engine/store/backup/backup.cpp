@@ -4,6 +4,8 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
+#include "engine/db/sqlite_connection.h"
+#include "engine/store/backup/compaction.h"
 #include "engine/store/keys/key_location.h"
 #include "engine/store/schema.h"
 #include "engine/store/spool/spool.h"
@@ -12,10 +14,11 @@
 #include "engine/store/totals.h"
 #include "engine/store/workspace_database.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QHash>
+
+#include <openssl/evp.h>
 
 namespace millrace {
 
@@ -25,6 +28,9 @@ namespace {
 constexpr QLatin1String backupFileName{"millrace-backup.db"};
 constexpr QLatin1String manifestName{"SHA256SUMS"};
 constexpr QLatin1String hostKeysName{"known_hosts"};
+
+// Later versions have only added optional columns and new tables, which a copy leaves empty.
+constexpr int oldestCopiedVersion = 2;
 
 // Copies all rows between two databases of either kind, from one snapshot into one transaction.
 class DatabaseCopier
@@ -55,8 +61,6 @@ public:
     }
 
 private:
-    // Later versions have only added optional columns and new tables, which a copy leaves empty.
-    static constexpr int oldestCopiedVersion = 2;
     // The step from this version to the next needs the key, and is taken when the copy is opened.
     static constexpr int lastVersionWithoutKey = 12;
 
@@ -190,13 +194,45 @@ Result<qint64> copyDatabase(const QString &from, const QString &to,
     return DatabaseCopier(*source, *target, proceed).run();
 }
 
+// SQLite copies its own file several times faster than DatabaseCopier does.
+Result<qint64> snapshotDatabase(const QString &from, const QString &to,
+                                const CancellationCheck &proceed)
+{
+    if (SqlConnection::isAddress(from))
+        return copyDatabase(from, to, proceed);
+
+    const Result<void> copied = SqliteConnection::copy(from, to, proceed);
+    if (!copied && copied.error().code == ErrorCode::Corrupt) {
+        // If only an index is damaged, all rows can still be saved.
+        RETURN_IF_ERROR(writeFileAtomically(to, "", FileAccess::OwnerOnly));
+        return copyDatabase(from, to, proceed);
+    }
+    RETURN_IF_ERROR(copied);
+
+    ASSIGN_OR_RETURN(const auto copy, SqlConnection::open(to, DatabaseAccess::ReadWrite));
+    RETURN_IF_ERROR(copy->execute("PRAGMA journal_mode = MEMORY"));
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(*copy));
+    if (version < oldestCopiedVersion)
+        return Error{ErrorCode::Invalid, u"%1 has another schema version"_s.arg(from)};
+    RETURN_IF_ERROR(freeAllRemovedSlices(*copy));
+    RETURN_IF_ERROR(clearEngineRun(*copy));
+
+    qint64 messages = 0;
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(*copy));
+    for (const auto &[id, local] : channels) {
+        ASSIGN_OR_RETURN(QSqlQuery count, copy->query(u"SELECT count(*) FROM d_m%1"_s.arg(local)));
+        messages += count.next() ? count.value(0).toLongLong() : 0;
+    }
+    return messages;
+}
+
 // The file gets its name only when it is complete.
-Result<qint64> copyDatabaseToFile(const QString &from, const QString &path,
-                                  const CancellationCheck &proceed)
+Result<qint64> copyDatabaseToFile(decltype(copyDatabase) &copy, const QString &from,
+                                  const QString &path, const CancellationCheck &proceed)
 {
     const QString partial = path + u".partial"_s;
     RETURN_IF_ERROR(writeFileAtomically(partial, "", FileAccess::OwnerOnly));
-    const Result<qint64> messages = copyDatabase(from, partial, proceed);
+    const Result<qint64> messages = copy(from, partial, proceed);
     if (!messages)
         return messages;
     if (QFile file(partial); !file.rename(path))
@@ -221,6 +257,25 @@ Result<void> copyKeyFiles(const QDir &from, const QDir &to)
     return {};
 }
 
+// Returns nothing if the file cannot be read. OpenSSL is several times faster than Qt here.
+QByteArray sha256OfFile(QFile &file)
+{
+    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
+                                                                          EVP_MD_CTX_free);
+    if (!context || !EVP_DigestInit(context.get(), EVP_sha256()))
+        return {};
+
+    QByteArray buffer(1 << 18, Qt::Uninitialized);
+    while (const qint64 size = file.read(buffer.data(), buffer.size())) {
+        if (size < 0 || !EVP_DigestUpdate(context.get(), buffer.constData(), size_t(size)))
+            return {};
+    }
+
+    unsigned length = 0;
+    EVP_DigestFinal(context.get(), reinterpret_cast<uchar *>(buffer.data()), &length);
+    return buffer.first(length);
+}
+
 // Uses the format of sha256sum. The key file is left out, so that it can be stored elsewhere.
 Result<QByteArray> manifestOf(const QDir &backup)
 {
@@ -238,12 +293,10 @@ Result<QByteArray> manifestOf(const QDir &backup)
         if (!file.open(QIODevice::ReadOnly))
             return failure();
         QByteArray &checksum = checksums[fileIdentity(file.fileName())];
-        if (checksum.isEmpty()) {
-            QCryptographicHash hash(QCryptographicHash::Sha256);
-            if (!hash.addData(&file))
-                return failure();
-            checksum = hash.result().toHex();
-        }
+        if (checksum.isEmpty())
+            checksum = sha256OfFile(file).toHex();
+        if (checksum.isEmpty())
+            return failure();
         manifest += checksum + "  " + QFile::encodeName(name) + '\n';
     }
     return manifest;
@@ -297,7 +350,7 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
         // A key rotation may have held the lock since the key was copied.
         RETURN_IF_ERROR(copyKeyFiles(QDir(workspace), folder));
         const Result<qint64> messages = copyDatabaseToFile(
-            database, folder.filePath(backupFileName), proceed);
+            snapshotDatabase, database, folder.filePath(backupFileName), proceed);
         if (!messages)
             return messages;
         RETURN_IF_ERROR(copySpool(QDir(workspace), folder, proceed));
@@ -324,7 +377,7 @@ Result<BackupReport> restoreBackup(const QString &backup, const QString &workspa
         RETURN_IF_ERROR(saveWorkspaceDatabase(workspace, target));
         RETURN_IF_ERROR(copySpool(folder, QDir(workspace), proceed));
         const QString source = folder.filePath(backupFileName);
-        return database.isEmpty() ? copyDatabaseToFile(source, target, proceed)
+        return database.isEmpty() ? copyDatabaseToFile(copyDatabase, source, target, proceed)
                                   : copyDatabase(source, target, proceed);
     });
 }
