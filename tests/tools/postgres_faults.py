@@ -308,7 +308,6 @@ ACTIONS = {
     "new_column": ["import CHANGED --replace", "deploy --channel a"],
     "redeploy": ["deploy --channel a"],
     "new_channel": ["import NEW", "deploy --channel new"],
-    "index": ["index enable a", "index disable a"],
     "delete_some": ["delete-messages --channel a --id 1"],
     "backup": ["backup BACKUP"],
 }
@@ -458,7 +457,6 @@ def admin_publishes_all_tables(box):
     port, receiver = reserve_port(), Receiver(box)
     box.serve(relay(box, "a", port, receiver))
     box.number("CREATE PUBLICATION everything FOR ALL TABLES; SELECT 1")
-    box.run("index", "enable", "a")
     with contextlib.closing(Mllp(port)) as connection:
         assert accepted(connection.send(adt(b"1")), b"1")
     box.run("delete-messages", "--channel", "a", "--all", "--restart")

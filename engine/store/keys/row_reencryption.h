@@ -7,7 +7,7 @@
 namespace millrace {
 
 /// Converts all that depends on the key in a database of the current version: encrypted values,
-/// search indexes and the key's ID. The tables of removed channels must have been freed.
+/// word lists and the key's ID. The tables of removed channels must have been freed.
 ///
 /// Call it in a transaction, on the connection's thread. Fails with the database's error, or with
 /// Corrupt, naming the row, if an encrypted value is damaged.

@@ -42,14 +42,18 @@ void SearchIndexer::run(const std::stop_token &stop)
 
     std::unique_ptr<SqlConnection> reader;
     Progress progress;
+    bool wasNoted = false;
     bool needsSweep = false;
     bool hasFailed = false;
     for (qint64 round = 1;; ++round) {
         if (never.wait_for(lock, stop, pause, [&stop] { return stop.stop_requested(); }))
             return;
 
-        // A sweep looks at all blocks again. It also finds what was still in the journal.
-        const bool hasChanges = m_hasChanges.exchange(false);
+        // A change counts for two rounds, because it may still be in the journal in the first.
+        const bool isNoted = m_hasChanges.exchange(false);
+        const bool hasChanges = std::exchange(wasNoted, isNoted) || isNoted;
+
+        // A sweep looks at the older blocks too.
         const bool sweeps = round % roundsPerSweep == 0 && std::exchange(needsSweep, false);
         if (sweeps)
             progress.clear();

@@ -2,8 +2,6 @@
 #include "engine/store/search/word_list.h"
 
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/warning_state.h"
-#include "engine/search/field_search.h"
 #include "engine/store/search/shown_text.h"
 
 #include <QRegularExpression>
@@ -101,19 +99,19 @@ bool hasEscape(std::string_view text, std::string_view escape,
     return false;
 }
 
-// Removes one level of XML's escapes. Unlike a parser, it leaves a malformed one as it is.
-QByteArray withoutXmlEscapes(const QByteArray &text)
+// Removes one level of escapes. The groups of `escape` capture a hexadecimal code, a decimal one,
+// and the escape character itself. Unlike a parser, this leaves a malformed escape as it is.
+QByteArray withoutEscapeLevel(const QByteArray &text, const QRegularExpression &escape)
 {
-    static const QRegularExpression escape(u"&(?:#x([[:xdigit:]]+)|#(\\d+)|(amp));"_s);
-    const QString source = QString::fromUtf8(
-        QByteArray(text).replace("&lt;", "<").replace("&gt;", ">"));
+    const QString source = QString::fromUtf8(text);
     QString result;
     qsizetype done = 0;
     for (const QRegularExpressionMatch &match : escape.globalMatch(source)) {
-        const char32_t code = match.hasCaptured(1) ? match.captured(1).toUInt(nullptr, 16)
-                                                   : match.captured(2).toUInt();
+        const char32_t code = match.hasCaptured(u"hex") ? match.captured(u"hex").toUInt(nullptr, 16)
+                                                        : match.captured(u"decimal").toUInt();
         result += QStringView(source).sliced(done, match.capturedStart() - done);
-        result += QStringView(QChar::fromUcs4(match.hasCaptured(3) ? U'&' : code));
+        result += match.hasCaptured(u"self") ? match.capturedView(u"self")
+                                             : QStringView(QChar::fromUcs4(code));
         done = match.capturedEnd();
     }
     return result.append(QStringView(source).sliced(done)).toUtf8();
@@ -228,11 +226,17 @@ void WordListBuilder::addText(int position, const QByteArray &text, int escapeLe
     if (escapeLevels == 0)
         return;
 
+    static const QRegularExpression jsonEscape(uR"(\\u(?<hex>[[:xdigit:]]{4})|\\(?<self>\\))"_s);
+    static const QRegularExpression xmlEscape(
+        uR"(&#x(?<hex>[[:xdigit:]]+);|&#(?<decimal>\d+);|(?<self>&)amp;)"_s);
     if (hasEscape(bytes, "\\u", {"000", "001"}))
-        addText(position, withoutJsonEscapes(QString::fromUtf8(text)).toUtf8(), escapeLevels - 1);
+        addText(position, withoutEscapeLevel(text, jsonEscape), escapeLevels - 1);
     if (hasEscape(bytes, "&#", {"xd;", "xD;", "xa;", "xA;", "x9;", "13;", "10;", "9;"})
         || hasEscape(bytes, "&amp;#") || hasEscape(bytes, "&lt;/"))
-        addText(position, withoutXmlEscapes(text), escapeLevels - 1);
+        addText(position,
+                withoutEscapeLevel(QByteArray(text).replace("&lt;", "<").replace("&gt;", ">"),
+                                   xmlEscape),
+                escapeLevels - 1);
 }
 
 void WordListBuilder::addWords(int position, const QByteArray &text)

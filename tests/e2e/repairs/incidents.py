@@ -340,9 +340,6 @@ def all_channels_are_searched_and_their_errors_grouped(box):
         expect(len(find("-cause:" + groups[1]["cause"])), 3)
 
     check_searches()
-    for name in "lab", "ehr":
-        box.run("index", "enable", name)
-    check_searches()
     box.engine.stop()
     check_searches()
     assert (

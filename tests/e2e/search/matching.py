@@ -10,7 +10,7 @@ import sys
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from harness import apply_settings, check, expect, main, until
+from harness import apply_settings, check, expect, main
 from scripted_peers import Http, Peer, http_sender, reply
 from search_checks import order, search
 
@@ -54,9 +54,6 @@ def the_path_of_a_file_is_found_with_and_without_the_index(box):
     )
     box.serve(box.channel("c", destination=writer))
     box.send("c", b"a")
-    expect(ids(box, "sent:out/result.txt"), [1])
-    box.run("index", "enable", "c")
-    until(lambda: json.loads(box.output("index", "list"))["pendingMessages"] == 0, "the index")
     expect(ids(box, "sent:out/result.txt"), [1])
 
 

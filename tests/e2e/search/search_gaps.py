@@ -8,7 +8,7 @@ import sqlite3
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from harness import check, expect, main, until
+from harness import check, expect, main
 
 
 def gaps(box, query):
@@ -75,9 +75,6 @@ def words_match_in_any_order(box):
             for query in expected
         }
 
-    expect(counts(), expected)
-    box.run("index", "enable", "plain")
-    until(lambda: box.json("index", "list")[0]["pendingMessages"] == 0, "the index")
     expect(counts(), expected)
 
 

@@ -124,17 +124,6 @@ def queues_and_archives_outlive_the_key(w):
 
 
 @check
-def the_index_is_built_again(w):
-    w.queue(2)
-    w.run("index", "enable", CHANNEL)
-    w.run("rotate-key")
-    assert w.json("index", "list")[0]["enabled"]
-    assert (
-        len(w.json("messages", "--channel", CHANNEL, "--field", "PID-3.1=" + COLUMN.decode())) == 2
-    )
-
-
-@check
 def damage_is_refused_and_no_old_value_remains(w):
     w.queue(20, ENCRYPTION)
     if not w.database.exists():  # The files of PostgreSQL are out of reach.
