@@ -153,6 +153,16 @@ bool isInTextOfAnyWarning(const QByteArray &word)
     return texts.contains(word);
 }
 
+// A cell loses its quotation marks and carriage returns, which can join two words. Which characters
+// those are depends on the channel's current settings, and so is unknown when a list is made.
+bool readsDelimitedText(const ContentCondition &condition)
+{
+    const auto isDelimited = [](const RecordFormat &format) {
+        return format.dataType.name == u"DELIMITED";
+    };
+    return condition.field.startsWith(u'/') && std::ranges::any_of(condition.formats, isDelimited);
+}
+
 quint16 groupBitOf(int position)
 {
     return quint16(1 << (position / wordGroupMessages));
@@ -284,7 +294,7 @@ QByteArray WordListBuilder::finish() const
 WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn> &columns)
 {
     for (const ContentCondition &condition : query.contents) {
-        if (condition.wanted != Wanted::Present)
+        if (condition.wanted != Wanted::Present || readsDelimitedText(condition))
             continue;
         const auto requireOneOf = [&](const QByteArrayList &words) {
             m_requirements.push_back({words, !condition.field.isEmpty(),
