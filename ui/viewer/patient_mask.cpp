@@ -5,6 +5,8 @@
 #include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
+#include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "ui/viewer/sent_properties.h"
 #include "ui/widgets/mask_switch.h"
 
@@ -217,17 +219,17 @@ QString maskedWarning(Diagnostic warning)
 
 QString maskedField(const QString &name, const QString &value)
 {
-    static const QRegularExpression hl7Name(
-        uR"(^(\w{3})(?:\[[^\]]*\])?-([1-9]\d*)(?:\[[^\]]*\])?(?:\.(\d+))?(?:\.(\d+))?$)"_s);
-    const QRegularExpressionMatch match = hl7Name.match(name);
-    if (!match.hasMatch())
+    const Result<FieldSelector> selector = FieldSelector::parse(StagedField::parse(name).path);
+    if (!selector || selector->syntax() != FieldSelector::Syntax::Hl7)
         return masked(value);
 
-    const auto number = [&match](int group) { return std::max(1, match.captured(group).toInt()); };
-    FieldPath path{match.captured(1), 1, number(2), 1, number(3), number(4)};
+    const FieldPath &named = selector->field();
+    const int firstComponent = std::max(1, named.component);
+    FieldPath path{
+        named.segment, 1, named.field, 1, firstComponent, std::max(1, named.subcomponent)};
     authoring::FieldClassifier classifier;
     for (const QString &repetition : value.split(u'~')) {
-        path.component = number(3);
+        path.component = firstComponent;
         for (const QString &component : repetition.split(u'^')) {
             // A control ID is sometimes made from that of the patient, who is not known here.
             const FieldContent content = classifier.classify(path, component);
