@@ -188,6 +188,7 @@ add_postgres_test(stored_jobs e2e/repairs e2e/repairs/stored_jobs.py --sample
 add_postgres_test(resolving_warnings e2e/warnings e2e/warnings/resolving_warnings.py --sample
     resolving_warnings_leaves_failures_open a_warning_of_the_source_needs_all_destinations)
 add_postgres_test(validation e2e/channels e2e/channels/validation.py --only the_embedded_broker_needs)
+add_postgres_test(word_lists e2e/search e2e/search/word_lists.py --first 3 --searches 8)
 add_postgres_test(kept_data e2e/storage e2e/storage/kept_data.py)
 add_postgres_test(key_rotation e2e/security e2e/security/key_rotation.py --shim $<TARGET_FILE:kill_shim>)
 add_postgres_test(lifecycle e2e/operations e2e/operations/lifecycle.py --only halt_cancels_a_query)

@@ -10,10 +10,12 @@ import json
 import pathlib
 import random
 import sqlite3
+import subprocess
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from harness import QUEUED, Sandbox, check, expect, main, until
+from postgres_server import programs
 from repair_channels import chain, destination
 from session import Session
 
@@ -73,22 +75,31 @@ class Trial:
         writer = "JavaScript Writer", "JavaScriptDispatcher", settings
         members = {"encryptData": self.seed % 2 == 0, "deployScript": deploy_script}
         first = destination(self.box, None)
-        file = chain(
+        self.file = chain(
             self.box,
             first,
             destination(self.box, writer),
             step=f"$c('run', '{run}');",
             settings=members,
         )
-        self.box.serve(file)
+        self.box.serve(self.file)
 
     def lists(self):
-        with contextlib.closing(
-            sqlite3.connect(f"file:{self.box.data}/millrace.db?mode=ro", uri=True)
-        ) as db:
-            return {
-                block for block, in db.execute("SELECT block FROM d_mw1 WHERE content NOT NULL")
-            }
+        query, url = "SELECT block FROM d_mw1 WHERE content IS NOT NULL", self.box.data / "database"
+        if url.read_text().startswith("postgresql:"):
+            client = [programs() / "psql", "-XAt", "-d", url.read_text().strip(), "-c", query]
+            return set(map(int, subprocess.check_output(client).split()))
+
+        file = f"file:{self.box.data}/millrace.db?mode=ro"
+        with contextlib.closing(sqlite3.connect(file, uri=True)) as database:
+            return {block for block, in database.execute(query)}
+
+    def prune_content(self):
+        retention = "<pruningSettings><pruneContentDays>0</pruneContentDays></pruningSettings>"
+        data = f"<exportData><metadata><enabled>true</enabled>{retention}</metadata></exportData>"
+        self.file.write_text(self.file.read_text().replace("</channel>", data + "</channel>"))
+        self.box.serve(self.file)
+        self.box.run("prune")
 
     def compare(self, event):
         with Session(self.box.data) as session:
@@ -130,15 +141,18 @@ class Trial:
         box.run("reprocess", "--channel", "out", "--resend", "--overwrite", *self.some_ids())
         self.compare("reprocessing")
         box.run("delete-messages", "--channel", "out", "--id", self.rng.randrange(256, 512))
-        expect(self.lists(), set())
+        self.compare("deleting")
 
-        box.run("export-messages", "--channel", "out", box.folder / "export")
+        box.run("export-messages", "--channel", "out", "--all", box.folder / "export")
         box.run("import-messages", "--channel", "out", box.folder / "export")
         box.kill()
         box.run("rotate-key")
         box.serve()
         self.compare_with_new_lists("an import and a new key")
         assert self.hits > self.box.options.searches, self.hits
+
+        self.prune_content()
+        self.compare("pruning")
 
 
 @check
