@@ -920,6 +920,18 @@
         <source>has: expects error, failure, waiting, warning, resolved-warning, repair or attachment</source>
         <translation>has: erwartet error, failure, waiting, warning, resolved-warning, repair oder attachment</translation>
     </message>
+    <message>
+        <source>The fields before and after “where” must be in the same segment or item</source>
+        <translation>Die Felder vor und nach „where“ müssen im selben Segment oder Element stehen</translation>
+    </message>
+    <message>
+        <source>A stage with a connector takes a field, as in sent[Lab]:PID-8=F; use connector: to search for text there</source>
+        <translation>Eine Stufe mit Konnektor erwartet ein Feld, etwa sent[Lab]:PID-8=F; mit connector: wird dort nach Text gesucht</translation>
+    </message>
+    <message>
+        <source>Write a field as $.name[0].family, /Patient/name[1]/family, //row[1]/column1 or NM1[2]-3; use quotes to search the content</source>
+        <translation>Ein Feld wird als $.name[0].family, /Patient/name[1]/family, //row[1]/column1 oder NM1[2]-3 geschrieben; mit Anführungszeichen wird der Inhalt durchsucht</translation>
+    </message>
 </context>
 <context>
     <name>MessageText</name>
@@ -13533,6 +13545,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Search all channels</source>
         <translation>Alle Kanäle durchsuchen</translation>
     </message>
+    <message>
+        <source>Search these fields in all stages, not only Raw</source>
+        <translation>Diese Felder in allen Stufen suchen, nicht nur in den Rohdaten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ListExport</name>
@@ -15088,10 +15104,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Feld als Spalte anzeigen</translation>
     </message>
     <message>
-        <source>Field, such as ORC-2, $.subject.reference or //id/@extension:</source>
-        <translation>Feld, etwa ORC-2, $.subject.reference oder //id/@extension:</translation>
-    </message>
-    <message>
         <source>Copy as report</source>
         <translation>Als Bericht kopieren</translation>
     </message>
@@ -15158,6 +15170,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>None of these messages has an error or an open warning.</source>
         <translation>Keine dieser Nachrichten hat einen Fehler oder eine offene Warnung.</translation>
+    </message>
+    <message>
+        <source>Field, such as ORC-2, sent:PID-3, $.subject.reference or //id/@extension:</source>
+        <translation>Feld, etwa ORC-2, sent:PID-3, $.subject.reference oder //id/@extension:</translation>
     </message>
 </context>
 <context>
@@ -19339,45 +19355,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
-    <message>
-        <source>Speed up…</source>
-        <translation>Beschleunigen…</translation>
-    </message>
-    <message>
-        <source>This search reads every message. A search index makes it much faster, but takes disk space.</source>
-        <translation>Diese Suche liest jede Nachricht. Ein Suchindex macht sie viel schneller, braucht aber Speicherplatz.</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::SearchIndexPanel</name>
-    <message>
-        <source>Off</source>
-        <translation>Aus</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Aktuell</translation>
-    </message>
-    <message>
-        <source>About %1 messages left</source>
-        <translation>Noch etwa %1 Nachrichten</translation>
-    </message>
-    <message>
-        <source>Indexed channels</source>
-        <translation>Indizierte Kanäle</translation>
-    </message>
-    <message>
-        <source>Channel</source>
-        <translation>Kanal</translation>
-    </message>
-    <message>
-        <source>Index</source>
-        <translation>Index</translation>
-    </message>
-    <message>
-        <source>Encrypted messages are not indexed</source>
-        <translation>Verschlüsselte Nachrichten werden nicht indiziert</translation>
-    </message>
 </context>
 <context>
     <name>millrace::ui::SearchPage</name>
@@ -20862,14 +20839,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Changes apply at once, to all workspaces.</source>
         <translation>Änderungen gelten sofort und für alle Arbeitsbereiche.</translation>
-    </message>
-    <message>
-        <source>Search index</source>
-        <translation>Suchindex</translation>
-    </message>
-    <message>
-        <source>An index finds a text or a custom metadata value quickly among millions of messages. It needs disk space and processor time. Changes apply at once.</source>
-        <translation>Ein Index findet einen Text oder einen Wert eigener Metadaten schnell unter Millionen von Nachrichten. Er braucht Speicherplatz und Rechenzeit. Änderungen gelten sofort.</translation>
     </message>
     <message>
         <source>The settings were changed elsewhere.</source>
