@@ -55,7 +55,7 @@ COMMANDS = {
     "check-history": "check-history --channel relay0 --last 100 --ignore MSH-7 --ignore MSH-10",
     "redeploy": "deploy --channel relay0",
     "prune nothing": "prune",
-    # These have to read every message.
+    # These read every word list.
     "a name": "messages --all-channels --query Sampleson",
     "a field": "messages --all-channels --query PID-5.1=Sampleson",
     "a column": "messages --all-channels --query mrn=4000402",
@@ -108,7 +108,7 @@ def store(box, size):
     yield "start", usage(engine)["cpu_seconds"]
     with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
         until(lambda: database.execute("SELECT 1 FROM volume_position").fetchall(), seconds=900)
-    until(lambda: cost(lambda: time.sleep(2), engine) < 0.1, "the history to catch up", 900)
+    until(lambda: cost(lambda: time.sleep(2), engine) < 0.1, "the history and the word lists", 900)
 
     for name, command in COMMANDS.items():
         if not re.search(box.options.only, name):
