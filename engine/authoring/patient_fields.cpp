@@ -165,8 +165,11 @@ FieldContent FieldClassifier::classify(const FieldPath &path, QStringView value)
 
     // Some senders write a sentence where a code belongs.
     static const QRegularExpression words(uR"(\p{L}[,.:;]? +[\p{L}\d])"_s);
-    const bool isSentence = *known == FieldContent::Code && value.contains(u' ')
-        && value.toString().contains(words);
+    const bool isUnit = path.segment == u"OBX" && path.field == 6;
+    const bool hasOtherAlphabet = !isUnit
+        && std::ranges::any_of(value, [](QChar c) { return c.unicode() >= 0x80; });
+    const bool isSentence = *known == FieldContent::Code
+        && (hasOtherAlphabet || (value.contains(u' ') && value.toString().contains(words)));
     const bool lacksCode = *known == FieldContent::Label && startsField && path.component > 1
         && isCodedHl7Type(m_names.element(path.segment, path.field, 0, 0, m_valueType).dataType);
     return isSentence || lacksCode ? FieldContent::FreeText : *known;

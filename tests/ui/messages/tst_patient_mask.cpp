@@ -223,6 +223,7 @@ void tst_PatientMask::hidesWhatItCannotMask_data()
         header + "NTE|1||***\rOBX|1|TX|c||***\rOBX|2|NM|c||70");
     row("text for a code", header + "AL1|1||c^Nut|^Ann\rPV1|1|Ann Lee",
         header + "AL1|1||c^Nut|^***\rPV1|1|*** ***");
+    row("other alphabet for a code", header + "AL1|1||\u674e", header + "AL1|1||***");
     row("NACK", header + "MSA|AE|7|Ann\rERR||PID^1^3|204^Ann|E",
         header + "MSA|AE|7|***\rERR||PID^1^3|204^***|E");
     const QByteArray interchange = "ISA" + QByteArray(16, '|') + ":~";
