@@ -97,6 +97,24 @@ FieldContent impersonalContent(const Hl7Names &names, const FieldPath &path,
     return isCode ? Code : FreeText;
 }
 
+bool isQueryParameter(const FieldPath &path)
+{
+    return (path.segment == u"QPD" && path.field >= 3)
+        || (path.segment == u"QRF" && path.field == 5);
+}
+
+// Each query defines the types of its own parameters, and most of them describe a patient.
+FieldContent queryParameterContent(QStringView value)
+{
+    const bool isFlagOrFieldName = value.size() <= 1 || value.startsWith(u'@');
+    if (isFlagOrFieldName)
+        return FieldContent::FreeText;
+
+    const bool isDate = (value.startsWith(u"19") || value.startsWith(u"20"))
+        && QDate::fromString(value.left(8), u"yyyyMMdd").isValid();
+    return isDate ? FieldContent::PersonalDate : FieldContent::Personal;
+}
+
 FieldContent contentByType(const Hl7Names &own, const FieldPath &path, const QString &valueType)
 {
     using enum FieldContent;
@@ -130,9 +148,9 @@ FieldContent contentByType(const Hl7Names &own, const FieldPath &path, const QSt
     if (implied == u"ID")
         return Code;
 
-    // Whatever their type, notes, the parameters of a query and most results can name anybody.
+    // Whatever their type, notes and most results can name anybody.
     const bool isOpen = isAmongHl7Names(path.segment, u"ADD RDT")
-        || (isAmongHl7Names(path.segment, u"DSP NTE QPD") && path.field >= 3)
+        || (isAmongHl7Names(path.segment, u"DSP NTE") && path.field >= 3)
         || (field == u"OBX-5" && !isAmongHl7Names(valueType, u"CE CNE CWE ID IS NA NM SN"));
     // Since version 2.5.1, fields such as OBR-13 have changed from text to codes, or back.
     const bool mayBeText = isTextHl7Type(Hl7Names().element(path.segment, path.field).dataType)
@@ -156,6 +174,8 @@ FieldContent FieldClassifier::classify(const FieldPath &path, QStringView value)
         || path.repetition != m_previous.repetition;
     if (!value.isEmpty())
         m_previous = path;
+    if (isQueryParameter(path))
+        return queryParameterContent(value);
 
     const std::pair key(
         FieldPath{path.segment, 1, path.field, 1, path.component, path.subcomponent}, m_valueType);

@@ -119,6 +119,16 @@ private Q_SLOTS:
         QVERIFY(output.contains("^^^MD") && output.contains("^NET^Internet^"));
     }
 
+    void replacesTheParametersOfAQuery()
+    {
+        const QByteArray input =
+            "MSH|^~\\&|A||||||QBP^Q11|1|P|2.5\rQPD|Z34|1|123456|@PID.5^Smith|19800229|F\r";
+        const QByteArray output = deidentify({{.input = input}}, 1)->draft.test.input;
+        QVERIFY(!output.contains("123456") && !output.contains("Smith")
+                && !output.contains("19800229"));
+        QVERIFY(output.contains("|@PID.5^") && output.endsWith("|F\r"));
+    }
+
     void hidesHowFarDatesHaveMoved()
     {
         const TestDraft draft{
