@@ -29,6 +29,20 @@ bool isIdentifying(FieldContent content)
     return content == FieldContent::Personal || content == FieldContent::Reference;
 }
 
+// Whose values are looked for outside their own fields. Those of the patient are replaced even in
+// codes. Those of others are not, because a user named LAB must not change the application LAB.
+enum class Subject { Patient, Anyone };
+
+Subject subjectOf(const FieldPath &path, FieldContent content)
+{
+    static const QStringList segments = u"ACC GT1 IN1 IN2 MRG NK1 PD1 PID"_s.split(u' ');
+    const bool isVisitNumber = path.segment == u"PV1"
+        && (path.field == 5 || path.field == 19 || path.field == 50);
+    const bool isOrderNumber = content == FieldContent::Reference && path.segment != u"OBX";
+    return segments.contains(path.segment) || isVisitNumber || isOrderNumber ? Subject::Patient
+                                                                             : Subject::Anyone;
+}
+
 // Delimiters, message type, processing ID and version.
 bool controlsParsing(const FieldPath &path)
 {
@@ -111,9 +125,10 @@ public:
                 learnDate(hl7Date(field.value));
                 continue;
             }
-            learnText(field.value);
+            const Subject subject = subjectOf(field.range.path, data);
+            learnText(field.value, subject);
             for (auto found = words().globalMatch(field.value); found.hasNext();)
-                learnText(found.next().captured(1));
+                learnText(found.next().captured(1), subject);
         }
     }
 
@@ -143,12 +158,12 @@ public:
         *content.bytes = QByteArray(result + content.bytes->mid(copied));
     }
 
-    QString replaceKnown(const QString &text)
+    QString replaceKnown(const QString &text, Subject subject = Subject::Anyone)
     {
         // Each start of a word or number is tried with the lengths of the known values.
         QString result;
         for (qsizetype at = 0; at < text.size();) {
-            const qsizetype size = knownValueAt(text, at);
+            const qsizetype size = knownValueAt(text, at, subject);
             if (size == 0) {
                 result += text[at++];
                 continue;
@@ -177,10 +192,10 @@ private:
     }
 
     // Shorter values would match unrelated codes and measurements.
-    void learnText(const QString &text)
+    void learnText(const QString &text, Subject subject)
     {
         if (text.size() >= (text.isEmpty() || text.front().isDigit() ? 4 : 3))
-            addKnown(text);
+            addKnown(text, subject);
     }
 
     void learnDate(QDate date)
@@ -191,19 +206,22 @@ private:
         const QStringList shifted = authoring::dateSpellings(date.addDays(m_dayShift));
         for (qsizetype at = spellings.size(); at-- > 0;) {
             m_dates.insert(spellings[at].toLower(), shifted[at]);
-            addKnown(spellings[at]);
+            addKnown(spellings[at], Subject::Patient);
         }
     }
 
-    void addKnown(const QString &text)
+    void addKnown(const QString &text, Subject subject)
     {
+        if (subject == Subject::Patient)
+            m_knownOfPatient.insert(text.toLower());
         m_known.insert(text.toLower());
         m_knownSizes.insert(text.size());
     }
 
     // Returns the size of the longest known value that starts at `at` and splits no word or number.
-    qsizetype knownValueAt(const QString &text, qsizetype at) const
+    qsizetype knownValueAt(const QString &text, qsizetype at, Subject subject) const
     {
+        const QSet<QString> &known = subject == Subject::Patient ? m_knownOfPatient : m_known;
         const auto splits = [&text](qsizetype i) {
             return i > 0 && i < text.size()
                 && ((text[i - 1].isLetter() && text[i].isLetter())
@@ -213,7 +231,7 @@ private:
             return 0;
         for (const qsizetype size : m_knownSizes) {
             if (at + size <= text.size() && !splits(at + size)
-                && m_known.contains(text.mid(at, size).toLower()))
+                && known.contains(text.mid(at, size).toLower()))
                 return size;
         }
         return 0;
@@ -226,8 +244,10 @@ private:
         if (const QDate date = hl7Date(value); date.isValid())
             return date.addDays(m_dayShift).toString(u"yyyyMMdd"_s) + value.mid(8);
         const bool isYear = value.size() == 4 && value.toInt() > 0;
-        return data == FieldContent::PersonalDate && !isYear ? replaceWords(value)
-                                                             : replaceKnown(value);
+        if (data == FieldContent::PersonalDate && !isYear)
+            return replaceWords(value);
+        return replaceKnown(value,
+                            data == FieldContent::FreeText ? Subject::Anyone : Subject::Patient);
     }
 
     QString replaceWords(const QString &text)
@@ -282,6 +302,7 @@ private:
     std::mt19937_64 m_random;
     const int m_dayShift;
     QSet<QString> m_known; // In lower case.
+    QSet<QString> m_knownOfPatient; // A subset of those.
     std::set<qsizetype, std::greater<>> m_knownSizes;
     QHash<QString, QString> m_dates; // From a known spelling to that of the moved date.
     QHash<QString, QString> m_substitutes;

@@ -129,6 +129,15 @@ private Q_SLOTS:
         QVERIFY(output.contains("|@PID.5^") && output.endsWith("|F\r"));
     }
 
+    void keepsCodesThatResembleAMemberOfStaff()
+    {
+        const QByteArray input = "MSH|^~\\&|LAB||||||ORU^R01|1|P|2.5\rPV1|1|I|||||2345^Lab^Greta\r"
+                                 "OBX|1|TX|2345-7^Glucose||Ask Greta\r";
+        const QByteArray output = deidentify({{.input = input}}, 1)->draft.test.input;
+        QVERIFY(output.contains("|LAB|") && output.contains("|2345-7^Glucose|"));
+        QVERIFY(!output.contains("Greta") && !output.contains("2345^"));
+    }
+
     void hidesHowFarDatesHaveMoved()
     {
         const TestDraft draft{
