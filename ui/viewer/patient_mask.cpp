@@ -223,7 +223,11 @@ QString maskedField(const QString &name, const QString &value)
     if (!selector || selector->syntax() != FieldSelector::Syntax::Hl7)
         return masked(value);
 
+    // X12 and EDIFACT have these segments too, with names and notes where HL7 has codes.
     const FieldPath &named = selector->field();
+    if (u"IN2 LOC NTE REL"_s.split(u' ').contains(named.segment))
+        return masked(value);
+
     const int firstComponent = std::max(1, named.component);
     FieldPath path{
         named.segment, 1, named.field, 1, firstComponent, std::max(1, named.subcomponent)};

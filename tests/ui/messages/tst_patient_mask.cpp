@@ -272,6 +272,8 @@ void tst_PatientMask::hidesEachPersonalFieldAndFreeText()
     for (const auto &[field, marker] : hidden)
         cells += maskedField(field, marker);
     QCOMPARE(marked.survivors(hidden, cells), QString());
+    QCOMPARE(maskedField(u"NTE-2"_s, u"LEE"_s), masked(u"LEE"_s));
+    QCOMPARE(maskedField(u"response[Lab]:MSA-1"_s, u"AE"_s), u"AE"_s);
     QCOMPARE(maskedField(u"OBX-3"_s, u"2345-7^Glucose^LN"_s), u"2345-7^Glucose^LN"_s);
 }
 
