@@ -19,12 +19,16 @@ namespace millrace::ui {
 
 namespace {
 
-// A warning can end with the name of a file.
+// Any argument can come from the message, whose patient is not known in a list.
 QString withMaskedWarnings(QString note, const MessageSummary &message)
 {
     for (const ConnectorSummary &connector : message.connectors) {
-        for (const Diagnostic &warning : connector.warnings)
-            note.replace(warning.text(), maskedWarning(warning));
+        for (const Diagnostic &warning : connector.warnings) {
+            Diagnostic hidden = warning;
+            for (QString &argument : hidden.arguments)
+                argument = masked(argument);
+            note.replace(warning.text(), hidden.text());
+        }
     }
     return note;
 }
