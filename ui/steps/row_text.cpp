@@ -165,12 +165,31 @@ Path typedTreePath(const QString &text, QChar separator, int firstIndex)
     return path;
 }
 
+// Returns whether `text` starts as the paths of `format` do in a search.
+bool isRootedPath(const QString &text, const mapping::Format &format)
+{
+    const QChar root(format.kind == FormatKind::Json ? u'$' : u'/');
+    return format.kind != FormatKind::Hl7 && text.startsWith(root) && FieldSelector::parse(text);
+}
+
+// A row needs a definite field, so it cannot search the message as `*`, `[*]` and `//` do. Records
+// are the exception, where `//` stands for the root that only their XML form has.
+bool namesOneField(const QString &text, const mapping::Format &format)
+{
+    const bool hasRecords = format.kind == FormatKind::Csv
+        || format.origin == mapping::Format::Origin::Ncpdp;
+    const QString belowRoot = text.mid(text.startsWith(u"/*/") ? 2 : 0);
+    const bool hasWildcard = belowRoot.contains(u"[*]") || belowRoot.contains(u"/*")
+        || belowRoot.contains(u".*");
+    return !hasWildcard && (hasRecords || !text.startsWith(u"//"));
+}
+
 // Reads a path as a search has it. Returns an empty one if `text` is none of this format.
 Path typedFullPath(const QString &text, const mapping::Format &format)
 {
     using Syntax = FieldSelector::Syntax;
     const Result<FieldSelector> selector = FieldSelector::parse(text);
-    if (!selector || selector->hasQualifier())
+    if (!selector || selector->hasQualifier() || !namesOneField(text, format))
         return {};
     const auto indexAt = [](int position) {
         return position > 0 ? position - 1 : PathPart::single;
@@ -183,8 +202,8 @@ Path typedFullPath(const QString &text, const mapping::Format &format)
         const FieldPath &field = selector->field();
         const QString element = u"%1.%2"_s.arg(field.segment).arg(field.field, 2, 10, QChar(u'0'));
         path = {{field.segment, indexAt(field.occurrence)}, {element, indexAt(field.repetition)}};
-        if (field.component > 0)
-            path.push_back({u"%1.%2"_s.arg(element).arg(field.component)});
+        // In the XML form, even a simple element has its value in a first component.
+        path.push_back({u"%1.%2"_s.arg(element).arg(std::max(1, field.component))});
         return path;
     }
 
@@ -200,6 +219,12 @@ Path typedFullPath(const QString &text, const mapping::Format &format)
         path.erase(path.begin()); // The root element.
     if (!selector->attribute().isEmpty())
         path.push_back({u'@' + selector->attribute()});
+
+    // A search counts the header as a row, whereas a table begins after it.
+    const bool countsHeader = format.kind == FormatKind::Csv && format.hasHeader && !path.empty()
+        && path.front().index >= 0;
+    if (countsHeader && --path.front().index < 0)
+        return {};
     return path;
 }
 
@@ -324,6 +349,8 @@ FoundField findField(const QString &text, const FieldLookup &lookup)
     Path typed = hasNames ? typedFullPath(text, lookup.format) : Path();
     if (!typed.empty())
         return findNamedField(typed, lookup, TypedFrom::Root);
+    if (isRootedPath(text, lookup.format))
+        return {};
 
     switch (text.isEmpty() ? FormatKind::Other : lookup.format.kind) {
     case FormatKind::Hl7:
@@ -402,7 +429,7 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
     static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
     static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
                                            QRegularExpression::CaseInsensitiveOption);
-    if (text.contains(script)
+    if (text.contains(script) || isRootedPath(text, lookup.format)
         || (lookup.format.kind != FormatKind::Hl7 && !typedFullPath(text, lookup.format).empty()))
         return true;
     if (const QRegularExpressionMatch match = choice.match(text); match.hasMatch())

@@ -110,7 +110,9 @@ QString fieldText(const Path &path, const Format &format, FirstItem first, PathR
         return (index == 0 ? u"first row: "_s : u"row %1: "_s.arg(index + 1)) + path.back().name;
     }
 
-    if (format.origin == Format::Origin::Edi && root == PathRoot::Shown
+    // In a search, NM1-3 means a value, and not the element NM1.03 around it.
+    const bool isSegmentOrValue = path.size() != 2;
+    if (format.origin == Format::Origin::Edi && root == PathRoot::Shown && isSegmentOrValue
         && !path.back().name.startsWith(u'@'))
         return hl7FieldText(path, first).replace(u"-0"_s, u"-"_s);
 

@@ -285,7 +285,12 @@ private Q_SLOTS:
         QCOMPARE(shown({Kind::Csv}, u"//row[2]/column3"_s), u"row 2: column3"_s);
         const mapping::Format edi{.kind = Kind::Xml, .origin = mapping::Format::Origin::Edi};
         QCOMPARE(readField(u"NM1[2]-3.1"_s, {edi})->back().name, u"NM1.03.1"_s);
-        QCOMPARE(shown(edi, u"NM1[2]-3.1"_s), u"NM1[2]-3.1"_s);
+        QCOMPARE(shown(edi, u"NM1[2]-3"_s), u"NM1[2]-3.1"_s);
+        QCOMPARE(shown({.kind = Kind::Csv, .hasHeader = true}, u"//row[3]/column3"_s),
+                 u"row 2: column3"_s);
+        QCOMPARE(shown({Kind::Xml}, u"//Patient/name"_s), QString());
+        QCOMPARE(shown({Kind::Json}, u"$.*.id"_s), QString());
+        QCOMPARE(shown({Kind::Json}, u"$.name[*].family"_s), QString());
     }
 
     void namesWhatAnHl7OutputLacks()
