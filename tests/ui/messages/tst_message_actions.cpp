@@ -126,6 +126,7 @@ private Q_SLOTS:
     void filtersByCells();
     void filtersByFields();
     void reloadsOnlyNewAndVisibleRows();
+    void followsRowsThatStopOrStartMatching();
     void aFieldHasTheStageOfItsPane();
     void savesSearches();
     void nothingToDoWithoutMessages();
@@ -1188,6 +1189,43 @@ void tst_MessageActions::reloadsOnlyNewAndVisibleRows()
         QVERIFY(waitForIdle());
         QCOMPARE(list->rowCount(), 0);
     }
+}
+
+void tst_MessageActions::followsRowsThatStopOrStartMatching()
+{
+    savePreprocessor("throw 'no ward';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 30);
+    MessageService &service = m_engine->messages();
+    MessageTableModel list(
+        [&service](const MessageQuery &each) { return service.findMessages(each); }, {});
+    list.setRowsInView(4);
+    MessageQuery all;
+    all.channelId = m_channel;
+
+    MessageQuery older = all;
+    older.before = 11;
+    QVERIFY(service.resolve({.messages = {older}, .note = u"Faxed"_s}).result());
+    MessageQuery failed = all;
+    failed.outcomes = {MessageOutcome::Failed};
+    list.setQueries({failed});
+    QVERIFY(waitForIdle());
+    QCOMPARE(list.rowCount(), 20);
+    QVERIFY(
+        service.resolve({.messages = {older}, .action = ResolveRequest::Action::Reopen}).result());
+    list.refreshChannels({m_channel}, 16, 19);
+    QVERIFY(waitForIdle());
+    QCOMPARE(list.rowCount(), 30);
+
+    MessageQuery search = all;
+    search.contents = {{u"FAM"_s}};
+    list.setQueries({search});
+    QVERIFY(waitForIdle());
+    QCOMPARE(list.rowCount(), 30);
+    QVERIFY(service.deleteMessages({{all}}).result());
+    list.refreshChannels({m_channel}, 0, 3);
+    QVERIFY(waitForIdle());
+    QCOMPARE(list.rowCount(), 0);
 }
 
 void tst_MessageActions::savesSearches()

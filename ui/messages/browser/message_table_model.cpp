@@ -274,7 +274,9 @@ void MessageTableModel::loadAround(int row) const
     const int first = std::max(0, row - count / 2);
     const int last = std::min(int(m_rows.size()), first + count) - 1;
     const MessageId high = m_rows[size_t(first)].id + 1;
-    const MessageId low = m_rows[size_t(last)].id;
+    // A message that is older than all rows may have started to match.
+    const bool reachesEnd = !m_query.isSearch() && !m_more && last == rowCount() - 1;
+    const MessageId low = reachesEnd ? m_lowest : m_rows[size_t(last)].id;
     query.before = high;
     query.since = low;
     if (m_query.isSearch()) { // Millions of IDs may lie between two results.
@@ -282,13 +284,20 @@ void MessageTableModel::loadAround(int row) const
             query.ids.push_back(m_rows[size_t(i)].id);
     }
 
-    ask(query, [this, row, low, high](const Result<MessagePage> &page) {
+    ask(query, [this, row, low, high, reachesEnd](const Result<MessagePage> &page) {
         auto *self = const_cast<MessageTableModel *>(this);
         m_aroundLoading = false;
-        // After reprocessing, the range can have more matches than fit on a page.
-        if (page)
+        const int rowsBefore = rowCount();
+        if (page) {
+            // After reprocessing, the range can have more matches than fit on a page.
             self->reconcile(page->messages, page->more ? page->messages.back().messageId : low,
                             high);
+            self->m_more |= reachesEnd && page->more;
+        }
+
+        // Other rows have moved into view, and may no longer match either.
+        if (rowCount() < rowsBefore && rowCount() > 0)
+            return loadAround(std::clamp(m_visibleRow, 0, rowCount() - 1));
         if (m_aroundWanted != row && m_aroundWanted >= 0 && m_aroundWanted < int(m_rows.size())
             && !m_rows[size_t(m_aroundWanted)].summary)
             loadAround(m_aroundWanted);
@@ -377,8 +386,7 @@ void MessageTableModel::loadHead(std::optional<MessageId> before)
     if (before)
         query.before = before;
     // Searching and counting read only new messages. Otherwise the newest rows are reloaded,
-    // because
-    // their statuses may have changed.
+    // because their statuses may have changed.
     if (m_purpose == Head::Count || m_query.isSearch())
         query.since = std::max(
             {m_headKnown + 1, m_searchTop, m_lowest, m_newestSeen - recheckedIds});
@@ -421,7 +429,8 @@ void MessageTableModel::takeHead(const Result<MessagePage> &page)
             Q_EMIT waitingCountChanged();
     } else {
         const bool newOnly = m_query.isSearch();
-        const bool more = m_rows.empty() ? page->more : m_more;
+        const bool hasPassedAllRows = m_rows.empty() || (!newOnly && oldest <= m_rows.back().id);
+        const bool more = hasPassedAllRows ? page->more : m_more;
         reconcile(std::exchange(m_head, {}),
                   newOnly          ? m_headKnown + 1
                       : page->more ? oldest
