@@ -156,6 +156,17 @@ std::partial_ordering compareColumnValues(const Value &stored, const Value &want
     return toNumber(stored) <=> toNumber(wanted);
 }
 
+// Records share the syntax of their paths with XML and HL7, so the first name has to decide.
+bool isPathOfRecords(const FieldSelector &path, const QByteArray &content,
+                     const RecordFormat &format)
+{
+    const Outline outline = outlineIn(path.syntax(), content, &format);
+    if (path.syntax() == FieldSelector::Syntax::Hl7)
+        return !isHl7SegmentName(path.field().segment) || !path.select(content, outline).empty();
+    return path.toString().startsWith(u"//")
+        && std::ranges::count(outline.nodes, path.steps().front().name, &OutlineNode::name) > 0;
+}
+
 template<typename Number>
 QString numberList(const std::vector<Number> &numbers)
 {
@@ -410,9 +421,8 @@ Result<void> MessageMatcher::ContentScan::takeField(size_t at, MetaDataId connec
     if (isNegated && !isMatch && !seen.hasMiss) {
         const QByteArray message = shownMessage(type, content);
         const FieldSelector::Syntax syntax = text.field->syntax();
-        // Records share the syntax of their paths with XML and HL7.
         seen.hasMiss = isReadAsRecords(syntax, message, format)
-            ? !text.field->select(message, outlineIn(syntax, message, format)).empty()
+            ? isPathOfRecords(*text.field, message, *format)
             : hasFormatOfPath(message, syntax, text.segment);
     }
     return {};

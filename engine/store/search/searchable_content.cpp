@@ -210,6 +210,14 @@ bool containsSegment(const QByteArray &content, const QString &segment)
     });
 }
 
+bool isHl7SegmentName(const QString &segment)
+{
+    // Later versions have dropped some segments, such as QRD.
+    const QByteArray name = segment.toLatin1();
+    return name.startsWith('Z') || Hl7Definitions::of("2.5")->segment(name)
+        || Hl7Definitions::of("2.8")->segment(name);
+}
+
 bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
                      const QString &segment)
 {
@@ -220,12 +228,9 @@ bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
     if (syntax == FieldSelector::Syntax::Json)
         return text.startsWith('{') || text.startsWith('[');
 
-    // Later versions have dropped some segments, such as QRD.
-    const QByteArray name = segment.toLatin1();
-    const bool isOfHl7 = name.startsWith('Z') || Hl7Definitions::of("2.5")->segment(name)
-        || Hl7Definitions::of("2.8")->segment(name);
-    const bool hasHeader = isOfHl7 ? text.startsWith("MSH") || containsSegment(content, u"MSH"_s)
-                                   : text.startsWith("ISA");
+    const bool hasHeader = isHl7SegmentName(segment)
+        ? text.startsWith("MSH") || containsSegment(content, u"MSH"_s)
+        : text.startsWith("ISA");
     return hasHeader || containsSegment(content, segment);
 }
 

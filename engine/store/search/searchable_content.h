@@ -28,6 +28,8 @@ bool isReadAsRecords(FieldSelector::Syntax syntax, const QByteArray &content,
                      const RecordFormat *format);
 /// Returns whether `content` has an HL7 v2 or X12 segment of this name.
 bool containsSegment(const QByteArray &content, const QString &segment);
+/// Returns whether HL7 v2 defines or allows a segment of that name.
+bool isHl7SegmentName(const QString &segment);
 /// Returns whether `content` has the format that a path is meant for. HL7 v2 and X12 have the same
 /// syntax, so the path's `segment` tells them apart.
 bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,

@@ -190,5 +190,12 @@ def a_missing_index_in_a_rule_means_the_first(w):
         expect((rule, first.is_ignored(rule), second.is_ignored(rule)), (rule, True, False))
 
 
+@check
+def a_missing_field_of_a_record_is_empty(w):
+    table, edi = stored(w, [("DELIMITED", "a,1\n"), ("EDI/X12", "UNH*1~")])
+    assert table.is_found("//row/column5=") and not table.is_found("//Patient/name=")
+    assert edi.is_found("NAD-2=") and not edi.is_found("PV1-2=")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, seed=1))
