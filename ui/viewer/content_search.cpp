@@ -75,6 +75,24 @@ private:
     std::vector<Piece> m_pieces; // Ends with a sentinel.
 };
 
+// Delimited text and NCPDP have the paths of their XML forms.
+TextFormat formatForXmlPath(const ContentCondition &condition, const QByteArray &content,
+                            StageKey stage)
+{
+    const auto stored = std::ranges::find_if(condition.formats, [stage](const RecordFormat &each) {
+        return each.connector == stage.connector && each.content == stage.type;
+    });
+    if (stored == condition.formats.end() || authoring::textKindOf(content, {}) == TextKind::Xml)
+        return TextKind::Xml;
+
+    TextFormat format(TextKind::Records);
+    format.dataType = stored->dataType;
+    if (stage.type == ContentType::Encoded || stage.type == ContentType::Sent
+        || stage.type == ContentType::ProcessedResponse)
+        format.direction = ContentDirection::Outbound;
+    return format;
+}
+
 } // namespace
 
 ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
@@ -115,7 +133,7 @@ bool ContentSearch::appliesTo(StageKey stage) const
 }
 
 std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, const QString &text,
-                                                             qsizetype from)
+                                                             qsizetype from, StageKey stage)
 {
     constexpr size_t maxNodes = 200000;
     const QByteArray bytes = text.toUtf8();
@@ -123,9 +141,12 @@ std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, c
     Outline outline;
     if (syntax == FieldSelector::Syntax::Hl7)
         outline.fields = authoring::hl7Fields(bytes, authoring::textKindOf(bytes, {}));
+    else if (syntax == FieldSelector::Syntax::Json)
+        outline = authoring::outline(bytes, TextKind::Json, maxNodes);
     else
-        outline = authoring::outline(
-            bytes, syntax == FieldSelector::Syntax::Xml ? TextKind::Xml : TextKind::Json, maxNodes);
+        outline = authoring::outline(bytes, formatForXmlPath(term.condition, bytes, stage),
+                                     maxNodes);
+
     const auto characters = [&bytes](int start, int end) {
         return QString::fromUtf8(QByteArrayView(bytes).sliced(start, end - start)).size();
     };
@@ -154,7 +175,8 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
         if (!appliesTo(term, stage))
             continue;
         if (term.field) {
-            std::ranges::copy(foundInField(term, text, from), std::back_inserter(spans));
+            std::ranges::copy(foundInField(term, text, from, storedAs(stage)),
+                              std::back_inserter(spans));
             continue;
         }
         const size_t maxCount = spans.size() + maxHits;

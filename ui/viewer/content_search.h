@@ -48,7 +48,8 @@ private:
         qsizetype end = 0;
     };
     bool appliesTo(const Term &term, StageKey stage) const;
-    static std::vector<Span> foundInField(const Term &term, const QString &text, qsizetype from);
+    static std::vector<Span> foundInField(const Term &term, const QString &text, qsizetype from,
+                                          StageKey stage);
     std::vector<Span> found(const QString &text, qsizetype from, StageKey stage) const;
 
     std::vector<Term> m_terms;
