@@ -6,6 +6,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/model/error_text.h"
+#include "engine/preview/simulated_connectors.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -114,8 +115,11 @@ private:
                 return spec.key == payloadKey && spec.kind == PropertyKind::Script;
             });
 
-        // The reply of a peer is an input of the test, whereas that of a script is a result.
-        if (isScript && m_message.response)
+        // The reply of a peer is an input of the test, whereas that of a script is a result. The
+        // tests of version 1.3 expect none of a connector that only has the option of a script.
+        const bool hasScriptReply = type && m_message.response
+            && !m_message.response->message.isEmpty() && sendsByScript(*type, config.properties);
+        if (hasScriptReply || (isScript && m_message.response))
             add(u"response"_s, m_message.response->message);
         if (m_message.processedResponse && config.responseTransformer
             && config.responseTransformer->hasEnabledStep())

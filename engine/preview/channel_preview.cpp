@@ -78,7 +78,7 @@ bool preventsPreview(const ChannelProblem &problem, const ChannelConfig &config,
         return true;
     const ConnectorConfig &connector = *config.connector(*problem.location.connector);
     const ConnectorType *type = connectors.find(connector.transportName, connector.mode);
-    return type && type->runsInPreview;
+    return type && sendsByScript(*type, connector.properties);
 }
 
 } // namespace

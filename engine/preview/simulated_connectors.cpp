@@ -2,6 +2,7 @@
 #include "engine/preview/simulated_connectors.h"
 
 #include "engine/base/literals.h"
+#include "engine/settings/property_values.h"
 
 namespace millrace {
 
@@ -143,7 +144,7 @@ ConnectorType destinationType(const ConnectorType &real, const DataTypeRegistry 
          &replies](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         Result<std::unique_ptr<DestinationConnector>> running =
             std::unique_ptr<DestinationConnector>();
-        if (real.runsInPreview)
+        if (sendsByScript(real, context.config().properties))
             running = real.createDestination(context);
         if (!running)
             return running;
@@ -154,6 +155,13 @@ ConnectorType destinationType(const ConnectorType &real, const DataTypeRegistry 
 }
 
 } // namespace
+
+bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties)
+{
+    const auto payload = std::ranges::find(type.properties, type.payloadKey, &PropertySpec::key);
+    return payload != type.properties.end()
+        && effectiveSpecs({*payload}, properties).front().kind == PropertyKind::Script;
+}
 
 ConnectorRegistry simulatedConnectors(const ChannelConfig &channel, const ConnectorRegistry &real,
                                       const DataTypeRegistry &dataTypes,

@@ -24,6 +24,10 @@ struct SimulatedReplies
     std::function<void(const PropertyTree &)> onSend = {};
 };
 
+/// Returns whether a destination with these properties sends by running a script. It then really
+/// runs in a preview, where the calls of that script are simulated. Thread-safe.
+bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties);
+
 /// Returns stand-ins for the connector types of `channel`, including those that `real` lacks. The
 /// source receives nothing. A destination renders its settings as the real one does, sends nothing,
 /// and answers as `replies` says at that time.

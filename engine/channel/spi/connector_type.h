@@ -59,8 +59,6 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};
     /// Returns whether a destination sends by writing to the workspace's database. May be null.
     std::function<bool(const PropertyTree &)> writesToWorkspace = {};
-    /// Set for a destination that does nothing but run a script, and so really runs in a preview.
-    bool runsInPreview = false;
     /// Set for a destination whose peer acknowledges messages even without Validate Response.
     bool awaitsReply = false;
     /// Whether a source's sender waits for a reply.

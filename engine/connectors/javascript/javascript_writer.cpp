@@ -16,7 +16,6 @@ ConnectorType JavaScriptWriter::descriptor()
     type.iconName = u"script"_s;
     type.payloadKey = "script";
     type.createDestination = create;
-    type.runsInPreview = true;
     return type;
 }
 
