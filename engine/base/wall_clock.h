@@ -6,6 +6,7 @@
 #include <QDateTime>
 #include <QTimeZone>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <memory>
@@ -24,14 +25,34 @@ public:
     explicit FixedClock(Timestamp time, QTimeZone zone = QTimeZone())
         : m_zone(std::move(zone)), m_time(time)
     {}
+    /// Makes a clock that follows the system's instead, apart from advance().
+    FixedClock() : m_standsStill(false) {}
 
     const QTimeZone &zone() const { return m_zone; }
-    Timestamp read() { return --m_stillReadings < 0 ? ++m_time : m_time.load(); }
-    void advance(std::chrono::milliseconds duration) { m_time += duration.count(); }
+    bool standsStill() const { return m_standsStill; }
+    Timestamp read()
+    {
+        if (!m_standsStill)
+            return QDateTime::currentMSecsSinceEpoch() + m_advance;
+        return (--m_stillReadings < 0 ? ++m_time : m_time.load()) + m_advance;
+    }
+
+    /// Moves the clock ahead, by at most about 30 years in all. Call it on one thread at a time.
+    void advance(std::chrono::milliseconds duration)
+    {
+        m_advance = std::min<qint64>(m_advance + duration.count(), 1'000'000'000'000);
+    }
+    /// Returns how far advance() has moved the clock.
+    std::chrono::milliseconds advanced() const
+    {
+        return std::chrono::milliseconds(m_advance.load());
+    }
 
 private:
-    const QTimeZone m_zone;
-    std::atomic<Timestamp> m_time;
+    const QTimeZone m_zone = QTimeZone();
+    const bool m_standsStill = true;
+    std::atomic<Timestamp> m_time = 0;
+    std::atomic<qint64> m_advance = 0;
     std::atomic<qint64> m_stillReadings = 10'000;
 };
 

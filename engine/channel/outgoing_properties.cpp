@@ -497,7 +497,9 @@ Result<PropertyTree> OutgoingProperties::renderPath(const Setting &setting,
                                                     Diagnostics &warnings) const
 {
     std::optional<ClockScope> clock;
-    if (setting.formatsMilliseconds && scope.time && !ClockScope::clock())
+    const std::shared_ptr<FixedClock> outer = ClockScope::clock();
+    const bool standsStill = outer && outer->standsStill();
+    if (setting.formatsMilliseconds && scope.time && !standsStill)
         clock.emplace(std::make_shared<FixedClock>(*scope.time));
     return renderSetting(setting, scope, &warnings);
 }

@@ -141,6 +141,8 @@ public:
         m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
         if (m_setup.clock)
             run.span.from = *m_setup.clock;
+        if (const qint64 slept = m_preview->takeSleepTime().count(); slept > 0)
+            run.span.to = m_setup.clock.value_or(run.span.to) + slept;
         return run;
     }
 

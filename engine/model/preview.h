@@ -71,7 +71,7 @@ struct PreviewSetup
     /// exceeds the workspace's script permissions.
     SideEffects allowed = {};
     PreviewMaps maps = PreviewMaps::Copied;
-    /// For each script run. It is ten times as long with the JVM, the debugger or a recording.
+    /// For each script run. It is ten times as long with the debugger, or if calls really happen.
     std::chrono::milliseconds timeout = std::chrono::seconds(2);
     /// The kinds whose reads really happen, and are recorded. A message is routed if a script uses
     /// the response. Other writes are still skipped, unless they are allowed.

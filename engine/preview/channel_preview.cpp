@@ -29,8 +29,8 @@ ChannelConfig storingEverything(ChannelConfig config)
 
 std::shared_ptr<FixedClock> fixedClockOf(const PreviewSetup &setup)
 {
-    if (!setup.clock)
-        return nullptr;
+    if (!setup.clock) // Scripts really sleep if their calls are real.
+        return setup.allowed || setup.recorded ? nullptr : std::make_shared<FixedClock>();
     return std::make_shared<FixedClock>(*setup.clock, testTimeZone(setup.timeZone));
 }
 
@@ -58,13 +58,15 @@ void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects 
 }
 
 // Lowers the timeout of `limits`, and returns the error for it if it is the preview's.
-QString limitTime(ScriptLimits &limits, std::chrono::milliseconds timeout)
+QString limitTime(ScriptLimits &limits, std::chrono::milliseconds timeout, SideEffects real)
 {
     if (limits.timeout.count() > 0 && limits.timeout <= timeout)
         return {};
     limits.timeout = timeout;
-    return u"The preview stopped the script after %1 s. Does it have an endless loop?"_s.arg(
-        double(timeout.count()) / 1000);
+    const QString question = real ? u"Does it wait that long, or have an endless loop?"_s
+                                  : u"Does it have an endless loop?"_s;
+    return u"The preview stopped the script after %1 s. %2"_s.arg(
+        QString::number(double(timeout.count()) / 1000), question);
 }
 
 // The settings of a simulated connector and of the storage have no effect on the result.
@@ -167,11 +169,13 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     const JavaChoice java = planJava(setup.channel, services).choice;
     const JavaChoice globalJava = globalJavaChoice(services, workspace.globalTemplates);
     const bool usesJvm = java.usesJvm || globalJava.usesJvm;
-    const int slowdown = usesJvm || observation.debugger || setup.recorded ? 10 : 1;
+    const SideEffects realEffects = setup.allowed | setup.recorded;
+    const int slowdown = observation.debugger || realEffects ? 10 : 1;
     m_trace = std::make_shared<ScriptTrace>(
-        ScriptTrace::Options{observation.detail, observation.debugger,
-                             limitTime(services.scriptLimits, setup.timeout * slowdown),
-                             setup.tracksStatements},
+        ScriptTrace::Options{
+            observation.detail, observation.debugger,
+            limitTime(services.scriptLimits, setup.timeout * slowdown, realEffects),
+            setup.tracksStatements},
         loadRecordings(setup, workspace));
     if (!m_problems.empty())
         return;
@@ -361,6 +365,15 @@ PreviewOutput ChannelPreview::process(RawMessage input, Replay replay)
     PreviewOutput output = dispatch(std::move(input), replay.omitted);
     m_replies.recorded.clear();
     return output;
+}
+
+std::chrono::milliseconds ChannelPreview::takeSleepTime()
+{
+    if (!m_clock)
+        return {};
+    const std::chrono::milliseconds slept = m_clock->advanced();
+    m_clock->advance(-slept);
+    return slept;
 }
 
 PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)

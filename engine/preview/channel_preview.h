@@ -79,6 +79,8 @@ public:
     {
         return m_trace->sites().coverage(reached);
     }
+    /// Returns how far sleeping scripts have moved the preview's clock, and moves it back.
+    std::chrono::milliseconds takeSleepTime();
     /// Returns the calls of all inputs so far.
     const CallSession &calls() const { return m_trace->calls(); }
     /// Processes `inputs` and returns the whole result.

@@ -29,6 +29,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <thread>
 
 namespace millrace {
@@ -178,10 +179,17 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     double millis = 0;
     if (argc < 1 || JS_ToFloat64(context, &millis, argv[0]) < 0)
         return JS_EXCEPTION;
-    const std::chrono::microseconds duration(qint64(std::clamp(millis, 0.0, 1e12) * 1000));
+    const std::chrono::microseconds duration(
+        qint64(std::clamp(std::isnan(millis) ? 0 : millis, 0.0, 1e12) * 1000));
     const auto end = std::chrono::steady_clock::now() + duration;
     if (const std::shared_ptr<FixedClock> clock = ClockScope::clock())
         clock->advance(std::chrono::ceil<std::chrono::milliseconds>(duration));
+
+    // A real peer may need the pause, whereas a simulated one has nothing to wait for.
+    ScriptTrace *trace = traceOf(Host::of(context));
+    if (trace && !trace->calls().hasRealEffects() && !RunControl::shouldStop())
+        return JS_UNDEFINED;
+
     const bool isStopped = withRealmUnlocked([&] {
         while (std::chrono::steady_clock::now() < end) {
             if (RunControl::shouldStop())

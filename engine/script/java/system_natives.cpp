@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Native functions for java.lang.System, Runtime and Thread.
 #include "engine/base/thread_name.h"
+#include "engine/base/wall_clock.h"
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/trace/tracing.h"
 
 #include <QDir>
 #include <QProcessEnvironment>
@@ -46,9 +48,12 @@ JSValue environmentAll(JSContext *context, JSValueConst, int, JSValueConst *)
 
 JSValue nanoTime(JSContext *context, JSValueConst, int, JSValueConst *)
 {
-    return JS_NewInt64(
-        context,
-        std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count());
+    std::chrono::nanoseconds time = std::chrono::steady_clock::now().time_since_epoch();
+    ScriptTrace *trace = traceOf(Host::of(context));
+    const std::shared_ptr<FixedClock> clock = ClockScope::clock();
+    if (clock && trace && !trace->calls().hasRealEffects())
+        time += clock->advanced();
+    return JS_NewInt64(context, time.count());
 }
 
 JSValue threadName(JSContext *context, JSValueConst, int, JSValueConst *)

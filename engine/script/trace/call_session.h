@@ -35,6 +35,8 @@ public:
     bool records(SideEffect effect) const { return m_options.recorded.testFlag(effect); }
     /// Returns whether reads are replayed or recorded, rather than made as in a deployed channel.
     bool intercepts(SideEffect effect) const { return skipsWrites(effect) || records(effect); }
+    /// Returns whether any call can really happen.
+    bool hasRealEffects() const { return m_options.allowed || m_options.recorded; }
 
     /// Starts the next message.
     void setInput(const QByteArray &input);
