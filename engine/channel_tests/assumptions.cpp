@@ -35,9 +35,13 @@ QStringList assumptionsIn(const PreviewResult &trace, const ChannelConfig &chann
     for (const BlockedCall &call : trace.blocked) {
         if (call.reason == BlockedCall::Reason::Assumed)
             sentences += u"Answered with an invented generated key or response: "_s + call.target;
+        else if (!call.needsPermission())
+            sentences += call.sentence();
     }
 
     for (const PreviewOutput &output : trace.outputs) {
+        for (const ScriptPosition &script : output.scriptsNotRun)
+            sentences += scriptNotRunText(script, channel);
         for (const Message &message : output.messages) {
             for (const ConnectorMessage &row : message.connectorMessages) {
                 for (const Diagnostic &warning : row.warnings)

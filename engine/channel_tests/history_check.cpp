@@ -137,6 +137,7 @@ public:
         run.output = m_preview->process(input, std::move(replay));
         run.span.to = QDateTime::currentMSecsSinceEpoch();
         run.notes = takeRunNotes(*m_preview);
+        run.notes.scriptsNotRun = run.output.scriptsNotRun;
         run.hasTimedOut = run.span.to - run.span.from >= m_setup.timeout.count();
         m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
         if (m_setup.clock)

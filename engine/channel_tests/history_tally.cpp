@@ -4,6 +4,7 @@
 #include "engine/channel_tests/imported_results.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/imported_message.h"
+#include "engine/model/outside_call.h"
 #include "engine/model/property_tree.h"
 #include "engine/model/run_record.h"
 
@@ -212,6 +213,7 @@ void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunN
 {
     for (const OieDifference &difference : notes.oieDifferences)
         entryOf(difference);
+    noteScriptsNotRun(notes);
     if (!before)
         return;
 
@@ -239,6 +241,22 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     const bool knowsVersion = m_baseline && m_baseline->since;
     const bool isOlder = knowsVersion && message.receivedDate < *m_baseline->since;
 
+    Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
+                                     : compareWithStored(stored, rerun, m_channel);
+    const bool isReproduced = differences.isEqual();
+    std::vector<TestDifference> ofEdit = before ? compareRuns(*before, rerun)
+                                                : std::vector<TestDifference>();
+
+    // What the replay itself has caused says nothing about the channel.
+    noteScriptsNotRun(rerun.notes);
+    const bool missesWrite = noteSkippedUpdates(before ? before->notes : rerun.notes);
+    if (missesWrite && !isReproduced && std::ranges::all_of(ofEdit, &TestDifference::isIgnored))
+        return addUnchecked(message.messageId, UncheckedMessages::Reason::SkippedWrite, {});
+    const bool missesReply = rerun.notes.lacksReply && !(before && before->notes.lacksReply);
+    if (missesReply
+        && !std::ranges::includes(failingConnectorsOf(message), failingConnectorsOf(rerun.message)))
+        return addUnchecked(message.messageId, UncheckedMessages::Reason::NoReply, {});
+
     m_hasImportedMessages = m_hasImportedMessages || isImported;
     m_report.succeeded += failingConnectorsOf(message).empty() ? 1 : 0;
     m_report.uncomparedWrites += !before && !rerun.notes.writes.isEmpty() ? 1 : 0;
@@ -249,9 +267,6 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
         noteFormerDifferences(before->notes);
     }
 
-    Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
-                                     : compareWithStored(stored, rerun, m_channel);
-    const bool isReproduced = differences.isEqual();
     const bool differsFromOie = isImported && !isReproduced && !isOlder;
 
     // The edit may remove code that behaves differently in OIE. Two replays in Millrace would not
@@ -285,7 +300,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     if (comparesTwoRuns) {
         m_report.notReproduced += isReproduced ? 0 : 1;
         excuse(u"It differs from the stored result without the edit too"_s);
-        std::ranges::copy(compareRuns(*before, rerun), std::back_inserter(differences.list));
+        std::ranges::move(ofEdit, std::back_inserter(differences.list));
         if (isReproduced || !differences.isEqual())
             countDirection(message, before->message, rerun.message, differences);
     } else if (isKnownUnedited && lacksKeys) {
@@ -393,6 +408,29 @@ void HistoryTally::countDirection(const Message &stored, const Message &before,
         ++m_report.repaired;
     else
         ++m_report.otherOutput;
+}
+
+// Within a message any query counts, since it may read the same rows through a view.
+bool HistoryTally::noteSkippedUpdates(const RunNotes &notes)
+{
+    const QString query = callKindName(OutsideCall::Kind::Query) + u' ';
+    bool hasSkipped = false;
+    bool isAffected = false;
+    for (const ListedCall &call : notes.calls) {
+        if (m_skippedUpdates.add(call))
+            hasSkipped = true;
+        else if (call.name.startsWith(query) && !isAffected)
+            isAffected = hasSkipped || m_skippedUpdates.writesTableOf(call.name);
+    }
+    return isAffected;
+}
+
+void HistoryTally::noteScriptsNotRun(const RunNotes &notes)
+{
+    for (const ScriptPosition &script : notes.scriptsNotRun) {
+        if (std::ranges::count(m_report.scriptsNotRun, script) == 0)
+            m_report.scriptsNotRun.push_back(script);
+    }
 }
 
 void HistoryTally::noteMissingKeys(const RunNotes &notes, const std::vector<MissingKey> &harmless)

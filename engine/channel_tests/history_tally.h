@@ -5,6 +5,7 @@
 #include "engine/channel_tests/ignore_rules.h"
 #include "engine/channel_tests/test_runner.h"
 #include "engine/model/channel_code.h"
+#include "engine/script/trace/skipped_updates.h"
 
 namespace millrace {
 
@@ -107,6 +108,9 @@ private:
                                             const ReplayedMessage &after);
     void countDirection(const Message &stored, const Message &before, const Message &after,
                         const Differences &differences);
+    /// Returns whether a query of this run may lack what it, or an earlier one, would have written.
+    bool noteSkippedUpdates(const RunNotes &notes);
+    void noteScriptsNotRun(const RunNotes &notes);
     void noteMissingKeys(const RunNotes &notes, const std::vector<MissingKey> &harmless);
     void noteRepeatedFailures(const Message &imported, const Message &rerun);
     RepeatedOieDifference &entryOf(const OieDifference &difference);
@@ -122,6 +126,7 @@ private:
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
     std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
     std::vector<OieDifference> m_formerOieDifferences; ///< Those that the Baseline has met.
+    SkippedUpdates m_skippedUpdates;
     bool m_hasImportedMessages = false;
     bool m_hasRunBaseline = false;
 };

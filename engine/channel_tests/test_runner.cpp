@@ -135,6 +135,8 @@ TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &previe
 {
     TestObstacle obstacle;
     for (const BlockedCall &call : trace.blocked) {
+        if (!call.needsPermission())
+            continue;
         if (obstacle.text.isEmpty() && call.reason != BlockedCall::Reason::Assumed)
             obstacle.text = call.sentence();
         obstacle.blocked |= call.kind;
@@ -171,12 +173,21 @@ RunNotes takeRunNotes(ChannelPreview &preview)
     RunNotes notes{obstacleIn(trace, preview), trace.oieDifferences,  {},
                    preview.takeReached(),      !trace.errors.empty(), trace.missingKeys};
     addWrites(notes.writes, trace.calls);
+    notes.calls = trace.calls;
+    notes.lacksReply =
+        std::ranges::count(trace.blocked, BlockedCall::Reason::NoReply, &BlockedCall::reason) > 0;
     return notes;
 }
 
 RunNotes takeDeployNotes(ChannelPreview &preview)
 {
+    const PreviewResult trace = preview.trace();
     RunNotes notes = takeRunNotes(preview);
+    for (const PreviewScriptError &error : trace.errors)
+        notes.scriptsNotRun.push_back(error.position);
+    if (!trace.errors.empty() && trace.blocked.empty() && trace.missingKeys.empty())
+        notes.deployFailure = trace.errors.front();
+
     if (preview.problems().empty())
         notes.obstacle.text.clear();
     return notes;
@@ -212,12 +223,16 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
     const RunNotes deployed = takeDeployNotes(*preview);
     Run done{{deployed.obstacle}, {}, deployed.oieDifferences};
     TestRecording &recording = done.recording;
+    done.scriptsNotRun = deployed.scriptsNotRun;
+    if (const std::optional<PreviewScriptError> &error = deployed.deployFailure)
+        recording.obstacle.text = error->position.toString(setup.channel) + u": "_s + error->text;
     if (recording.obstacle.text.isEmpty()) {
         RawMessage input;
         input.content = test.input;
         input.sourceMap = test.sourceMap;
         const PreviewOutput output = preview->process(std::move(input));
         recording.results = batchResults(output, setup.channel, test);
+        std::ranges::copy(output.scriptsNotRun, std::back_inserter(done.scriptsNotRun));
         done.fhirProblems = fhirProblemsOf(output, setup.channel);
         PreviewResult trace = preview->takeTrace();
         trace.outputs = {output};
@@ -330,6 +345,7 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
     TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
     outcome.oieDifferences = std::move(done.oieDifferences);
+    outcome.scriptsNotRun = std::move(done.scriptsNotRun);
     if (outcome.obstacle.text.isEmpty()) {
         const TestResults &results = recording.results;
         const IgnoreRules rules(test.ignored);

@@ -31,6 +31,12 @@ struct RunNotes
     std::set<int> reached = {}; ///< See ChannelPreview::takeReached().
     bool hasScriptError = false;
     std::vector<MissingKey> missingKeys = {};
+    std::vector<ListedCall> calls = {};
+    bool lacksReply = false; ///< See BlockedCall::Reason::NoReply.
+    /// takeDeployNotes() lists the deploy scripts that have ended early.
+    std::vector<ScriptPosition> scriptsNotRun = {};
+    /// The error of a deploy script, unless a blocked call or a missing key may have caused it.
+    std::optional<PreviewScriptError> deployFailure = {};
 };
 
 /// Takes the preview's trace and returns what matters of it.
@@ -61,6 +67,7 @@ private:
         std::vector<TestDifference> fhirProblems = {};
         std::vector<OieDifference> oieDifferences = {};
         TestResults expected = {}; ///< The test's, with secrets hidden as in the results.
+        std::vector<ScriptPosition> scriptsNotRun = {};
     };
     /// Uses the calls of `setup`, and all else of `test`.
     Result<Run> process(PreviewSetup setup, const ChannelTest &test,

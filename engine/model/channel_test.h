@@ -105,6 +105,7 @@ struct TestOutcome
     TestResults actual = {};
     qint64 milliseconds = 0;
     std::vector<OieDifference> oieDifferences = {}; ///< They do not fail the test.
+    std::vector<ScriptPosition> scriptsNotRun = {}; ///< Neither do these.
 
     bool passed() const
     {
@@ -166,6 +167,8 @@ struct UncheckedMessages
         Damaged,
         Blocked, ///< A script tried something that is not allowed.
         TimedOut, ///< A script did not finish. After three in a row, the others are not run.
+        NoReply, ///< No reply of a destination is stored, and the message fails without one.
+        SkippedWrite, ///< It has another result, after a query that a skipped update can affect.
     };
     Reason reason = Reason::NoContent;
     qint64 count = 0;
@@ -236,6 +239,7 @@ struct HistoryCheckReport
     /// The first few keys that only the server may have had for its messages: those that an edit
     /// reads, and those of the messages that were not reproduced.
     std::vector<MissingKey> missingKeys = {};
+    std::vector<ScriptPosition> scriptsNotRun = {}; ///< For at least one of the messages.
 };
 
 } // namespace millrace

@@ -90,8 +90,30 @@ QString MissingKey::toString() const
     return u"%1('%2')"_s.arg(function, key);
 }
 
+QString scriptNotRunText(const ScriptPosition &script, const ChannelConfig &channel)
+{
+    const CodeContext context = script.location.context;
+    const bool wasStarted = context == CodeContext::Deploy || context == CodeContext::GlobalDeploy;
+    return (wasStarted ? u"Not run to its end: %1"_s : u"Not run: %1"_s)
+        .arg(script.toString(channel));
+}
+
+bool PreviewResult::isOfMissingReply(const ScriptPosition &error) const
+{
+    const auto isItsReply = [&error](const BlockedCall &call) {
+        return call.reason == BlockedCall::Reason::NoReply
+            && call.position.connector == error.connector;
+    };
+    return error.location.context == CodeContext::ResponseTransformer
+        && std::ranges::any_of(blocked, isItsReply);
+}
+
 QString BlockedCall::sentence() const
 {
+    if (reason == Reason::NoReply)
+        return u"No sample reply for %1"_s.arg(target);
+    if (reason == Reason::AfterSkippedWrite)
+        return u"A skipped write is missing from the answer to the call %1"_s.arg(target);
     if (reason == Reason::Blocked)
         return u"A script was not allowed to use %1"_s.arg(target);
     const QString missing = u"There is no recording of the call %1"_s.arg(target);

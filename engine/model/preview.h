@@ -190,14 +190,23 @@ struct BlockedCall
         /// It has no recording, and the script got an invented success: a generated key, or a
         /// response of `router` that it returned or put into a map.
         Assumed,
+        /// The destination at `position` got an empty reply in place of its peer's. A script has
+        /// failed on it, or the response transformer has not run.
+        NoReply,
+        /// A query has found nothing where a skipped statement would have written.
+        AfterSkippedWrite,
     };
 
     SideEffect kind = SideEffect::Files;
-    QString target; ///< The path, command or class if it was Blocked, and otherwise the call.
+    /// The path, command or class if it was Blocked, the destination's name for NoReply, and
+    /// otherwise the call.
+    QString target;
     ScriptPosition position;
     Reason reason = Reason::Blocked;
     QString nearest = {}; ///< The recorded call that resembles it most. May be empty.
 
+    /// Returns whether allowing or recording `kind` is the remedy.
+    bool needsPermission() const { return reason <= Reason::Assumed; }
     /// Returns a sentence that names the call and the nearest one.
     QString sentence() const;
 };
@@ -233,7 +242,13 @@ struct PreviewOutput
     std::map<MessageId, std::vector<Attachment>> attachments = {};
     std::optional<Response> response = {}; ///< For the sender.
     QString error = {}; ///< Why the input, or the rest of its batch, was refused.
+    /// The scripts that a deployed channel would run, but that the preview has left out.
+    std::vector<ScriptPosition> scriptsNotRun = {};
 };
+
+/// Returns English text such as "Not run: Source, undeploy script". A deploy script is always
+/// started, so the text for one is about its remainder.
+QString scriptNotRunText(const ScriptPosition &script, const ChannelConfig &channel);
 
 /// The result of a preview.
 struct PreviewResult
@@ -258,6 +273,9 @@ struct PreviewResult
     /// What scripts have looked for in the global maps without finding it. Each occurs once.
     std::vector<MissingKey> missingKeys = {};
     DiagnosticLevels levels = {}; ///< The channel's, for the checks that are made on this result.
+
+    /// Returns whether `error` is in a response transformer that had no reply to work on.
+    bool isOfMissingReply(const ScriptPosition &error) const;
 };
 
 /// Identifies a debugger session of an engine.

@@ -15,6 +15,8 @@ QString uncheckedMessagesText(const UncheckedMessages &unchecked)
         case Damaged: return u"the stored message is damaged"_s;
         case Blocked: return u"a script made a call that is not recorded or not allowed"_s;
         case TimedOut: return u"a script did not finish in time"_s;
+        case NoReply: return u"a script needs a reply that is not stored"_s;
+        case SkippedWrite: return u"a query followed a write that was skipped"_s;
         }
         return {};
     };
@@ -87,6 +89,8 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
     if (report.obstacle.blocked)
         notes += u"Scripts were not allowed to use: %1."_s.arg(
             sideEffectNames(report.obstacle.blocked).join(u", "_s));
+    for (const ScriptPosition &script : report.scriptsNotRun)
+        notes += scriptNotRunText(script, channel) + u'.';
     for (const RepeatedFailure &failure : report.failures) {
         const ConnectorConfig *connector = channel.connector(failure.connector);
         notes += u"%1 failed on the server and here, such as message %2: %3, %4."_s

@@ -11,4 +11,5 @@ millrace_add_module(millrace_preview
         channel_preview.cpp
         debug_session.cpp
         simulated_connectors.cpp
+        simulation_gaps.cpp
 )

@@ -125,7 +125,7 @@ private:
         message.trail.reset();
         const PreviewOutput output = other.process(std::move(message));
         for (const BlockedCall &call : other.takeTrace().blocked) {
-            if (call.reason != BlockedCall::Reason::Assumed)
+            if (call.needsPermission() && call.reason != BlockedCall::Reason::Assumed)
                 m_preview.m_trace->addBlockedCall({call.kind, call.target, {}, call.reason});
         }
         if (!output.error.isEmpty())
@@ -144,7 +144,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
       m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
-      m_store(setup.channel.id, setup.channel.name),
+      m_gaps(setup.channel, workspace.services), m_store(setup.channel.id, setup.channel.name),
       m_host(std::make_unique<Host>(*this, workspace))
 {
     const ChannelServices &real = workspace.services;
@@ -355,6 +355,8 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
             output.attachments.emplace(entry.message.messageId, std::move(entry.attachments));
         output.messages.push_back(std::move(entry.message));
     }
+    using enum SimulationGaps::Input;
+    m_gaps.report(output, isStored ? AlreadySplit : Received, m_replies, *m_trace);
     return output;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
-#include "engine/preview/simulated_connectors.h"
+#include "engine/preview/simulation_gaps.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/store/memory_message_store.h"
 
@@ -102,6 +102,7 @@ private:
     const std::stop_token m_stop;
     SimulatedReplies m_replies;
     const ConnectorRegistry m_connectors;
+    const SimulationGaps m_gaps;
     MemoryMessageStore m_store;
     const std::unique_ptr<Host> m_host;
     ConfigurationValues m_configuration;

@@ -299,7 +299,7 @@ ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted, Routed);
 ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SavedCalls, Replayed, Ignored);
-ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed);
+ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed, NoReply, AfterSkippedWrite);
 ENUM(ListedCall::Handling, Replayed, Recorded, Skipped);
 ENUM(SampleTrait::Kind, None, Repeats, Missing, Empty, Present, Escape, OtherValue);
 ENUM(KeptSample::Kind, Text, BuiltIn, Stored);
@@ -310,7 +310,8 @@ ENUM(TestProtocol, Mllp, Http);
 ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
 ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
      TooMany);
-ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut);
+ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut,
+     NoReply, SkippedWrite);
 ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(Wanted, Present, Absent);
@@ -521,8 +522,8 @@ STRUCT(LogField, key, value, isConfidential);
 STRUCT(LogEntry, number, time, level, logger, thread, text, fields);
 STRUCT(BackupReport, messages, includesKey);
 STRUCT(CheckReport, messages, problemCount, problems);
-STRUCT(PreviewOutput, messages, attachments, response, error);
 STRUCT(ScriptPosition, connector, location);
+STRUCT(PreviewOutput, messages, attachments, response, error, scriptsNotRun);
 STRUCT(Breakpoint, position, condition, kind);
 STRUCT(PreviewScriptError, text, position);
 STRUCT(OieDifference, diagnostic, position);
@@ -551,7 +552,7 @@ STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded);
 STRUCT(TestRecording, obstacle, results, proposedRules, calls, assumptions);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
-STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences);
+STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences, scriptsNotRun);
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
 STRUCT(UncheckedMessages, reason, count, examples, detail);
@@ -560,7 +561,8 @@ STRUCT(RepeatedOieDifference, difference, messages, matters);
 STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
        recording, failures, oieDifferences, repaired, newlyFailing, otherOutput, unchanged,
-       notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys);
+       notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys,
+       scriptsNotRun);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,

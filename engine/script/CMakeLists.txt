@@ -139,6 +139,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         trace/debugging.cpp
         trace/script_trace.cpp
         trace/site_table.cpp
+        trace/skipped_updates.cpp
         trace/tracing.cpp
 )
 

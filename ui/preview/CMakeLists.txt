@@ -30,6 +30,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         preview_run.cpp
         preview_session.cpp
         previews.cpp
+        reply_commands.cpp
         request_head.cpp
         sample_chooser.cpp
         sample_list.cpp

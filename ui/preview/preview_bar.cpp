@@ -4,6 +4,7 @@
 #include "ui/document/channel_document.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/reply_commands.h"
 #include "ui/preview/sample_setup.h"
 
 #include <algorithm>
@@ -42,6 +43,27 @@ void PreviewBar::offerRecording(PreviewSession &session, const BlockedCall &call
     present(session, Kind::Info, blockedText(call, mask).left(160),
             tr("Recording runs the channel once with real queries, requests and routing."),
             {{tr("Record"), [&session] { session.record(); }}});
+}
+
+void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
+                             const PreviewMask &mask)
+{
+    setDismissable(true);
+    if (gap.reason == BlockedCall::Reason::AfterSkippedWrite) {
+        const auto edit = [&session] {
+            Q_EMIT session.previews().recordedCallsRequested(session.channelId());
+        };
+        present(session, Kind::Info, blockedText(gap, mask).left(160), {},
+                {{tr("Edit the answer…"), edit}});
+        return;
+    }
+
+    const MetaDataId id = gap.position.connector;
+    present(
+        session, Kind::Info, blockedText(gap, mask), {},
+        {{tr("Type a reply…"),
+          [this, &session, id] { typeSampleReply(parentWidget(), session, id); }},
+         {tr("Use the last stored reply"), [&session, id] { useLastStoredReply(session, id); }}});
 }
 
 void PreviewBar::offerSaving(PreviewSession &session)
@@ -119,13 +141,17 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
     }
 
     const auto call = std::ranges::find_if(session->blocked(), [session](const BlockedCall &one) {
-        return !session->allowed().testFlag(one.kind);
+        return one.needsPermission() && !session->allowed().testFlag(one.kind);
     });
     if (call != session->blocked().end() && call->reason != BlockedCall::Reason::Blocked)
         return offerRecording(*session, *call, mask);
-    if (session->blocked().empty() && !session->unsavedCalls().isEmpty()
+    const bool needsPermission = std::ranges::any_of(session->blocked(),
+                                                     &BlockedCall::needsPermission);
+    if (!needsPermission && !session->unsavedCalls().isEmpty()
         && !(session->allowed() & ~SideEffects(SideEffect::Jvm)))
         return offerSaving(*session);
+    if (!needsPermission && !session->allowed())
+        return offerRemedy(*session, session->blocked().front(), mask);
 
     std::vector<Link> links;
     if (call != session->blocked().end()) {
@@ -156,7 +182,7 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
     }
 
     present(*session, Kind::Warning, tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
-            session->blocked().empty()
+            !needsPermission
                 ? tr("These calls have real effects, so the preview runs only on request.")
                 : tr("The script permissions in Settings still block a call."),
             std::move(links));

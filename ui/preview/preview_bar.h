@@ -28,6 +28,7 @@ public:
 
 private:
     void offerRecording(PreviewSession &session, const BlockedCall &call, const PreviewMask &mask);
+    void offerRemedy(PreviewSession &session, const BlockedCall &gap, const PreviewMask &mask);
     /// Returns false if the sample suits the source, or cannot set it up.
     bool offerFormat(PreviewSession &session);
     void offerSaving(PreviewSession &session);

@@ -3,6 +3,7 @@
 
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/preview/reply_commands.h"
 #include "ui/preview/sample_chooser.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/drop_down_button.h"
@@ -69,7 +70,11 @@ void PreviewFooter::refresh(PreviewSession *session, std::optional<MetaDataId> d
     m_channel->setChoice(channel.name);
     if (replying) {
         m_destination = *destination;
-        m_reply->setChoice(replyName(session->reply(*replying).kind));
+        const ScriptPosition steps{m_destination, {CodeContext::ResponseTransformer}};
+        const ReplyChoice::Kind kind = session->reply(*replying).kind;
+        const bool isMissing = kind == ReplyChoice::Kind::Ack && session->lastRun()
+            && session->lastRun()->result.isOfMissingReply(steps);
+        m_reply->setChoice(isMissing ? tr("Reply: none") : replyName(kind));
     }
 }
 
@@ -120,7 +125,7 @@ void PreviewFooter::fillReplies()
         QAction *action = menu->addAction(replyName(kind) + (kind == Text ? u"…"_s : QString()),
                                           this, [this, kind] {
                                               if (kind == Text)
-                                                  typeReply();
+                                                  typeSampleReply(this, *m_session, m_destination);
                                               else
                                                   m_session->setReply(m_destination, {kind});
                                           });
@@ -128,19 +133,9 @@ void PreviewFooter::fillReplies()
         action->setChecked(m_session->reply(*destination).kind == kind);
         action->setEnabled(resolvedReply({kind}, *destination, m_session->sample()).kind == kind);
     }
-}
-
-void PreviewFooter::typeReply()
-{
-    const ChannelConfig channel = m_previews.editedChannel(m_session->channelId());
-    const ConnectorConfig *destination = channel.connector(m_destination);
-    if (!destination || !destination->responseTransformer)
-        return;
-    askForContent(this, tr("Simulated reply"), m_session->reply(*destination).text,
-                  destination->responseTransformer->inbound.name,
-                  [session = m_session, id = m_destination](const QByteArray &content) {
-                      session->setReply(id, {ReplyChoice::Kind::Text, content});
-                  });
+    menu->addSeparator();
+    menu->addAction(tr("Use the last stored reply"), this,
+                    [this] { useLastStoredReply(*m_session, m_destination); });
 }
 
 } // namespace millrace::ui

@@ -40,7 +40,6 @@ Q_SIGNALS:
 private:
     void fillChannels();
     void fillReplies();
-    void typeReply();
     static QString replyName(ReplyChoice::Kind kind);
 
     Previews &m_previews;

@@ -202,7 +202,11 @@ ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &dest
         : QByteArray();
     if (!example.trimmed().isEmpty() && (choice.kind == Template || reply.isEmpty()))
         return {Template, example};
-    return {reply.isEmpty() ? Ack : Stored, reply};
+
+    // That the real peer has replied with nothing is a sample too.
+    const bool hasRepliedEmpty = stored && stored->response && stored->status == MessageStatus::Sent
+        && destination.responseTransformer && destination.responseTransformer->hasEnabledStep();
+    return {reply.isEmpty() && !hasRepliedEmpty ? Ack : Stored, reply};
 }
 
 SimulatedReply simulatedReply(const ReplyChoice &reply)

@@ -207,6 +207,8 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
             addAt(LogLevel::Info, listedCallText(call, mask), call.position);
         for (const PreviewLogEntry &entry : run->result.log)
             addAt(entry.level, mask.sentence(entry.text), entry.position);
+        for (const ScriptPosition &script : run->scriptsNotRun())
+            addAt(LogLevel::Info, tr("The preview has not run this script."), script);
     }
 
     if (m_openers.empty())
@@ -219,7 +221,8 @@ int PreviewList::logSize(const PreviewSession &session)
         return int(session.problems().size());
     const PreviewRun &run = *session.lastRun();
     size_t rows = run.result.errors.size() + otherErrors(run).size() + run.result.blocked.size()
-        + run.result.oieDifferences.size() + run.result.calls.size() + run.result.log.size();
+        + run.result.oieDifferences.size() + run.result.calls.size() + run.result.log.size()
+        + run.scriptsNotRun().size();
     for (const auto &[id, problems] : run.fhirProblems)
         rows += problems.size();
     return int(rows);

@@ -387,6 +387,12 @@ std::pair<QString, Token> PreviewPane::status() const
         return {tr("Not run."), Token::Warning};
     }
 
+    if (run->gap)
+        return {tr("Not checked. %1").arg(blockedText(*run->gap, mask)), Token::Warning};
+    const ScriptPosition edited{m_script.connector, {m_script.location.context}};
+    if (std::ranges::count(run->scriptsNotRun(), edited) > 0 && run->result.errors.empty())
+        return {tr("The preview has not run this script."), Token::Warning};
+
     if (!run->result.errors.empty()) {
         const PreviewScriptError &error = run->result.errors.front();
         return {positionText(run->channel, error.position) + u": "_s + mask.sentence(error.text),
@@ -530,6 +536,10 @@ void PreviewPane::showStage(Tab tab, const Message &message)
         after = before;
     const ContentType type = tab == Input ? before : tab == Sent ? ContentType::Sent : after;
     const StageContent content = stage(type);
+    if (!content.content && !error.isEmpty() && m_session->lastRun()->gap) {
+        m_isStatusInPane = true;
+        return;
+    }
     if (!content.content && !error.isEmpty()) {
         const std::vector<PreviewScriptError> &errors = m_session->lastRun()->result.errors;
         m_isStatusInPane = !errors.empty() && error.contains(errors.front().text);

@@ -8,11 +8,39 @@
 
 namespace millrace::ui {
 
+namespace {
+
+// A response transformer that had no reply has not failed; it has not been tried.
+void excuseGaps(PreviewRun &run)
+{
+    PreviewResult &result = run.result;
+    const auto gap = std::ranges::find(result.blocked, false, &BlockedCall::needsPermission);
+    if (gap == result.blocked.end())
+        return;
+
+    const authoring::SampleVerdict verdict = authoring::sampleVerdict(run.channel, result);
+    const auto first = std::ranges::find(verdict, false, &authoring::SampleProblem::isWarning);
+    if (first != verdict.end() && first->position == gap->position)
+        run.gap = *gap;
+
+    const auto isExcused = [&result](const PreviewScriptError &error) {
+        return result.isOfMissingReply(error.position);
+    };
+    std::erase_if(result.errors, isExcused);
+    std::erase_if(run.errorFrames, isExcused);
+}
+
+} // namespace
+
 PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
 {
     PreviewRun run{request.setup.channel, std::move(result)};
     run.channel.storageMode = StorageMode::Development;
     run.channel.removeContentOnCompletion = false;
+    std::erase_if(run.result.elements, [&run](const ElementOutcome &element) {
+        return element.verdict == ElementOutcome::Verdict::Failed
+            && run.result.isOfMissingReply(element.position);
+    });
     for (const ElementOutcome &element : run.result.elements) {
         run.changes.push_back(element.before == element.after
                                   ? std::vector<ContentChange>()
@@ -40,6 +68,7 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
         }
     }
 
+    excuseGaps(run);
     run.mask = std::make_shared<const PatientMask>(all);
     return run;
 }
@@ -48,6 +77,12 @@ const std::vector<Message> &PreviewRun::messages() const
 {
     static const std::vector<Message> none;
     return result.outputs.empty() ? none : result.outputs.front().messages;
+}
+
+std::vector<ScriptPosition> PreviewRun::scriptsNotRun() const
+{
+    return result.outputs.empty() ? std::vector<ScriptPosition>()
+                                  : result.outputs.front().scriptsNotRun;
 }
 
 std::vector<PreviewScriptError> errorFramesOf(const Message &message)

@@ -22,11 +22,15 @@ struct PreviewRun
     std::map<MetaDataId, std::vector<fhir::Problem>> fhirProblems = {};
     std::map<MetaDataId, QStringList> outputProblems = {}; ///< See authoring::outputProblemsIn().
     std::shared_ptr<const PatientMask> mask = {};
+    /// Set if a reply or a skipped write was missed before anything else went wrong.
+    std::optional<BlockedCall> gap = {};
 
     /// Derives the other members. This takes time in proportion to the size of the messages.
     static PreviewRun of(const PreviewRequest &request, PreviewResult result);
     /// Returns the messages that the sample gave. There are none while the debugger is paused.
     const std::vector<Message> &messages() const;
+    /// See PreviewOutput::scriptsNotRun.
+    std::vector<ScriptPosition> scriptsNotRun() const;
 };
 
 /// Returns an entry for each line of the user's code that is involved in an error of `message`.

@@ -100,6 +100,11 @@ QString fhirProblemText(const fhir::Problem &problem, const PreviewMask &mask)
 
 QString blockedText(const BlockedCall &call, const PreviewMask &mask)
 {
+    if (call.reason == BlockedCall::Reason::NoReply)
+        return ScriptMarks::tr("No sample reply for %1.").arg(call.target);
+    if (call.reason == BlockedCall::Reason::AfterSkippedWrite)
+        return ScriptMarks::tr("This answer lacks a skipped write: %1")
+            .arg(mask.value(call.target));
     if (call.reason != BlockedCall::Reason::Blocked) {
         // Parameters and bodies may have any part of a patient field.
         const QString text = call.reason == BlockedCall::Reason::Assumed

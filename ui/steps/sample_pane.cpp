@@ -574,11 +574,15 @@ void SamplePane::parse()
     const auto ticket = m_latest.start();
     if (bytes.trimmed().isEmpty()) {
         m_treeWarning->dismiss();
-        showState(m_side == TemplateSide::Outbound ? m_addTemplate->toolTip()
-                      : m_isDebugging
-                      ? tr("While the debugger runs, the message is among its values.")
-                      : tr("The sample has not reached this connector, and there is no inbound "
-                           "template."));
+        if (m_side == TemplateSide::Outbound)
+            showState(m_addTemplate->toolTip());
+        else if (m_isDebugging)
+            showState(tr("While the debugger runs, the message is among its values."));
+        else if (m_list.part == StepPart::ResponseTransformer)
+            showState(tr("The sample has no reply here, and there is no inbound template."));
+        else
+            showState(tr("The sample has not reached this connector, and there is no inbound "
+                         "template."));
         return;
     }
 

@@ -39,6 +39,8 @@ QString reasonText(UncheckedMessages::Reason reason)
     case Blocked:
         return HistoryCheckView::tr("A script made a call that is not recorded or not allowed");
     case TimedOut: return HistoryCheckView::tr("A script did not finish in time");
+    case NoReply: return HistoryCheckView::tr("A script needs a reply that is not stored");
+    case SkippedWrite: return HistoryCheckView::tr("A query followed a write that was skipped");
     }
     return {};
 }
@@ -227,7 +229,9 @@ void HistoryCheckView::showSummary()
         ? MessageBar::Kind::Warning
         : MessageBar::Kind::Good;
     if (report.checked == 0) {
-        m_bar->show(MessageBar::Kind::Warning, tr("There are no stored messages to check."),
+        m_bar->show(MessageBar::Kind::Warning,
+                    unchecked > 0 ? tr("Not checked.")
+                                  : tr("There are no stored messages to check."),
                     notes.join(u' '), std::move(links));
     } else if (report.changed > 0) {
         m_bar->show(kind,
@@ -253,6 +257,8 @@ void HistoryCheckView::showReport()
         addWarning(repeated.difference.sentence(m_request.setup.channel), repeated.messages);
     for (const UncheckedEdit &edit : m_report->uncheckedEdits)
         addWarning(uncheckedEditText(edit), {});
+    for (const ScriptPosition &script : m_report->scriptsNotRun)
+        addWarning(scriptNotRunText(script, m_request.setup.channel), {});
     if (QTreeWidgetItem *first = m_table->topLevelItem(0); first && m_report->changed > 0) {
         first->setExpanded(true);
         m_table->setCurrentItem(first);

@@ -301,6 +301,8 @@ void SavedTestsView::showVerdict(const Entry &entry)
         QStringList details;
         for (size_t at = 0; at < std::min(maxDifferences, differences.size()); ++at)
             details += differences[at].sentence(m_lookup(currentKey().first).channel);
+        for (const ScriptPosition &script : outcome.scriptsNotRun)
+            details += scriptNotRunText(script, m_lookup(currentKey().first).channel) + u'.';
         if (!entry.test.ignored.isEmpty())
             details += tr("Ignored: %1").arg(entry.test.ignored.join(u", "_s));
         bar->show(differences.empty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,

@@ -75,6 +75,20 @@ Result<void> completeRequest(const CommandLine &line, const OpenedWorkspace &wor
     return {};
 }
 
+QString blockedCallText(const BlockedCall &call)
+{
+    using enum BlockedCall::Reason;
+    switch (call.reason) {
+    case Blocked:
+        return u"blocked (%1): %2"_s.arg(sideEffectNames(call.kind).join(u' '), call.target);
+    case NoReply: return u"not checked: %1; see --reply"_s.arg(call.sentence());
+    case AfterSkippedWrite: return u"not checked: "_s + call.sentence();
+    case Unrecorded:
+    case Assumed: break;
+    }
+    return call.sentence() + u"; see --record-calls"_s;
+}
+
 void printTrace(const ChannelConfig &channel, const PreviewResult &result)
 {
     const auto print = [&channel](const ScriptPosition &position, const QString &text) {
@@ -89,13 +103,8 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         print(entry.position, u"log: "_s + entry.text);
     for (const OieDifference &difference : result.oieDifferences)
         print(difference.position, u"differs on OIE: "_s + difference.textWithCode());
-    for (const BlockedCall &call : result.blocked) {
-        const bool isBlocked = call.reason == BlockedCall::Reason::Blocked;
-        print(call.position,
-              isBlocked
-                  ? u"blocked (%1): %2"_s.arg(sideEffectNames(call.kind).join(u' '), call.target)
-                  : call.sentence() + u"; see --record-calls"_s);
-    }
+    for (const BlockedCall &call : result.blocked)
+        print(call.position, blockedCallText(call));
     for (const ListedCall &call : result.calls) {
         constexpr const char *handlings[] = {"replayed", "recorded", "skipped"};
         print(call.position, QLatin1String(handlings[int(call.handling)]) + u": "_s + call.name);
@@ -106,9 +115,18 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         const CodeContext context = error.position.location.context;
         const bool isOfNoFile = context == CodeContext::Deploy
             || context == CodeContext::GlobalDeploy;
-        if (isOfNoFile || result.outputs.size() < 2)
+        if ((isOfNoFile || result.outputs.size() < 2) && !result.isOfMissingReply(error.position))
             print(error.position, error.text);
     }
+
+    QStringList notRun;
+    for (const PreviewOutput &output : result.outputs) {
+        for (const ScriptPosition &script : output.scriptsNotRun)
+            notRun += scriptNotRunText(script, channel);
+    }
+    notRun.removeDuplicates();
+    for (const QString &text : std::as_const(notRun))
+        printError(text);
 }
 
 QString problemTextWithCode(const authoring::SampleProblem &problem)
@@ -136,6 +154,9 @@ void printFileProblems(const QStringList &files, size_t at, const ChannelConfig 
     PreviewResult own{.outputs = {{result.outputs[at].messages}}, .levels = result.levels};
     if (files.size() == 1)
         own.calls = result.calls;
+    std::ranges::copy_if(
+        result.blocked, std::back_inserter(own.blocked),
+        [](const BlockedCall &call) { return call.reason == BlockedCall::Reason::NoReply; });
 
     QStringList lines;
     for (const authoring::SampleProblem &problem : authoring::sampleVerdict(channel, own)) {

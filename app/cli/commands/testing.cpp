@@ -132,6 +132,8 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
         if (outcome.obstacle.text.isEmpty() && hasUnexpectedError(outcome))
             outcome.obstacle.text = ProblemPlaces(workspace).thrownError(setup, test);
         QStringList notes;
+        for (const ScriptPosition &script : outcome.scriptsNotRun)
+            notes += printable(scriptNotRunText(script, setup.channel));
         for (const OieDifference &difference : outcome.oieDifferences)
             notes += u"Differs on OIE: "_s + printable(difference.sentence(setup.channel));
         if (!outcome.passed() && !test.timeZone.isEmpty()
@@ -419,7 +421,10 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     const ReplayVerdict verdict = verdictOn(*report, *channel);
     printOut(historyText(*report, verdict).toUtf8());
     if (report->checked == 0)
-        return failed({ErrorCode::NotFound, u"there are no stored messages to check"_s});
+        return failed({ErrorCode::NotFound,
+                       report->unchecked.empty()
+                           ? u"there are no stored messages to check"_s
+                           : u"none of the stored messages could be checked"_s});
     return verdict.isFailure() ? ExitCode::Failed : ExitCode::Done;
 }
 

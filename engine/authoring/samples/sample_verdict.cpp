@@ -49,6 +49,9 @@ bool endsBeforeCall(const ChannelConfig &channel, const SampleProblem &problem,
                                  &ConnectorConfig::metaDataId)
             - channel.destinations.begin();
     };
+    // Such a warning is about what the destination has sent.
+    if (call.reason == BlockedCall::Reason::NoReply && problem.kind != SampleProblem::Kind::Error)
+        return turnOf(problem.position) <= turnOf(call.position);
     return turnOf(problem.position) < turnOf(call.position);
 }
 
@@ -58,6 +61,8 @@ bool isErrorOfCall(const SampleProblem &error, const BlockedCall &call)
     constexpr qsizetype quotedLength = 30; // The reason of an error is shortened.
     if (call.position.connector != error.position.connector || isInDeployScript(call.position))
         return false;
+    if (call.reason == BlockedCall::Reason::NoReply)
+        return true;
     return error.position.location.line == 0 || error.text.contains(u"SecurityException")
         || error.text.contains(call.target.left(quotedLength));
 }

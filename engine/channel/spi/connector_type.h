@@ -61,6 +61,8 @@ struct ConnectorType : ConnectorTypeInfo
     std::function<bool(const PropertyTree &)> writesToWorkspace = {};
     /// Set for a destination whose peer acknowledges messages even without Validate Response.
     bool awaitsReply = false;
+    /// Returns whether the peer of a destination can reply with content. Null if it never does.
+    std::function<bool(const PropertyTree &)> getsReplyContent = {};
     /// Whether a source's sender waits for a reply.
     enum class Replies { Never, Always, IfResponseIsSet };
     Replies replies = Replies::Never;

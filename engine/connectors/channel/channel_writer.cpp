@@ -49,6 +49,9 @@ ConnectorType ChannelWriter::descriptor()
     type.streamedKey = [](const PropertyTree &) { return QByteArray("channelTemplate"); };
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.getsReplyContent = [](const PropertyTree &settings) {
+        return settings.trimmed("channelId", u"none"_s) != u"none";
+    };
     type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
         const QString target = message.properties->trimmed("channelId", u"none"_s);
         if (response.status != MessageStatus::Sent)

@@ -228,6 +228,7 @@ ConnectorType DicomSender::descriptor()
     type.overriddenSettings = [](const PropertyTree &properties) {
         return ineffectiveDicomSettings(properties, ConnectorMode::Destination);
     };
+    type.getsReplyContent = [](const PropertyTree &) { return true; };
     type.createDestination = createDicomSender;
     type.addAction(testConnectionAction("port"), echoDicomServer);
     addDicomTlsSettings(type, TlsRole::Client);

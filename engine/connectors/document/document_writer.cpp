@@ -226,6 +226,9 @@ ConnectorType DocumentWriter::descriptor()
                  .target = fixedText(settings, "host")}};
     };
 
+    type.getsReplyContent = [](const PropertyTree &settings) {
+        return outputOf(settings) != DocumentOutput::File;
+    };
     type.createDestination =
         [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         const PropertyTree &settings = context.config().properties;

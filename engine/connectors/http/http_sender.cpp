@@ -389,6 +389,7 @@ ConnectorType HttpSender::descriptor()
     type.payloadKey = "content";
     type.externalResources = externalResources;
     type.createDestination = create;
+    type.getsReplyContent = [](const PropertyTree &) { return true; };
     type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
         const bool isSent = response.status == MessageStatus::Sent;
         HttpResponse answer;

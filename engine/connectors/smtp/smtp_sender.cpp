@@ -426,6 +426,7 @@ ConnectorType SmtpSender::descriptor()
                  fixedPort(properties, "smtpPort")}};
     };
 
+    type.getsReplyContent = [](const PropertyTree &) { return true; };
     type.createDestination =
         [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
         const auto charset = Charset::named(context.config().properties.string("charsetEncoding"));

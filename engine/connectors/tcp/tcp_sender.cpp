@@ -141,6 +141,9 @@ ConnectorType TcpSender::descriptor()
     type.externalResources = externalResources;
     type.createDestination = create;
     type.awaitsReply = true;
+    type.getsReplyContent = [](const PropertyTree &settings) {
+        return !settings.flag("ignoreResponse", false);
+    };
     type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {
         if (message.properties->flag("ignoreResponse", false))
             response = {};

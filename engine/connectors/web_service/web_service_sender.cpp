@@ -342,6 +342,9 @@ ConnectorType WebServiceSender::descriptor()
     type.elementClasses["wsdlDefinitionMap/map"] = "linked-hash-map";
     type.iconName = u"globe"_s;
     type.summary = serviceSummary;
+    type.getsReplyContent = [](const PropertyTree &settings) {
+        return !settings.flag("oneWay", false);
+    };
     type.payloadKey = "envelope";
     type.expectsPayload = true;
     type.externalResources = serviceResources;

@@ -132,6 +132,15 @@ std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, cons
         trace.setHandling(*listed, handling);
     else
         listCall(host, admitted, handling);
+
+    const bool findsNothing = call.kind == OutsideCall::Kind::Query && answer->rows.empty()
+        && answer->error.isEmpty();
+    if (findsNothing
+        && trace.skippedUpdates().insertsRowOf(admitted.target,
+                                               admitted.content.value_or(QByteArray()))) {
+        trace.addBlockedCall({effect, admitted.description(), currentPosition(host),
+                              BlockedCall::Reason::AfterSkippedWrite});
+    }
     return answer;
 }
 

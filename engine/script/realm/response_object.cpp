@@ -6,6 +6,7 @@
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
+#include "engine/script/trace/tracing.h"
 
 #include <array>
 
@@ -83,6 +84,10 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     const Response *response = &object->response;
     if (field == FieldStatus)
         noteMissingStatus(context, *object);
+    ScriptTrace *trace = traceOf(Host::of(context));
+    if (trace && field == FieldMessage && response->message.isEmpty())
+        trace->noteEmptyResponseRead();
+
     switch (field) {
     case FieldStatus: return JS_DupValue(context, Host::of(context).status(response->status));
     case FieldMessage: return newJavaString(context, response->message);

@@ -87,6 +87,7 @@ int ScriptTrace::addCall(ListedCall call)
 {
     const std::lock_guard lock(m_mutex);
     const int number = int(m_result.calls.size());
+    m_skippedUpdates.add(call);
     appendUpToLimit(m_result.calls, std::move(call));
     return number;
 }
@@ -103,6 +104,12 @@ void ScriptTrace::setHandling(int call, ListedCall::Handling handling)
     const std::lock_guard lock(m_mutex);
     if (size_t(call) < m_result.calls.size())
         m_result.calls[size_t(call)].handling = handling;
+}
+
+SkippedUpdates ScriptTrace::skippedUpdates() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_skippedUpdates;
 }
 
 bool ScriptTrace::countDifference(const Diagnostic &note)
@@ -196,6 +203,7 @@ PreviewResult ScriptTrace::takeResult()
     const std::lock_guard lock(m_mutex);
     PreviewResult result = resultLocked();
     m_result = {};
+    m_skippedUpdates = {};
     m_lineIndexes.clear();
     m_differenceCounts.clear();
     return result;

@@ -5,6 +5,7 @@
 #include "engine/script/trace/script_debugger.h"
 #include "engine/script/trace/site_table.h"
 #include "engine/script/trace/skipped_files.h"
+#include "engine/script/trace/skipped_updates.h"
 
 #include <atomic>
 #include <mutex>
@@ -62,6 +63,13 @@ public:
     int addCall(ListedCall call);
     void appendToCall(int call, const QByteArray &content);
     void setHandling(int call, ListedCall::Handling handling);
+    /// Returns the skipped updates among the calls.
+    SkippedUpdates skippedUpdates() const;
+
+    /// Notes that a script has read the message of a response that has none.
+    void noteEmptyResponseRead() { m_hasReadEmptyResponse = true; }
+    /// Returns whether that has happened since the last call.
+    bool takeEmptyResponseRead() { return m_hasReadEmptyResponse.exchange(false); }
 
     /// Counts a difference from OIE. Returns whether it is wanted, and so worth finding its line.
     bool countDifference(const Diagnostic &note);
@@ -103,9 +111,11 @@ private:
     std::atomic<qint64> m_runCount = 0;
     std::atomic<int> m_lastReference = 0;
     std::atomic<bool> m_isInspecting = false;
+    std::atomic<bool> m_hasReadEmptyResponse = false;
 
     mutable std::mutex m_mutex; ///< Guards the members below.
     PreviewResult m_result;
+    SkippedUpdates m_skippedUpdates;
     std::map<std::pair<int, MetaDataId>, size_t> m_lineIndexes; ///< By site and connector.
     std::optional<std::pair<ScriptPosition, Snapshot>> m_element;
     /// By code, variant and arguments.

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/script/trace/skipped_updates.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/outside_call.h"
+
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+QStringList wordsOfSql(const QString &statement)
+{
+    static const QRegularExpression separator(uR"(\W+)"_s);
+    return statement.toLower().split(separator, Qt::SkipEmptyParts);
+}
+
+// Returns what `text` has between each pair of quotes.
+QStringList quotedValuesIn(const QString &text, QChar quote)
+{
+    const QStringList parts = text.split(quote);
+    QStringList values;
+    for (qsizetype at = 1; at < parts.size(); at += 2)
+        values += parts[at];
+    return values;
+}
+
+} // namespace
+
+bool SkippedUpdates::add(const ListedCall &call)
+{
+    const QString kind = callKindName(OutsideCall::Kind::Update) + u' ';
+    if (call.handling != ListedCall::Handling::Skipped || !call.name.startsWith(kind))
+        return false;
+
+    static const QRegularExpression target(uR"(\b(into|update|from)\s+([^\s(]+))"_s);
+    const QRegularExpressionMatch match = target.match(call.name.sliced(kind.size()).toLower());
+    const QStringList name = wordsOfSql(match.captured(2)); // It may have a schema and quotes.
+    if (name.isEmpty())
+        return true;
+
+    m_tables.insert(name.last());
+    if (match.captured(1) == u"into")
+        m_lastInsertions.insert(name.last(), call.name.toUtf8() + call.content);
+    return true;
+}
+
+bool SkippedUpdates::writesTableOf(const QString &query) const
+{
+    return std::ranges::any_of(wordsOfSql(query),
+                               [this](const QString &word) { return m_tables.contains(word); });
+}
+
+bool SkippedUpdates::insertsRowOf(const QString &query, const QByteArray &parameters) const
+{
+    QStringList keys = quotedValuesIn(QString::fromUtf8(parameters), u'"');
+    if (keys.isEmpty())
+        keys = quotedValuesIn(query, u'\'');
+    return std::ranges::any_of(wordsOfSql(query), [&](const QString &word) {
+        const QByteArray insertion = m_lastInsertions.value(word);
+        const auto isInserted = [&insertion](const QString &key) {
+            return insertion.contains(key.toUtf8());
+        };
+        return !insertion.isEmpty() && std::ranges::all_of(keys, isInserted);
+    });
+}
+
+} // namespace millrace
