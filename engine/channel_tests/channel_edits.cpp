@@ -117,7 +117,14 @@ void addSettingEdits(const ChannelParts &before, const ChannelParts &after,
                      std::vector<ChannelEdit> &edits)
 {
     using authoring::DocumentField;
+    // A channel from OIE needs a resource for the JAR files that OIE comes with.
+    const bool keepsResources = std::ranges::all_of(
+        oldChannel.resourceIds, [&newChannel](const QString &id) {
+            return std::ranges::count(newChannel.resourceIds, id) > 0;
+        });
     const auto add = [&](const DocumentField &field) {
+        if (keepsResources && field.key.contains(u"/resourceIds#"))
+            return;
         ChannelEdit edit{ChannelEdit::Kind::OtherSetting, field.title};
         if (const std::optional<MetaDataId> id = field.location.connector) {
             // The list of destinations stands for one that was added or removed.

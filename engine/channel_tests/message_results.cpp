@@ -140,7 +140,7 @@ private:
     void addSettings(const QString &path, const PropertyTree &sent, const PropertyTree *configured,
                      const PropertyTree *payload)
     {
-        if (&sent == payload)
+        if (&sent == payload || sent.name == "resourceIds") // No receiver sees the resources.
             return;
         if (sent.children.empty()
             && (m_scope.settings == ResultScope::Settings::All || !configured
