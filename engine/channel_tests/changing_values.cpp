@@ -133,14 +133,38 @@ bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString
 {
     if (first.size() != second.size())
         return false;
-    const ShownTime a = shownTime(first, firstSpan);
-    const ShownTime b = shownTime(second, secondSpan);
+    const QString was = withoutUuids(first);
+    const QString is = withoutUuids(second);
+    if (was == is)
+        return true;
+
+    const ShownTime a = shownTime(was, firstSpan);
+    const ShownTime b = shownTime(is, secondSpan);
     // Runs that start together share their clock, so only an edit can have changed the zone.
     const TimeFormats common = firstSpan.from == secondSpan.from
         ? (a.local & b.local) | (a.utc & b.utc)
         : a.inAnyZone() & b.inAnyZone();
-    return (common.any() && formOf(first) == formOf(second))
-        || withoutUuids(first) == withoutUuids(second);
+    return common.any() && formOf(was) == formOf(is);
+}
+
+QString RandomValue::mask(const QString &value) const
+{
+    static const QRegularExpression boundary(
+        uR"((?<=[[:alnum:]])(?![[:alnum:]])|(?<![[:alnum:]])(?=[[:alnum:]]))"_s);
+    const auto split = [](const QString &text) {
+        return withoutUuids(text).split(boundary, Qt::SkipEmptyParts);
+    };
+    const QStringList one = split(first);
+    const QStringList other = split(second);
+    QStringList words = split(value);
+    if (one.size() != words.size() || other.size() != words.size())
+        return value;
+
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        if (one[at] != other[at])
+            words[at] = u"*"_s;
+    }
+    return words.join(QString());
 }
 
 } // namespace millrace

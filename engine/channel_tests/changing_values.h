@@ -29,4 +29,15 @@ QString digitsOf(const QString &text);
 bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString &second,
                   const TimeSpan &secondSpan);
 
+/// What two runs of the same version have made of one value of the same message.
+struct RandomValue
+{
+    QString first = {};
+    QString second = {};
+
+    /// Replaces the words of `value` in which the runs differ. If they gave "A-17" and "A-905",
+    /// "B-3" becomes "B-*". A value with another number of words stays as it is.
+    QString mask(const QString &value) const;
+};
+
 } // namespace millrace

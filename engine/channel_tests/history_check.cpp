@@ -406,6 +406,58 @@ private:
     SideThread m_thread{u"History Check Preview Thread"_s};
 };
 
+// Returns a few messages with a value that differs for no known reason, and so may be random.
+std::vector<MessageId> messagesWithOtherValues(const HistoryCheckReport &report)
+{
+    constexpr size_t maxMessages = 10;
+    std::set<MessageId> ids;
+    for (const HistoryDifference &group : report.differences) {
+        const auto &[id, difference] = group.examples.front();
+        const bool isValue = difference.expected && difference.actual
+            && !difference.part.endsWith(u"/status");
+        if (isValue && (!group.isIgnored || !group.explanation.isEmpty())
+            && ids.size() < maxMessages)
+            ids.insert(id);
+    }
+    for (const UncheckedMessages &unchecked : report.unchecked) {
+        if (unchecked.reason == UncheckedReason::SkippedWrite)
+            ids.insert(unchecked.examples.front());
+    }
+    return {ids.begin(), ids.end()};
+}
+
+// Runs messages through a version and, if it is given, through the one before it.
+using RunVersions =
+    std::function<Result<TestObstacle>(const PreviewSetup &, const std::optional<PreviewSetup> &,
+                                       const std::vector<MessageId> &, ReplayObserver &)>;
+
+// As for a new test, a value is random if two runs disagree on it. If `report` has such a value,
+// the check is repeated with `tally`, which must be unused. Nothing may have real effects.
+Result<HistoryCheckReport> withoutRandomValues(const HistoryCheckReport &report,
+                                               HistoryTally &tally, const PreviewSetup &setup,
+                                               const std::optional<PreviewSetup> &before,
+                                               const std::vector<MessageId> &ids,
+                                               const RunVersions &run)
+{
+    const auto find = [&run](const PreviewSetup &version,
+                             const std::vector<MessageId> &some) -> Result<RandomValues> {
+        RandomValueFinder finder(version.channel);
+        if (!some.empty())
+            RETURN_IF_ERROR(run(version, version, some, finder));
+        return finder.values();
+    };
+    const PreviewSetup &former = before ? *before : setup;
+    ASSIGN_OR_RETURN(const RandomValues suspected, find(former, messagesWithOtherValues(report)));
+    if (suspected.empty())
+        return report;
+
+    ASSIGN_OR_RETURN(RandomValues was, find(former, ids));
+    ASSIGN_OR_RETURN(RandomValues is, find(setup, before ? ids : std::vector<MessageId>()));
+    tally.ignoreRandomValues(std::move(was), std::move(is));
+    RETURN_IF_ERROR(run(setup, before, ids, tally));
+    return tally.report();
+}
+
 } // namespace
 
 Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &request,
@@ -443,9 +495,21 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
     HistoryTally tally(request.setup.channel, request.ignored, baseline,
                        edits.empty() ? HistoryTally::Version::Unedited
                                      : HistoryTally::Version::Edited);
+    HistoryTally secondTally = tally;
     HistoryCheck check(setup, before, reader, tally, stop, progress);
     ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
     HistoryCheckReport report = tally.report();
+    if (!setup.allowed) {
+        if (std::exchange(setup.recorded, {}))
+            setup.calls = check.recording();
+        const std::function<void(qint64)> atEnd = [&](qint64) { progress(std::ssize(ids)); };
+        const RunVersions run = [&](const auto &version, const auto &former, const auto &some,
+                                    auto &observer) {
+            return HistoryCheck(version, former, reader, observer, stop, atEnd).run(some, open);
+        };
+        ASSIGN_OR_RETURN(report, withoutRandomValues(report, secondTally, setup, before, ids, run));
+    }
+
     report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
                        obstacle.unrecorded | check.unrecorded()};
     if (request.setup.recorded)

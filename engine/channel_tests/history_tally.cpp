@@ -182,7 +182,32 @@ bool avoidsOieDifference(const RunNotes &before, const RunNotes &after)
     });
 }
 
+// Returns the two values of `difference`, which must be set, without their random words.
+std::pair<QString, QString> withoutRandomWords(const TestDifference &difference, MessageId message,
+                                               const RandomValues &before,
+                                               const RandomValues &after)
+{
+    const std::pair key(message, difference.path());
+    if (!before.contains(key) || !after.contains(key))
+        return {*difference.expected, *difference.actual};
+    return {before.at(key).mask(*difference.expected), after.at(key).mask(*difference.actual)};
+}
+
 } // namespace
+
+void RandomValueFinder::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                                const std::optional<ReplayedMessage> &before)
+{
+    if (!before)
+        return;
+    for (const TestDifference &each :
+         compareResults(resultsOfRun(*before, m_channel), resultsOfRun(rerun, m_channel), m_channel,
+                        IgnoreRules(QStringList()))) {
+        const bool isValue = each.expected && each.actual && !each.part.endsWith(u"/status");
+        if (isValue && !differsByRun(*each.expected, before->span, *each.actual, rerun.span))
+            m_values[{stored.message.messageId, each.path()}] = {*each.expected, *each.actual};
+    }
+}
 
 TimeSpan processingSpan(const Message &message)
 {
@@ -208,6 +233,12 @@ HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &igno
     : m_channel(channel), m_rules(ignored), m_baseline(baseline), m_version(version),
       m_formerCode(baseline ? textOf(baseline->code) : QByteArray())
 {}
+
+void HistoryTally::ignoreRandomValues(RandomValues before, RandomValues after)
+{
+    m_randomBefore = std::move(before);
+    m_randomAfter = std::move(after);
+}
 
 void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before)
 {
@@ -244,7 +275,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
                                      : compareWithStored(stored, rerun, m_channel);
     const bool isReproduced = differences.isEqual();
-    std::vector<TestDifference> ofEdit = before ? compareRuns(*before, rerun)
+    std::vector<TestDifference> ofEdit = before ? compareRuns(message.messageId, *before, rerun)
                                                 : std::vector<TestDifference>();
 
     // What the replay itself has caused says nothing about the channel.
@@ -355,9 +386,11 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
 
     const auto differsByTime = isImported ? differsByRunInAnyZone : differsByRun;
     for (TestDifference &difference : differences.list) {
-        if (!difference.isIgnored && difference.expected && difference.actual)
-            difference.isIgnored = differsByTime(*difference.expected, stored.span,
-                                                 *difference.actual, run.span);
+        if (!difference.isIgnored && difference.expected && difference.actual) {
+            const auto [was, is] = withoutRandomWords(difference, original.messageId,
+                                                      m_randomBefore, m_randomBefore);
+            difference.isIgnored = differsByTime(was, stored.span, is, run.span);
+        }
         if (!isImported || difference.isIgnored)
             continue;
         if (const QString explanation = explainDifference(difference); !explanation.isEmpty()) {
@@ -368,7 +401,8 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
     return differences;
 }
 
-std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &before,
+std::vector<TestDifference> HistoryTally::compareRuns(MessageId messageId,
+                                                      const ReplayedMessage &before,
                                                       const ReplayedMessage &after)
 {
     std::vector<TestDifference> differences = compareResults(
@@ -378,10 +412,12 @@ std::vector<TestDifference> HistoryTally::compareRuns(const ReplayedMessage &bef
 
     const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
     for (TestDifference &difference : differences) {
-        if (!difference.isIgnored && difference.expected && difference.actual)
-            difference.isIgnored = differsByRun(*difference.expected, before.span,
-                                                *difference.actual, after.span)
-                && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
+        if (difference.isIgnored || !difference.expected || !difference.actual)
+            continue;
+        const auto [was, is] = withoutRandomWords(difference, messageId, m_randomBefore,
+                                                  m_randomAfter);
+        difference.isIgnored = differsByRun(was, before.span, is, after.span)
+            && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
     }
 
     std::ranges::copy(m_deployDifferences, std::back_inserter(differences));

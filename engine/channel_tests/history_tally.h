@@ -54,6 +54,28 @@ TimeSpan processingSpan(const Message &message);
 /// message goes.
 QString groupName(const TestDifference &difference);
 
+/// The values in which two runs of one version differ, by message and TestDifference::path().
+using RandomValues = std::map<std::pair<MessageId, QString>, RandomValue>;
+
+/// Collects the RandomValues of a version that runs as its own Baseline, apart from those that
+/// differsByRun() recognizes. No operation can fail. Not thread-safe.
+class RandomValueFinder final : public ReplayObserver
+{
+public:
+    /// `channel` must outlive this object.
+    explicit RandomValueFinder(const ChannelConfig &channel) : m_channel(channel) {}
+
+    void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
+                 const std::optional<ReplayedMessage> &before) override;
+    void addRefused(MessageId, const QString &) override {}
+    void addUnchecked(MessageId, UncheckedMessages::Reason, const QString &) override {}
+    const RandomValues &values() const { return m_values; }
+
+private:
+    const ChannelConfig &m_channel;
+    RandomValues m_values;
+};
+
 /// Counts messages by the direction in which they change, and groups their differences by field.
 ///
 /// If a message has run in both versions, the two runs are compared, and its stored results only
@@ -74,6 +96,9 @@ public:
     /// `channel` and `baseline`, which may be null, must outlive this object.
     HistoryTally(const ChannelConfig &channel, const QStringList &ignored, const Baseline *baseline,
                  Version version);
+
+    /// Ignores what is random both `before` and `after` the edit. Call it before compare().
+    void ignoreRandomValues(RandomValues before, RandomValues after);
 
     void addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before) override;
     void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
@@ -104,7 +129,7 @@ private:
     /// `channel` is the version that has made `run`.
     Differences compareWithStored(const ReplayedMessage &stored, const ReplayedMessage &run,
                                   const ChannelConfig &channel) const;
-    std::vector<TestDifference> compareRuns(const ReplayedMessage &before,
+    std::vector<TestDifference> compareRuns(MessageId messageId, const ReplayedMessage &before,
                                             const ReplayedMessage &after);
     void countDirection(const Message &stored, const Message &before, const Message &after,
                         const Differences &differences);
@@ -126,6 +151,8 @@ private:
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
     std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
     std::vector<OieDifference> m_formerOieDifferences; ///< Those that the Baseline has met.
+    RandomValues m_randomBefore;
+    RandomValues m_randomAfter;
     SkippedUpdates m_skippedUpdates;
     bool m_hasImportedMessages = false;
     bool m_hasRunBaseline = false;
