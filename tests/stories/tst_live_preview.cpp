@@ -286,6 +286,42 @@ private Q_SLOTS:
         m_person->keepScreen("preview-response");
     }
 
+    void missingReplyIsAskedFor()
+    {
+        PropertyTree document = previewChannel({});
+        start(document);
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+
+        // The deployed D1 is a script that replies. The edited one sends to another channel.
+        PropertyTree &first = *connectorElement(document, 1);
+        for (const char *element : {"transportName", "properties"})
+            *first.find(element) = *connectorElement(document, 2)->find(element);
+        first.set("properties/channelId", "lab");
+        insertSteps(document, {1, StepPart::ResponseTransformer}, {0},
+                    {scriptStep("Code", "var code = msg['MSA']['MSA.1']['MSA.1.1'].toString();")});
+        savePreviewChannel(engine(), document);
+        go(u"steps"_s, u"1/response/0"_s);
+        VERIFY_CONTAINS(m_person->status(), u"Not checked. No sample reply"_s);
+        m_person->keepScreen("preview-no-reply");
+
+        QVERIFY(m_person->clickLink(u"Type a reply…"_s));
+        auto *dialog = m_person->see<QInputDialog>("previewTextDialog");
+        QVERIFY(dialog);
+        dialog->setTextValue(u"MSH|^~\\&|A|B|C|D|20260102||ACK|1|P|2.5\nMSA|CA|N1"_s);
+        dialog->accept();
+        VERIFY_CONTAINS(m_person->note(1), u"CA"_s);
+        QVERIFY(m_person->chooseFromMenu("previewReply", {u"Use the last stored reply"_s}));
+        VERIFY_CONTAINS(m_person->status(), u"No reply of this destination is stored"_s);
+
+        RawMessage message;
+        message.content = admission("Sampleson");
+        QVERIFY(await(engine().messages().send(m_channel, message)).ok());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_person->chooseFromMenu("previewReply", {u"Use the last stored reply"_s})
+                && m_person->note(1).contains(u"AA"_s),
+            pollTimeoutMs);
+    }
+
     void stepInsideIteratorHasItsOwnLines()
     {
         PropertyTree iterator = newStep(StepKind::Iterator, StepPart::Transformer);

@@ -185,6 +185,8 @@ private Q_SLOTS:
         QVERIFY(varies("Mon Mar 02 10:15:30 UTC 2026", "Tue Apr 07 08:01:02 UTC 2026"));
         QVERIFY(varies("urn:5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01",
                        "urn:00000000-7b0c-4e0a-9d57-0a4a1c9f1d02"));
+        QVERIFY(varies("20260302101530|5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d01",
+                       "20260407080102|00000000-7b0c-4e0a-9d57-0a4a1c9f1d02"));
         QVERIFY(!varies("19440211", "20260407")); // A date of birth became the current date.
         QVERIFY(!varies("20260302090000", "20260407080102"));
         QVERIFY(!varies("2026-03-02", "2026/04/07"));

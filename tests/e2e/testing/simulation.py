@@ -1,0 +1,188 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that previews, tests and the check against history neither skip a script, nor blame one
+for what the simulation has caused."""
+
+import contextlib
+import pathlib
+import sqlite3
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
+from harness import DESTINATION, SOURCE, check, expect, main
+
+HTTP = "HTTP Sender", "HttpDispatcher", {"host": "http://127.0.0.1:1/", "content": "x"}
+
+
+def preview(box, channel, *options):
+    if not any(box.data.iterdir()):
+        box.run("import", channel)
+    done = box.run("preview", "--channel-file", channel, *options, *box.files(["x"]))
+    return done.stdout.decode(), done.stderr.decode()
+
+
+def record(box, channel, *options):
+    box.run("import", "--replace", channel)
+    return box.output(
+        "test", "--channel", "lab", "--record", "One", "--input", "-", *options, stdin=b"x"
+    )
+
+
+def history(box, channel, *options):
+    return box.output("check-history", "--channel-file", channel, *options, code=None)
+
+
+def store(box, channel):
+    box.serve(channel)
+    box.send_all("lab", ["a", "b"])
+
+
+def sql(box, statement):
+    with contextlib.closing(sqlite3.connect(box.folder / "db")) as database, database:
+        return database.execute(statement).fetchall()
+
+
+def database_writer(box, script):
+    url = f"jdbc:sqlite:{box.folder}/db"
+    connect = (
+        f"var db = DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', '{url}');"
+    )
+    settings = {
+        "useScript": True,
+        "query": f"{connect} try {{ {script} }} finally {{ db.close(); }}",
+    }
+    return box.channel("lab", destination=("Database Writer", "DatabaseDispatcher", settings))
+
+
+def with_response_step(file, script):
+    channel = ET.parse(file)
+    step = ET.fromstring(ET.tostring(channel.find(SOURCE + "transformer/elements/*")))
+    step.find("script").text = script
+    channel.find(DESTINATION + "responseTransformer/elements").append(step)
+    channel.write(file)
+    return file
+
+
+@check
+def a_database_writer_runs_its_script_without_writing(box):
+    sql(box, "create table seen (id)")
+    record(box, database_writer(box, "db.executeUpdate('insert into seen values (1)');"))
+    box.run("test")
+    for script, named in ("throw 'broken';", "broken"), ("", "insert into seen"):
+        said = box.output("test", "--channel-file", database_writer(box, script), code=1)
+        assert named in said, said
+    expect(sql(box, "select * from seen"), [])
+
+
+@check
+def each_command_names_the_scripts_that_did_not_run(box):
+    channel = box.channel("lab", settings={"undeployScript": "logger.info('bye');"})
+    record(box, channel)
+    store(box, channel)
+    for said in preview(box, channel)[1], box.output("test"), history(box, channel):
+        assert "Not run: Source, undeploy script" in said, said
+    writer = box.channel(
+        "js", destination=("JavaScript Writer", "JavaScriptDispatcher", {"script": "1;"})
+    )
+    assert "Not run: none, script" in preview(box, writer, "--reply", "1=timeout")[1]
+
+
+@check
+def a_script_is_not_blamed_for_a_missing_reply(box):
+    channel = with_response_step(box.channel("lab", destination=HTTP), "msg = JSON.parse(msg).id;")
+    said = preview(box, channel)[1]
+    assert "No sample reply for none" in said and "SyntaxError" not in said, said
+
+    good, empty = box.files(['{"id": "7"}', ""])
+    expect(preview(box, channel, "--reply", f"1=@{good}")[1], "")
+    said = preview(box, channel, "--reply", f"1=@{empty}")[1]
+    assert "No sample reply" not in said and "SyntaxError" in said, said
+
+    # The deployed version has no stored reply, because it fails before the destination.
+    store(box, box.channel("lab", step="throw 'early';"))
+    channel = with_response_step(box.channel("lab", destination=HTTP), "JSON.parse(msg);")
+    assert "needs a reply that is not stored" in history(box, channel)
+
+
+@check
+def only_a_reply_that_is_used_is_missed(box):
+    for script, is_missed in ("JSON.parse($r('d1').getMessage());", True), ("throw 'own';", False):
+        channel = box.channel("lab", destination=HTTP, settings={"postprocessingScript": script})
+        expect("No sample reply" in preview(box, channel)[1], is_missed)
+    channel = with_response_step(box.channel("lab", destination=HTTP), "$c('s', responseStatus);")
+    expect(preview(box, channel)[1], "")
+    # A Channel Writer without a target has no reply when it is deployed either.
+    assert (
+        "SyntaxError" in preview(box, with_response_step(box.channel("lab"), "JSON.parse(msg);"))[1]
+    )
+
+
+@check
+def a_sleep_advances_the_clock(box):
+    step = """
+        var start = Date.now(), nanos = java.lang.System.nanoTime();
+        java.lang.Thread.sleep(3600000);
+        java.util.concurrent.TimeUnit.HOURS.sleep(1);
+        msg = 'hours ' + [Date.now() - start, (java.lang.System.nanoTime() - nanos) / 1e6].map(
+            function(millis) { return Math.round(millis / 3600000); });
+    """
+    channel = box.channel("lab", step=step)
+    assert "hours 2,2" in preview(box, channel)[0]
+    record(box, channel)
+    box.run("test")
+
+    stamp = "msg = DateUtil.getCurrentDate('yyyyMMddHHmmss');"
+    store(box, box.channel("lab", step=stamp))
+    said = history(box, box.channel("lab", step="java.lang.Thread.sleep(3600000);" + stamp))
+    assert "2 checked, 0 changed" in said, said
+
+
+@check
+def random_values_hide_no_other_change(box):
+    step = "msg = msg + '-' + UUIDGenerator.getUUID().replaceAll('-', '').substring(0, 20);"
+    store(box, box.channel("lab", step=step))
+    assert "EQUAL" in history(box, box.channel("lab", step=step))
+    for edited, changed in (
+        ("var unused;" + step, 0),
+        ("if (msg == 'b') msg = 'c';" + step, 1),
+        ("msg = msg + '-constant';", 2),
+    ):
+        said = history(box, box.channel("lab", step=edited))
+        assert f"2 checked, {changed} changed" in said, said
+
+
+@check
+def an_added_resource_changes_no_output(box):
+    file = box.channel("lab")
+    store(box, file)
+    channel = ET.parse(file)
+    for resources in channel.iterfind(".//resourceIds"):
+        resources.append(ET.XML("<entry><string>jars</string><string>JARs</string></entry>"))
+    channel.write(file)
+    said = history(box, file)
+    assert "EQUAL" in said, said
+
+
+@check
+def a_query_after_a_skipped_insertion_is_not_checked(box):
+    sql(box, "create table patients (mrn)")
+    script = """
+        var mrn = connectorMessage.getEncodedData();
+        db.executeUpdate('insert into patients values (?)', [mrn]);
+        if (!db.executeCachedQuery('select * from patients where mrn = ?', [mrn]).next())
+            throw 'no patient';
+    """
+    channel = database_writer(box, script)
+    store(box, channel)
+    calls = "--record-calls", "--calls", box.folder / "calls.json"
+    assert "EQUAL" in history(box, channel, *calls)
+
+    sql(box, "delete from patients where mrn = 'b'")
+    said = history(box, channel, *calls)
+    assert "PARTLY CHECKED" in said and "a write that was skipped" in said, said
+    assert "not checked: A skipped write" in preview(box, channel, *calls)[1]
+    expect(sql(box, "select * from patients"), [("a",)])
+
+
+sys.exit(main(__doc__))
