@@ -45,7 +45,7 @@ public:
     virtual QFuture<Result<void>> keepSample(const ChannelId &id, const KeptSample &sample) = 0;
     /// Removes a sample. Succeeds if there is none.
     virtual QFuture<Result<void>> removeSample(const ChannelId &id, const QString &sampleId) = 0;
-    /// A job that replaces the stored messages among the samples by at most 20 of the last 1,000,
+    /// A job that replaces the stored messages among the samples by about 20 of the last 1,000,
     /// which differ in shape, and returns their number. The event log records which it read.
     virtual QFuture<Result<qint64>> chooseStoredSamples(const ChannelId &id) = 0;
     /// Returns the channel and its shared code as they are deployed, or else as they are saved.

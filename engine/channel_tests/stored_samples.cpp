@@ -45,7 +45,13 @@ Result<std::vector<KeptSample>> chooseSamplesAmong(MessageReader &reader,
     constexpr size_t maxSamples = 20;
     authoring::ShapeCensus census(channel.source.transformer.inbound);
     const auto add = [&census](const Message &message, const QByteArray &raw) {
-        census.add(message.messageId, message.receivedDate, raw);
+        std::set<MetaDataId> connectors;
+        for (const ConnectorMessage &row : message.connectorMessages) {
+            const bool isPassedOn = row.isSource() && row.status != MessageStatus::Error;
+            if (!isPassedOn && row.status != MessageStatus::Filtered)
+                connectors.insert(row.metaDataId);
+        }
+        census.add(message.messageId, message.receivedDate, raw, connectors);
     };
     RETURN_IF_ERROR(forEachRawContent(reader, channel.id, std::move(ids), stop, add));
     return std::move(census).choose(maxSamples);

@@ -12,7 +12,7 @@
 
 namespace millrace {
 
-/// Returns at most 20 of the messages `ids`, as authoring::ShapeCensus chooses them. Those without
+/// Returns about 20 of the messages `ids`, as authoring::ShapeCensus chooses them. Those without
 /// Raw content are left out. Fails with Stopped if `stop` is requested.
 Result<std::vector<KeptSample>> chooseSamplesAmong(MessageReader &reader,
                                                    const ChannelConfig &channel,

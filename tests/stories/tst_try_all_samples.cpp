@@ -299,6 +299,20 @@ private Q_SLOTS:
         }
     }
 
+    void eachDestinationGetsASample()
+    {
+        authoring::ShapeCensus census({u"HL7V2"_s, {}});
+        for (MetaDataId id = 1; id <= 26; ++id)
+            census.add(id, 0, admission("Sent"), {id});
+        for (MessageId id = 30; id < 90; ++id)
+            census.add(id, 0, admission("Filtered").replace("A01", QByteArray::number(id)));
+
+        const std::vector<KeptSample> chosen = std::move(census).choose(20);
+        const auto isSent = [](const KeptSample &one) { return one.messageId <= 26; };
+        QCOMPARE(std::ranges::count_if(chosen, isSent), 26);
+        QCOMPARE(chosen.size(), size_t(30));
+    }
+
     // Each oddity occurs once in 1,000 messages of four types, whose optional fields vary at
     // random.
     void rareShapesAreChosen()

@@ -169,7 +169,8 @@ void ShapeCensus::readTree(Shape &shape, const QByteArray &content)
     }
 }
 
-void ShapeCensus::add(MessageId id, Timestamp receivedDate, const QByteArray &content)
+void ShapeCensus::add(MessageId id, Timestamp receivedDate, const QByteArray &content,
+                      const std::set<MetaDataId> &connectors)
 {
     Shape shape{{.kind = KeptSample::Kind::Stored,
                  .id = u"message/%1/%2"_s.arg(id).arg(receivedDate),
@@ -179,7 +180,12 @@ void ShapeCensus::add(MessageId id, Timestamp receivedDate, const QByteArray &co
         readHl7(shape, content);
     else
         readTree(shape, content);
-    Type &type = m_types[shape.sample.name];
+
+    shape.connectors = connectors;
+    m_connectorsWithoutSample.insert(connectors.begin(), connectors.end());
+    for (const MetaDataId connector : connectors)
+        shape.features.insert(featureId({{}, weightOfValue}, QString::number(connector)));
+    Type &type = (connectors.empty() ? m_filteredTypes : m_types)[shape.sample.name];
     type.shapes.push_back(std::move(shape));
 }
 
@@ -266,42 +272,72 @@ KeptSample ShapeCensus::take(Type &type, const Shape &shape)
 
     type.covered.insert(shape.features.begin(), shape.features.end());
     m_covered.insert(shape.features.begin(), shape.features.end());
+    for (const MetaDataId connector : shape.connectors)
+        m_connectorsWithoutSample.erase(connector);
     return sample;
+}
+
+int ShapeCensus::gainOf(const Type &type, const Shape &shape) const
+{
+    int gain = 0;
+    for (const int id : shape.features)
+        gain += gainOf(type, id);
+    return gain;
+}
+
+// Takes the message that adds most, among those of `connector` if that is set.
+std::optional<KeptSample> ShapeCensus::takeBest(const std::vector<Type *> &types,
+                                                std::optional<MetaDataId> connector)
+{
+    std::pair<Type *, const Shape *> best;
+    int bestGain = 1;
+    for (Type *type : types) {
+        for (const Shape &shape : type->shapes) {
+            if (connector && !shape.connectors.contains(*connector))
+                continue;
+            if (const int gain = gainOf(*type, shape); gain >= bestGain) {
+                best = {type, &shape};
+                bestGain = gain;
+            }
+        }
+    }
+    return best.first ? std::optional(take(*best.first, *best.second)) : std::nullopt;
 }
 
 std::vector<KeptSample> ShapeCensus::choose(size_t limit) &&
 {
-    std::vector<Type *> types;
-    for (auto &[name, type] : m_types)
-        types.push_back(&type);
-    std::ranges::stable_sort(types, std::greater(),
-                             [](const Type *type) { return type->shapes.size(); });
-    types.resize(std::min(types.size(), limit));
+    const auto byFrequency = [](std::map<QString, Type> &all) {
+        std::vector<Type *> types;
+        for (auto &[name, type] : all)
+            types.push_back(&type);
+        std::ranges::stable_sort(types, std::greater(),
+                                 [](const Type *type) { return type->shapes.size(); });
+        return types;
+    };
+    if (m_types.empty())
+        m_types.swap(m_filteredTypes);
+    const std::vector<Type *> types = byFrequency(m_types);
+    std::vector<Type *> filtered = byFrequency(m_filteredTypes);
+    filtered.resize(std::min(filtered.size(), limit / 5));
+    limit -= filtered.size();
 
     std::vector<KeptSample> chosen;
     for (Type *type : types) {
+        if (!chosen.empty() && chosen.size() + m_connectorsWithoutSample.size() >= limit)
+            break;
         addMissingParts(*type);
         chosen.push_back(take(*type, usualShape(*type)));
     }
 
-    while (chosen.size() < limit) {
-        const Shape *best = nullptr;
-        int bestGain = 1;
-        for (const Type *type : types) {
-            for (const Shape &shape : type->shapes) {
-                int gain = 0;
-                for (const int id : shape.features)
-                    gain += gainOf(*type, id);
-                if (gain >= bestGain) {
-                    best = &shape;
-                    bestGain = gain;
-                }
-            }
-        }
-        if (!best)
-            break;
-        chosen.push_back(take(m_types[best->sample.name], *best));
-    }
+    // A connector is a feature, so each of its messages adds something.
+    while (!m_connectorsWithoutSample.empty())
+        chosen.push_back(*takeBest(types, *m_connectorsWithoutSample.begin()));
+    for (std::optional<KeptSample> next; chosen.size() < limit && (next = takeBest(types, {}));)
+        chosen.push_back(*next);
+
+    // These come last, because no destination sees the features that they cover.
+    for (Type *type : filtered)
+        chosen.push_back(take(*type, usualShape(*type)));
     return chosen;
 }
 

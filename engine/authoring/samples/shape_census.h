@@ -4,7 +4,10 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/kept_sample.h"
 
+#include <QHash>
+
 #include <map>
+#include <optional>
 #include <set>
 
 namespace millrace::authoring {
@@ -14,6 +17,9 @@ namespace millrace::authoring {
 /// A shape is a set of features, such as "has PV1", "PID-3 repeats" or "OBX-5 is a number". The
 /// most usual message of each type is chosen first. Each further one adds the most features that
 /// the chosen ones of its type do not cover. Lacking a part that others have is a feature too.
+///
+/// Each destination that got a message gets a sample. Messages that went to none test little, so
+/// they get only a few.
 class ShapeCensus
 {
 public:
@@ -21,8 +27,11 @@ public:
     explicit ShapeCensus(DataTypeConfig dataType) : m_dataType(std::move(dataType)) {}
 
     /// Adds a message. Of equal ones, the last is chosen, since it will be pruned last.
-    void add(MessageId id, Timestamp receivedDate, const QByteArray &content);
-    /// Returns at most `limit` messages, and fewer if the others add nothing.
+    /// `connectors` has those at which it was sent, queued or failed.
+    void add(MessageId id, Timestamp receivedDate, const QByteArray &content,
+             const std::set<MetaDataId> &connectors = {});
+    /// Returns `limit` messages, fewer if the others add nothing, and more only if a destination
+    /// would otherwise have none.
     std::vector<KeptSample> choose(size_t limit) &&;
 
 private:
@@ -37,6 +46,7 @@ private:
     {
         KeptSample sample;
         Features features = {};
+        std::set<MetaDataId> connectors = {};
     };
     struct Type
     {
@@ -51,12 +61,17 @@ private:
     void addMissingParts(Type &type);
     static const Shape &usualShape(const Type &type);
     int gainOf(const Type &type, int feature) const;
+    int gainOf(const Type &type, const Shape &shape) const;
+    std::optional<KeptSample> takeBest(const std::vector<Type *> &types,
+                                       std::optional<MetaDataId> connector);
     KeptSample take(Type &type, const Shape &shape);
 
     const DataTypeConfig m_dataType;
     std::vector<Feature> m_features;
     QHash<QString, int> m_ids;
     std::map<QString, Type> m_types;
+    std::map<QString, Type> m_filteredTypes;
+    std::set<MetaDataId> m_connectorsWithoutSample;
     Features m_covered; ///< In any type.
 };
 
