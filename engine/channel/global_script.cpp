@@ -10,11 +10,11 @@
 
 namespace millrace {
 
-Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
-                             const std::stop_token &halted)
+namespace {
+
+Result<CompiledGlobalScript> compileGlobalScript(const GlobalScript &script,
+                                                 const GlobalScriptEnvironment &environment)
 {
-    if (isEmptyScript(script.text))
-        return {};
     const JavaPlan java = planGlobalJava(
         findJavaNeeds(script.name, script.text, script.context, environment.templates),
         environment.resources, environment.limits.access);
@@ -23,12 +23,33 @@ Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvir
                      u"%1 was not run. %2"_s.arg(script.name, problem->sentence())};
     for (const ChannelProblem &problem : java.problems)
         Log::warning("engine", problem.sentence());
-    const std::unique_ptr<ScriptPool> pool = ScriptPool::create(
+    std::unique_ptr<ScriptPool> pool = ScriptPool::create(
         u"Global scripts"_s, environment.limits, environment.templates, java.jvm, environment.pool);
     const auto compiled = pool->compileScript(script.name, script.text, script.context);
     if (!compiled)
         return Error{ErrorCode::Invalid, compiled.error().message};
+    return CompiledGlobalScript{std::move(pool), *compiled};
+}
 
+} // namespace
+
+Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
+                             const std::stop_token &halted)
+{
+    CompiledGlobalScript compiled;
+    return runGlobalScript(script, environment, halted, compiled);
+}
+
+Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
+                             const std::stop_token &halted, CompiledGlobalScript &compiled)
+{
+    if (isEmptyScript(script.text))
+        return {};
+    if (!compiled.pool) {
+        ASSIGN_OR_RETURN(compiled, compileGlobalScript(script, environment));
+    }
+
+    ScriptPool *pool = compiled.pool.get();
     ScriptContext context;
     context.maps.global = &environment.globalMap;
     context.maps.configuration = environment.configuration;
@@ -46,7 +67,7 @@ Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvir
         std::make_shared<MessageTrail>(
             MessageTrail{.channelId = {}, .halted = halted, .isLifecycleScript = true}));
     const std::stop_callback onHalt(halted, [&pool] { pool->requestStop(); });
-    if (const auto outcome = pool->runLifecycle(*compiled, context); outcome.failure)
+    if (const auto outcome = pool->runLifecycle(compiled.id, context); outcome.failure)
         return Error{ErrorCode::Script, outcome.failure->text(script.name)};
     return {};
 }

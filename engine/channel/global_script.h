@@ -31,9 +31,19 @@ struct GlobalScriptEnvironment
     ScriptErrorReport report; ///< May be null.
 };
 
+/// A global script that can run several times.
+struct CompiledGlobalScript
+{
+    std::unique_ptr<ScriptPool> pool = {}; ///< Null until it has been compiled.
+    ScriptId id = {};
+};
+
 /// Compiles `script` and runs it, until `halted` interrupts it. Fails with
 /// Invalid if it cannot be started, and with Script if its run fails.
 Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
                              const std::stop_token &halted);
+/// An overload that keeps the script in `compiled`, and does not compile it if it is there.
+Result<void> runGlobalScript(const GlobalScript &script, const GlobalScriptEnvironment &environment,
+                             const std::stop_token &halted, CompiledGlobalScript &compiled);
 
 } // namespace millrace

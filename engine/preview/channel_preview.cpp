@@ -34,6 +34,14 @@ std::shared_ptr<FixedClock> fixedClockOf(const PreviewSetup &setup)
     return std::make_shared<FixedClock>(*setup.clock, testTimeZone(setup.timeZone));
 }
 
+QByteArray publishedTextOf(const ChannelConfig &channel, const std::vector<CodeTemplate> &templates)
+{
+    QByteArray text = writeProperties(withoutSecrets(channel.document));
+    for (const CodeTemplate &each : templates)
+        text += each.code;
+    return text;
+}
+
 JavaChoice globalJavaChoice(const ChannelServices &services,
                             const std::vector<CodeTemplate> &templates)
 {
@@ -140,8 +148,9 @@ private:
 
 ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &workspace,
                                Observation observation, const std::stop_token &stop)
-    : m_timeout(setup.timeout), m_clock(fixedClockOf(setup)), m_stop(stop),
-      m_replies{setup.replies},
+    : m_setup(setup), m_workspace(workspace),
+      m_published(publishedTextOf(setup.channel, workspace.services.codeTemplates)),
+      m_clock(fixedClockOf(setup)), m_stop(stop), m_replies{setup.replies},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
       m_gaps(setup.channel, workspace.services), m_store(setup.channel.id, setup.channel.name),
@@ -176,7 +185,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
             observation.detail, observation.debugger,
             limitTime(services.scriptLimits, setup.timeout * slowdown, realEffects),
             setup.tracksStatements},
-        loadRecordings(setup, workspace));
+        loadRecordings(setup));
     if (!m_problems.empty())
         return;
     for (const auto &[path, recording] : workspace.recordings) {
@@ -189,10 +198,9 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     }
     m_replies.onSend = [this](const PropertyTree &sent) { m_trace->calls().addSentSettings(sent); };
     services.scriptPool = {.trace = m_trace};
-    ChannelServices globalServices = services;
+    m_globalLimits = services.scriptLimits;
     blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
-    blockSideEffects(globalServices.scriptLimits.access, globalJava,
-                     setup.allowed | setup.recorded);
+    blockSideEffects(m_globalLimits.access, globalJava, setup.allowed | setup.recorded);
     if (!files.isEmpty() && !readsFiles) {
         m_trace->addBlockedCall({SideEffect::Files, files.first(), {}});
         m_problems.push_back(
@@ -211,13 +219,8 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     if (!m_channel)
         return;
     m_whenStopped.emplace(stop, [this] { m_channel->interrupt(); });
-    putGlobalEntries(workspace.globalMap, workspace.globalChannelMap);
-    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
     const ClockScope clock(m_clock);
-    // Deploy scripts often open connections, so their errors are only recorded.
-    runGlobalDeployScript(globalServices, workspace.globalTemplates);
-    (void)m_channel->runDeployScript();
-    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
+    deploy(setup);
     if (const Result<void> started = m_channel->start(); !started)
         m_problems.push_back(
             {diagnostic("preview-failed"_code, {started.error().message}), {}, {}});
@@ -228,14 +231,48 @@ ChannelPreview::~ChannelPreview()
     const LogRedirect discard([](const LogEntry &) {});
     m_whenStopped.reset();
     m_channel.reset();
+    m_globalDeployScript = {};
+}
+
+bool ChannelPreview::restart(const PreviewSetup &setup)
+{
+    // Real calls leave what cannot be discarded here, such as the static fields of Java classes.
+    const bool hasRealEffects = setup.allowed || setup.recorded || m_setup.allowed
+        || m_setup.recorded;
+    const bool lacksData = (setup.maps == PreviewMaps::Copied && m_setup.maps != setup.maps)
+        || (setup.savedCalls == SavedCalls::Replayed && m_setup.savedCalls != setup.savedCalls);
+    if (hasRealEffects || lacksData || setup.timeout != m_setup.timeout)
+        return false;
+
+    // The compiled settings depend on which keys the configuration map has.
+    const QStringList keys = m_configuration.current()->keys();
+    CallSession::Options calls = loadRecordings(setup);
+    if (!m_problems.empty() || calls.configuration.keys() != keys)
+        return false;
+
+    const LogRedirect redirect(std::bind_front(&ChannelPreview::receiveLogEntry, this));
+    m_globalMap.clear();
+    m_globalChannelMap.clear();
+    m_channel->compiled().scripts->restoreBuiltIns();
+    if (m_globalDeployScript.pool)
+        m_globalDeployScript.pool->restoreBuiltIns();
+    m_store.setNextMessageId(1);
+    m_trace->takeResult();
+    m_trace->skippedFiles() = {};
+
+    m_trace->calls().restart(std::move(calls));
+    m_replies.chosen = setup.replies;
+    m_clock = fixedClockOf(setup);
+    const ClockScope clock(m_clock);
+    deploy(setup);
+    return true;
 }
 
 // Also sets the configuration map, in which the recordings fill the gaps.
-CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
-                                                    const Workspace &workspace)
+CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup)
 {
     CallSession::Options options{
-        setup.allowed, setup.recorded, {}, *workspace.services.configurationMap.current()};
+        setup.allowed, setup.recorded, {}, *m_workspace.services.configurationMap.current()};
     if (const Result<CallRecording> own = CallRecording::read(setup.calls)) {
         options.recordings.push_back(*own);
     } else {
@@ -243,8 +280,8 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
             {diagnostic("preview-failed/calls"_code, {own.error().message}), {}, {}});
     }
 
-    for (const SavedRecording &saved : workspace.recordings) {
-        if (saved.recording)
+    for (const SavedRecording &saved : m_workspace.recordings) {
+        if (saved.recording && setup.savedCalls == SavedCalls::Replayed)
             options.recordings.push_back(*saved.recording);
     }
 
@@ -260,9 +297,7 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup,
     }
 
     m_configuration.replace(options.configuration);
-    options.published = writeProperties(withoutSecrets(setup.channel.document));
-    for (const CodeTemplate &each : workspace.services.codeTemplates)
-        options.published += each.code;
+    options.published = m_published;
     return options;
 }
 
@@ -290,21 +325,33 @@ void ChannelPreview::open(const ChannelConfig &config, const ChannelServices &se
         m_problems.push_back({diagnostic("preview-failed"_code, {opened.error().message}), {}, {}});
 }
 
-void ChannelPreview::runGlobalDeployScript(const ChannelServices &services,
-                                           const std::vector<CodeTemplate> &templates)
+void ChannelPreview::deploy(const PreviewSetup &setup)
 {
+    if (setup.maps == PreviewMaps::Copied)
+        putGlobalEntries(m_workspace.globalMap, m_workspace.globalChannelMap);
+    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
+
+    // Deploy scripts often open connections, so their errors are only recorded.
+    runGlobalDeployScript();
+    (void)m_channel->runDeployScript();
+    putGlobalEntries(setup.globalMap, setup.globalChannelMap);
+}
+
+void ChannelPreview::runGlobalDeployScript()
+{
+    const ChannelServices &services = m_workspace.services;
     const auto done = runGlobalScript(
         {globalDeployScript, CodeContext::GlobalDeploy, services.globalScripts.deploy},
-        {services.scriptLimits,
-         templates,
+        {m_globalLimits,
+         m_workspace.globalTemplates,
          services.resources,
-         services.scriptPool,
+         {.trace = m_trace},
          m_globalMap,
-         services.configurationMap.current(),
+         m_configuration.current(),
          services.scriptServices,
          m_host.get(),
          {}},
-        m_stop);
+        m_stop, m_globalDeployScript);
     if (!done && done.error().code != ErrorCode::Script) // The trace has the errors of a run.
         m_trace->addError({done.error().message, {.location = {CodeContext::GlobalDeploy}}});
 }
@@ -389,7 +436,7 @@ PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)
     result.outputs = std::move(outputs);
     result.recording = calls().recording().text();
     // Reading an object can run the user's toString(). If that does not end, the maps stay empty.
-    (void)withinBudget({.processorTime = m_timeout}, 0, m_stop, [this, &result] {
+    (void)withinBudget({.processorTime = m_setup.timeout}, 0, m_stop, [this, &result] {
         result.globalChannelMap = unsharedData(m_globalChannelMap.snapshot());
         result.globalMap = unsharedData(m_globalMap.snapshot());
     });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
+#include "engine/channel/global_script.h"
 #include "engine/preview/simulation_gaps.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/store/memory_message_store.h"
@@ -59,6 +60,12 @@ public:
     ~ChannelPreview();
     Q_DISABLE_COPY_MOVE(ChannelPreview)
 
+    /// Discards all that the inputs have left, and runs the deploy scripts again with the replies,
+    /// calls, clock and global maps of `setup`, which must have the same code. Returns false if
+    /// that takes a new preview; this one must then be discarded.
+    bool restart(const PreviewSetup &setup);
+
+    const DiagnosticLevels &levels() const { return m_levels; }
     /// Returns the errors that keep the channel from running.
     const std::vector<ChannelProblem> &problems() const { return m_problems; }
     /// Processes one input and keeps nothing of it, except for what its scripts recorded. One
@@ -90,15 +97,17 @@ private:
     class Host;
 
     PreviewOutput dispatch(RawMessage input, std::span<const ContentType> omitted);
-    CallSession::Options loadRecordings(const PreviewSetup &setup, const Workspace &workspace);
+    CallSession::Options loadRecordings(const PreviewSetup &setup);
     void putGlobalEntries(const ValueMap &global, const ValueMap &globalChannel);
     void open(const ChannelConfig &config, const ChannelServices &services);
-    void runGlobalDeployScript(const ChannelServices &services,
-                               const std::vector<CodeTemplate> &templates);
+    void deploy(const PreviewSetup &setup);
+    void runGlobalDeployScript();
     void receiveLogEntry(const LogEntry &entry) const;
 
-    const std::chrono::milliseconds m_timeout;
-    const std::shared_ptr<FixedClock> m_clock; ///< Null for the system's.
+    const PreviewSetup m_setup; ///< The first one.
+    const Workspace m_workspace;
+    const QByteArray m_published; ///< See CallSession::Options.
+    std::shared_ptr<FixedClock> m_clock; ///< Null for the system's.
     const std::stop_token m_stop;
     SimulatedReplies m_replies;
     const ConnectorRegistry m_connectors;
@@ -111,6 +120,8 @@ private:
     std::shared_ptr<ScriptTrace> m_trace;
     std::vector<ChannelProblem> m_problems;
     DiagnosticLevels m_levels;
+    ScriptLimits m_globalLimits;
+    CompiledGlobalScript m_globalDeployScript;
     std::unique_ptr<Channel> m_channel; ///< Null if there are problems.
     std::optional<std::stop_callback<std::function<void()>>> m_whenStopped;
 };

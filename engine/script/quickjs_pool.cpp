@@ -85,6 +85,35 @@ std::shared_ptr<ScriptRealm> QuickJsPool::acquireRealm()
     return realm ? realm : newRealm(m_limits, m_jvm, m_options);
 }
 
+// A new realm takes as long as ten messages, so one is replaced only if it cannot be restored.
+void QuickJsPool::restoreBuiltIns()
+{
+    const RunControl control(m_stop.get(), m_limits.timeout);
+    const auto restore = [](ScriptRealm &realm) {
+        JSContext *context = realm.context();
+        const js::Owned probe(context, realm.host().global("__probe"));
+        const js::Owned result(
+            context,
+            JS_Invoke(context, probe, js::OwnedAtom(context, "restoreBuiltIns"), 0, nullptr));
+        if (result.isException())
+            JS_FreeValue(context, JS_GetException(context));
+        return !result.isException() && JS_ToBool(context, result) == 1;
+    };
+
+    std::shared_ptr<ScriptRealm> kept;
+    while (const std::shared_ptr<ScriptRealm> realm = takeIdleRealm()) {
+        const bool isEntered = realm->tryEnter();
+        if (isEntered && !kept && restore(*realm))
+            kept = realm;
+        else
+            realm->retire();
+        if (isEntered)
+            realm->leave();
+    }
+    if (kept)
+        addIdleRealm(std::move(kept));
+}
+
 std::shared_ptr<ScriptRealm> QuickJsPool::takeIdleRealm()
 {
     const std::lock_guard lock(m_mutex);

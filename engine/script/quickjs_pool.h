@@ -53,6 +53,7 @@ public:
 
     void requestStop() override { *m_stop = true; }
     void reset() override { *m_stop = false; }
+    void restoreBuiltIns() override;
 
     ScriptTrace *trace() const override { return m_options.trace.get(); }
 

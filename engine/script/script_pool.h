@@ -193,6 +193,9 @@ public:
     /// Interrupts all running scripts. They, and all later runs until reset(), fail with Stopped.
     virtual void requestStop() = 0;
     virtual void reset() = 0;
+    /// Undoes what the scripts of a preview have changed in the built-ins, such as a new method of
+    /// String.prototype. No script may be running.
+    virtual void restoreBuiltIns() = 0;
 
     /// Returns the trace of the preview, or null for a deployed channel.
     virtual ScriptTrace *trace() const = 0;

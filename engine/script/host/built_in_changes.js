@@ -21,6 +21,7 @@ const splitKeys = {
 const additions = new Map(); // The key for each getter of a property that only scripts have.
 const collections = new Set([kit.JavaList.prototype, native.mapPrototype]);
 let keyReadForScript = null;
+let hasLastingChange = false;
 
 // With a helper such as Object.prototype.get, every ordinary descriptor would have a getter.
 const withoutInherited = (descriptor) => descriptor && {__proto__: null, ...descriptor};
@@ -92,8 +93,10 @@ class Versions {
     change(holder, key, edit) {
         const actual = descriptorOf(holder, key);
         const canSplit = actual?.configurable ?? Object.isExtensible(holder);
-        if (!canSplit)
+        if (!canSplit) {
+            hasLastingChange = true;
             return edit(holder);
+        }
         if (!this.isSplit[key])
             this.split(holder, key, actual);
 
@@ -159,6 +162,20 @@ const changing = kit.changing = (object) => {
 // Like changing(), for an object that the script does not name as a built-in.
 const reaching = kit.reaching = (object) =>
     (!isBuiltIn(object) || changing(object) === object ? object : versions.get(object).unnamedView);
+
+// Gives scripts the standard versions again. Returns false if that leaves a change behind.
+kit.undoBuiltInChanges = () => {
+    versions.forEach((own, holder) => {
+        for (const key of Reflect.ownKeys(own.isSplit)) {
+            const standard = descriptorOf(own.standard, key);
+            const isUndone = standard ? own.defineProperty(holder, key, standard)
+                                      : own.deleteProperty(holder, key);
+            if (!isUndone)
+                hasLastingChange = true;
+        }
+    });
+    return !hasLastingChange;
+};
 
 // The rewriter handles assignments and `delete`. These are the other ways to change a property.
 for (const [holder, names] of [

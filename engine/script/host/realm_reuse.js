@@ -25,6 +25,7 @@ for (const example of [[], '', new Set(), new kit.builtIns.Map()]) {
 }
 const TypedArray = getPrototypeOf(base.Int8Array);
 builtIns.add(TypedArray).add(TypedArray.prototype).add(unnamed[0].prototype.prototype);
+kit.forEachBuiltIn = Set.prototype.forEach.bind(builtIns);
 kit.addBuiltIn = Set.prototype.add.bind(builtIns);
 const isBuiltIn = kit.isBuiltIn = Set.prototype.has.bind(builtIns);
 // Whether `value` is a constructor that turns text into code.

@@ -47,7 +47,7 @@ private:
     QByteArray withoutNamed(const QByteArray &content, Place place);
     void addKnown(const QByteArray &secret);
 
-    const IsMessageData m_isMessageData;
+    IsMessageData m_isMessageData;
     std::set<QByteArray> m_used;
     QByteArrayList m_known; ///< The longest come first, since one may be a part of another.
 };

@@ -102,6 +102,22 @@ CallSession::CallSession(Options options)
     m_credentials.addConfiguration(m_options.configuration);
 }
 
+void CallSession::restart(Options options)
+{
+    const std::lock_guard lock(m_mutex);
+    m_options = withReferencesExpanded(std::move(options));
+    m_input.clear();
+    m_credentials = CallCredentials(
+        [this](const QByteArray &text) { return m_input.contains(text); });
+    m_credentials.addConfiguration(m_options.configuration);
+
+    m_changingValues.clear();
+    m_databaseUrls.clear();
+    m_targets.clear();
+    m_replayed.clear();
+    m_recording = {};
+}
+
 void CallSession::setInput(const QByteArray &input)
 {
     const std::lock_guard lock(m_mutex);

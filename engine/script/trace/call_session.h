@@ -29,6 +29,8 @@ public:
     };
 
     explicit CallSession(Options options);
+    /// Starts over like a new session. No script may be running.
+    void restart(Options options);
 
     bool skipsWrites(SideEffect effect) const { return !m_options.allowed.testFlag(effect); }
     /// Returns whether reads really happen, and must be passed to record().
@@ -75,7 +77,7 @@ private:
                                              const ConfigurationReferences &hiding,
                                              std::set<QString> hiddenKeys) const;
 
-    const Options m_options;
+    Options m_options;
 
     mutable std::mutex m_mutex; ///< Guards the members below.
     CallCredentials m_credentials;

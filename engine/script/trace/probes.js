@@ -20,6 +20,13 @@ for (const [name, standIn] of Object.entries(trace.files)) {
     };
 }
 
+// These reveal what a script has added through a variable, as in `var m = Math; m.seen = true`.
+const propertyCounts = new Map();
+kit.forEachBuiltIn((builtIn) => {
+    if (builtIn !== globalThis && !isXml(builtIn))
+        propertyCounts.set(builtIn, Object.keys(builtIn).length);
+});
+
 // The calls in progress, outermost first, each with the statement that it reached last. `callers`
 // is the part of the stack trace below the call, and tells whether it has returned.
 let frames = [];
@@ -111,6 +118,14 @@ const __probe = {
     reach: trace.reachStatement,
     loop() {},
     checks: Object.freeze(differences.checks),
+    restoreBuiltIns() {
+        let isRestored = kit.undoBuiltInChanges();
+        propertyCounts.forEach((count, builtIn) => {
+            if (Object.keys(builtIn).length !== count)
+                isRestored = false;
+        });
+        return isRestored;
+    },
     each: differences.each,
     iterable: differences.iterable,
     itemOfPredicate: differences.itemOfPredicate,
