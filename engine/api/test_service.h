@@ -5,6 +5,7 @@
 #include "engine/model/channel_test.h"
 #include "engine/model/kept_sample.h"
 #include "engine/model/original.h"
+#include "engine/model/sample_run.h"
 
 #include <QFuture>
 
@@ -68,6 +69,14 @@ public:
     virtual QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
                                                  const ChannelTest &test) = 0;
 
+    /// Returns an outcome for each sample. The channel is compiled once, and each sample finds it
+    /// as if it had just been deployed. Canceling the future interrupts the scripts.
+    virtual QFuture<Result<std::vector<SampleOutcome>>> runSamples(
+        const SampleRequest &request) = 0;
+
+    /// Returns the IDs of the messages that checkHistory() would read for this count.
+    virtual QFuture<Result<std::vector<MessageId>>> latestMessages(const ChannelId &id,
+                                                                   int count) = 0;
     /// A job, as in MessageService, that runs a channel over its latest stored messages in their
     /// order and compares the results with the stored ones. The event log records which it read.
     virtual QFuture<Result<HistoryCheckReport>> checkHistory(

@@ -15,8 +15,10 @@ millrace_add_module(millrace_channel_tests
         assumptions.cpp
         changing_values.cpp
         channel_edits.cpp
+        channel_runner.cpp
         code_units.cpp
         deidentification.cpp
+        effect_count.cpp
         history_check.cpp
         history_tally.cpp
         hl7_xml_values.cpp
@@ -25,9 +27,10 @@ millrace_add_module(millrace_channel_tests
         message_results.cpp
         oie_syntax.cpp
         output_comparison.cpp
+        sample_outcomes.cpp
+        saved_tests.cpp
         script_lists.cpp
         stored_input.cpp
         stored_samples.cpp
         test_files.cpp
-        test_runner.cpp
 )

@@ -28,33 +28,13 @@ constexpr ContentType unusedNewContent[] = {ContentType::ConnectorMap, ContentTy
                                             ContentType::SourceMap};
 constexpr ContentType unusedContentOfTwoRuns[] = {ContentType::SourceMap};
 
-// What one version has made of a message.
-struct VersionRun
-{
-    bool isBlocked() const { return notes.obstacle.blocked || !notes.obstacle.text.isEmpty(); }
-    bool isComparable() const { return !isBlocked() && !hasTimedOut && !output.messages.empty(); }
-
-    // Requires isComparable().
-    ReplayedMessage take()
-    {
-        const MessageId id = output.messages.front().messageId;
-        return {std::move(output.messages.front()), span, std::move(output.attachments[id]),
-                std::move(notes)};
-    }
-
-    PreviewOutput output = {};
-    RunNotes notes = {};
-    TimeSpan span = {};
-    bool hasTimedOut = false;
-};
-
 // A stored message and, once it has run, its new results.
 struct Rerun
 {
     ReplayedMessage stored;
     RawMessage input;
-    VersionRun after = {};
-    VersionRun before = {}; // In the Baseline.
+    ChannelRun after = {};
+    ChannelRun before = {}; // In the Baseline.
 };
 
 // Returns whether nothing is missing from the results, apart from those of queued messages.
@@ -66,23 +46,6 @@ bool isFinished(Message &stored)
     return std::ranges::none_of(stored.connectorMessages, [](const ConnectorMessage &row) {
         return row.status == MessageStatus::Received || row.status == MessageStatus::Pending;
     });
-}
-
-// Makes each destination reply as it did, so that only the edit causes differences.
-ChannelPreview::Replay replayOf(const Message &stored)
-{
-    ChannelPreview::Replay replay{stored.importId.value_or(stored.messageId)};
-    for (const ConnectorMessage &connector : stored.connectorMessages) {
-        if (connector.isSource())
-            continue;
-        if (connector.response) {
-            replay.replies[connector.metaDataId] = {*connector.response, connector.connectorMap};
-        } else if (connector.sendAttempts > 0 && connector.status == MessageStatus::Error) {
-            replay.replies[connector.metaDataId] = {
-                {MessageStatus::Error, {}, {}, connector.processingError}};
-        }
-    }
-    return replay;
 }
 
 // A server's copy of a message that was repaired went only to the destinations that had failed.
@@ -99,59 +62,15 @@ void keepChosenDestinations(const Message &stored, RawMessage &input)
         input.destinationIds = chosen;
 }
 
-// Runs stored messages through one version of a channel.
-class VersionReplay
+PreviewSetup setupOfReplay(PreviewSetup setup)
 {
-public:
-    explicit VersionReplay(const PreviewSetup &setup) : m_setup(setup)
-    {
-        m_setup.replies.clear();
-        m_setup.timeout = testScriptTimeout;
-        // The receivers of the other channel would get each stored message a second time.
-        m_setup.recorded.setFlag(SideEffect::Channels, false);
-        m_setup.allowed.setFlag(SideEffect::Channels, false);
-    }
-
-    const ChannelConfig &channel() const { return m_setup.channel; }
-    // The others require this call.
-    RunNotes deploy(const OpenPreview &open, const std::stop_token &stop)
-    {
-        m_preview = open(m_setup, stop);
-        return takeDeployNotes(*m_preview);
-    }
-    const ChannelPreview &preview() const { return *m_preview; }
-
-    VersionRun process(const Message &stored, const RawMessage &input)
-    {
-        constexpr int maxTimeoutsInARow = 3;
-        VersionRun run;
-        run.hasTimedOut = m_timeoutsInARow >= maxTimeoutsInARow;
-        if (run.hasTimedOut)
-            return run;
-        ChannelPreview::Replay replay = replayOf(stored);
-        if (m_setup.tracksStatements)
-            replay.omitted = unusedContentOfTwoRuns;
-        else
-            replay.omitted = unusedNewContent;
-        run.span.from = QDateTime::currentMSecsSinceEpoch();
-        run.output = m_preview->process(input, std::move(replay));
-        run.span.to = QDateTime::currentMSecsSinceEpoch();
-        run.notes = takeRunNotes(*m_preview);
-        run.notes.scriptsNotRun = run.output.scriptsNotRun;
-        run.hasTimedOut = run.span.to - run.span.from >= m_setup.timeout.count();
-        m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
-        if (m_setup.clock)
-            run.span.from = *m_setup.clock;
-        if (const qint64 slept = m_preview->takeSleepTime().count(); slept > 0)
-            run.span.to = m_setup.clock.value_or(run.span.to) + slept;
-        return run;
-    }
-
-private:
-    PreviewSetup m_setup;
-    std::unique_ptr<ChannelPreview> m_preview;
-    int m_timeoutsInARow = 0;
-};
+    setup.replies.clear();
+    setup.timeout = testScriptTimeout;
+    // The receivers of the other channel would get each stored message a second time.
+    setup.recorded.setFlag(SideEffect::Channels, false);
+    setup.allowed.setFlag(SideEffect::Channels, false);
+    return setup;
+}
 
 class HistoryCheck
 {
@@ -161,11 +80,8 @@ public:
                  MessageReader &reader, ReplayObserver &observer, std::stop_token stop,
                  const std::function<void(qint64)> &progress)
         : m_reader(reader), m_stop(std::move(stop)), m_progress(progress), m_observer(observer),
-          m_after(setup)
-    {
-        if (before)
-            m_before.emplace(*before);
-    }
+          m_setup(setupOfReplay(setup)), m_formerSetup(before)
+    {}
 
     // The tasks refer to this object.
     ~HistoryCheck()
@@ -181,9 +97,10 @@ public:
         RunNotes deployed;
         std::optional<RunNotes> deployedBefore;
         const Result<void> opened = start({}, [&](std::vector<Rerun> &) {
-            deployed = m_after.deploy(open, m_stop);
-            if (m_before)
-                deployedBefore = m_before->deploy(open, m_stop);
+            deployed = m_after.emplace(open, m_stop).deploy(m_setup).notes;
+            if (m_formerSetup)
+                deployedBefore =
+                    m_before.emplace(open, m_stop).deploy(setupOfReplay(*m_formerSetup)).notes;
             if (deployedBefore && !deployedBefore->obstacle.text.isEmpty()) {
                 deployedBefore.reset();
                 m_before.reset();
@@ -220,13 +137,13 @@ public:
     SideEffects unrecorded() const { return m_unrecorded; }
     bool hasImportedMessages() const { return m_hasImportedMessages; }
     /// These require that run() has succeeded.
-    QByteArray recording() const { return m_after.preview().calls().recording().text(); }
+    QByteArray recording() const { return m_after->preview().calls().recording().text(); }
     EditCoverage coverage() const
     {
         EditCoverage coverage = m_coverage;
         if (m_before) {
             coverage.before = m_before->preview().coverage(m_reachedBefore);
-            coverage.after = m_after.preview().coverage(m_reachedAfter);
+            coverage.after = m_after->preview().coverage(m_reachedAfter);
         }
         return coverage;
     }
@@ -245,7 +162,7 @@ private:
         constexpr std::ptrdiff_t maxMessages = 32;
         constexpr qsizetype maxBytes = 1 << 20;
         ASSIGN_OR_RETURN(std::vector<Result<Message>> batch,
-                         m_reader.loadBatch(m_after.channel().id,
+                         m_reader.loadBatch(m_setup.channel.id,
                                             {next, next + std::min(maxMessages, end - next)},
                                             unusedStoredContent, maxBytes));
         std::vector<Rerun> reruns;
@@ -254,7 +171,7 @@ private:
             if (bytes >= maxBytes)
                 break;
             const MessageId id = *next++;
-            Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_after.channel())
+            Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
             if (input && isFinished(*stored)) {
                 keepChosenDestinations(*stored, *input);
@@ -325,12 +242,16 @@ private:
     // Runs on m_thread.
     void process(std::vector<Rerun> &reruns)
     {
+        std::span<const ContentType> omitted = unusedNewContent;
+        if (m_setup.tracksStatements)
+            omitted = unusedContentOfTwoRuns;
+
         for (Rerun &rerun : reruns) {
             if (m_stop.stop_requested())
                 return;
-            rerun.after = m_after.process(rerun.stored.message, rerun.input);
+            rerun.after = m_after->replay(rerun.stored.message, rerun.input, omitted);
             if (m_before)
-                rerun.before = m_before->process(rerun.stored.message, rerun.input);
+                rerun.before = m_before->replay(rerun.stored.message, rerun.input, omitted);
         }
     }
 
@@ -346,10 +267,10 @@ private:
 
     void compare(Rerun &rerun)
     {
-        const ReplayedMessage after = rerun.after.take();
+        const ReplayedMessage after = takeMessage(rerun.after, 0);
         std::optional<ReplayedMessage> before;
         if (rerun.before.isComparable()) {
-            before = rerun.before.take();
+            before = takeMessage(rerun.before, 0);
             noteReached(before->notes, after.notes);
             m_coverage.hasComparedRuns = true;
             for (const ConnectorMessage &row : after.message.connectorMessages) {
@@ -368,10 +289,13 @@ private:
             m_progress(m_done);
         for (Rerun &rerun : batch.reruns) {
             const MessageId id = rerun.stored.message.messageId;
-            const VersionRun &run = rerun.after;
+            const ChannelRun &run = rerun.after;
             m_hasImportedMessages |= rerun.stored.message.importId.has_value();
             m_blocked |= run.notes.obstacle.blocked;
             m_unrecorded |= run.notes.obstacle.unrecorded;
+            if (run.isBlocked() && m_before)
+                m_observer.compareBlocked(id, rerun.before, run);
+
             if (run.isBlocked())
                 m_observer.addUnchecked(id, UncheckedReason::Blocked, run.notes.obstacle.text);
             else if (run.hasTimedOut && rerun.before.isComparable())
@@ -400,8 +324,10 @@ private:
     std::set<int> m_reachedAfter;
     qint64 m_done = 0;
     bool m_hasImportedMessages = false;
-    VersionReplay m_after; // Runs on m_thread, like the next one.
-    std::optional<VersionReplay> m_before;
+    const PreviewSetup m_setup;
+    const std::optional<PreviewSetup> m_formerSetup;
+    std::optional<ChannelRunner> m_after; // Runs on m_thread, like the next one.
+    std::optional<ChannelRunner> m_before;
     std::deque<Batch> m_running;
     SideThread m_thread{u"History Check Preview Thread"_s};
 };

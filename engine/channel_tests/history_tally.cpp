@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/history_tally.h"
 
+#include "engine/channel_tests/effect_count.h"
 #include "engine/channel_tests/imported_results.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/imported_message.h"
@@ -103,16 +104,6 @@ bool hasStoredResults(const ConnectorMessage &source, const ChannelConfig &chann
     return !source.channelMap.isEmpty() || StorageSettings::forMode(channel.storageMode).storeMaps;
 }
 
-std::set<MetaDataId> failingConnectorsOf(const Message &message)
-{
-    std::set<MetaDataId> ids;
-    for (const ConnectorMessage &row : message.connectorMessages) {
-        if (row.status == MessageStatus::Error || !row.postprocessorError.isEmpty())
-            ids.insert(row.metaDataId);
-    }
-    return ids;
-}
-
 bool reachesDestination(const Message &message)
 {
     return std::ranges::any_of(message.connectorMessages, [](const ConnectorMessage &row) {
@@ -209,6 +200,14 @@ void RandomValueFinder::compare(const ReplayedMessage &stored, const ReplayedMes
     }
 }
 
+ReplayedMessage takeMessage(ChannelRun &run, size_t index)
+{
+    Message &message = run.output.messages.at(index);
+    std::vector<Attachment> &attachments = run.output.attachments[message.messageId];
+    return {std::move(message), run.span, std::move(attachments),
+            index == 0 ? run.notes : RunNotes()};
+}
+
 TimeSpan processingSpan(const Message &message)
 {
     const Timestamp received = message.connectorMessages.front().receivedDate;
@@ -245,6 +244,7 @@ void HistoryTally::addDeployment(const RunNotes &notes, const std::optional<RunN
     for (const OieDifference &difference : notes.oieDifferences)
         entryOf(difference);
     noteScriptsNotRun(notes);
+    m_isDeploymentBlocked = bool(notes.obstacle.blocked);
     if (!before)
         return;
 
@@ -277,6 +277,11 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     const bool isReproduced = differences.isEqual();
     std::vector<TestDifference> ofEdit = before ? compareRuns(message.messageId, *before, rerun)
                                                 : std::vector<TestDifference>();
+    if (before) {
+        std::ranges::copy(m_deployDifferences, std::back_inserter(ofEdit));
+        // A channel that cannot be deployed processes none of the later messages either.
+        std::erase_if(m_deployDifferences, std::not_fn(isFailedDeployment));
+    }
 
     // What the replay itself has caused says nothing about the channel.
     noteScriptsNotRun(rerun.notes);
@@ -284,6 +289,16 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     if (missesWrite && !isReproduced && std::ranges::all_of(ofEdit, &TestDifference::isIgnored))
         return addUnchecked(message.messageId, UncheckedMessages::Reason::SkippedWrite, {});
     const bool missesReply = rerun.notes.lacksReply && !(before && before->notes.lacksReply);
+    const bool isKnownUnedited = m_baseline && m_version == Version::Unedited;
+    if (isKnownUnedited) {
+        ++m_report.effect.same;
+    } else if (std::ranges::any_of(ofEdit, isFailedDeployment)) {
+        ++m_report.effect.nowFailing;
+    } else if (!(before && m_isDeploymentBlocked && missesNewKey(before->notes, rerun.notes))) {
+        countEffect(m_report.effect, m_channel, before ? before->message : message, rerun.message,
+                    before ? ofEdit : differences.list,
+                    missesReply ? RunEvidence::WithoutFailures : RunEvidence::Complete);
+    }
     if (missesReply
         && !std::ranges::includes(failingConnectorsOf(message), failingConnectorsOf(rerun.message)))
         return addUnchecked(message.messageId, UncheckedMessages::Reason::NoReply, {});
@@ -327,7 +342,6 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     // Only what an edit has caused may count as repaired, newly failing or other output. Without an
     // edit, a difference says that the replay is not faithful.
     const bool comparesTwoRuns = before && !curesOie;
-    const bool isKnownUnedited = m_baseline && m_version == Version::Unedited;
     if (comparesTwoRuns) {
         m_report.notReproduced += isReproduced ? 0 : 1;
         excuse(u"It differs from the stored result without the edit too"_s);
@@ -403,10 +417,21 @@ HistoryTally::Differences HistoryTally::compareWithStored(const ReplayedMessage 
 
 std::vector<TestDifference> HistoryTally::compareRuns(MessageId messageId,
                                                       const ReplayedMessage &before,
-                                                      const ReplayedMessage &after)
+                                                      const ReplayedMessage &after) const
 {
+    // Taking the Sent content apart is the slowest step.
+    ReplayedMessage former = before;
+    ReplayedMessage edited = after;
+    for (ConnectorMessage &was : former.message.connectorMessages) {
+        for (ConnectorMessage &is : edited.message.connectorMessages) {
+            if (was.metaDataId == is.metaDataId && was.sent && is.sent
+                && was.sent->data == is.sent->data)
+                was.sent = is.sent = std::nullopt;
+        }
+    }
+
     std::vector<TestDifference> differences = compareResults(
-        resultsOfRun(before, m_baseline->code.channel), resultsOfRun(after, m_channel), m_channel,
+        resultsOfRun(former, m_baseline->code.channel), resultsOfRun(edited, m_channel), m_channel,
         m_rules);
     removeConsequences(differences);
 
@@ -419,10 +444,6 @@ std::vector<TestDifference> HistoryTally::compareRuns(MessageId messageId,
         difference.isIgnored = differsByRun(was, before.span, is, after.span)
             && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
     }
-
-    std::ranges::copy(m_deployDifferences, std::back_inserter(differences));
-    // A channel that cannot be deployed processes none of the later messages either.
-    std::erase_if(m_deployDifferences, std::not_fn(isFailedDeployment));
     return differences;
 }
 
@@ -513,9 +534,21 @@ void HistoryTally::noteFormerDifferences(const RunNotes &notes)
     }
 }
 
+void HistoryTally::compareBlocked(MessageId messageId, ChannelRun before, ChannelRun after)
+{
+    if (before.output.messages.empty() || after.output.messages.empty())
+        return;
+    const RunEvidence evidence = evidenceOf(before, after);
+    const ReplayedMessage was = takeMessage(before, 0);
+    const ReplayedMessage is = takeMessage(after, 0);
+    countEffect(m_report.effect, m_channel, was.message, is.message,
+                compareRuns(messageId, was, is), evidence);
+}
+
 void HistoryTally::addRefused(MessageId messageId, const QString &error)
 {
     ++m_report.newlyFailing;
+    m_report.effect.nowFailing += m_version == Version::Edited ? 1 : 0;
     Differences differences;
     differences.list.push_back({u"refused"_s, {}, {}, error});
     count(messageId, differences);

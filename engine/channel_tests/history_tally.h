@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/channel_tests/changing_values.h"
+#include "engine/channel_tests/channel_runner.h"
 #include "engine/channel_tests/ignore_rules.h"
-#include "engine/channel_tests/test_runner.h"
 #include "engine/model/channel_code.h"
 #include "engine/script/trace/skipped_updates.h"
 
@@ -19,6 +19,10 @@ struct ReplayedMessage
     std::vector<Attachment> attachments = {};
     RunNotes notes = {}; ///< Empty for a stored message.
 };
+
+/// Moves a message out of `run`. The first gets the notes, which do not tell those of a batch
+/// apart.
+ReplayedMessage takeMessage(ChannelRun &run, size_t index);
 
 /// The version of a channel before an edit, which may be no edit at all.
 struct Baseline
@@ -41,6 +45,8 @@ public:
     /// run it too.
     virtual void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                          const std::optional<ReplayedMessage> &before) = 0;
+    /// Takes both runs of a message that goes to addUnchecked() next, because a call was blocked.
+    virtual void compareBlocked(MessageId, ChannelRun, ChannelRun) {}
     /// Takes a message that the channel now refuses with `error`.
     virtual void addRefused(MessageId messageId, const QString &error) = 0;
     /// Takes a message that could not be run. See UncheckedMessages for `detail`.
@@ -103,11 +109,15 @@ public:
     void addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before) override;
     void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                  const std::optional<ReplayedMessage> &before) override;
+    void compareBlocked(MessageId messageId, ChannelRun before, ChannelRun after) override;
     void addRefused(MessageId messageId, const QString &error) override;
     void addUnchecked(MessageId messageId, UncheckedMessages::Reason reason,
                       const QString &detail) override;
     /// Returns the report on all messages so far.
     HistoryCheckReport report() const;
+    /// Returns what differs between the runs of a message in the Baseline and after the edit.
+    std::vector<TestDifference> compareRuns(MessageId messageId, const ReplayedMessage &before,
+                                            const ReplayedMessage &after) const;
 
 private:
     struct Group
@@ -129,8 +139,6 @@ private:
     /// `channel` is the version that has made `run`.
     Differences compareWithStored(const ReplayedMessage &stored, const ReplayedMessage &run,
                                   const ChannelConfig &channel) const;
-    std::vector<TestDifference> compareRuns(MessageId messageId, const ReplayedMessage &before,
-                                            const ReplayedMessage &after);
     void countDirection(const Message &stored, const Message &before, const Message &after,
                         const Differences &differences);
     /// Returns whether a query of this run may lack what it, or an earlier one, would have written.
@@ -155,6 +163,7 @@ private:
     RandomValues m_randomAfter;
     SkippedUpdates m_skippedUpdates;
     bool m_hasImportedMessages = false;
+    bool m_isDeploymentBlocked = false;
     bool m_hasRunBaseline = false;
 };
 

@@ -31,4 +31,17 @@ inline PreviewSetup withCode(PreviewSetup setup, ChannelCode code)
     return setup;
 }
 
+/// Returns whether the channel, the code templates and the global scripts are the same, so that a
+/// result for `a` also holds for `b`.
+inline bool hasSameCode(const PreviewSetup &a, const PreviewSetup &b)
+{
+    const auto globalTexts = [](const PreviewSetup &setup) {
+        const ChannelScripts scripts = setup.globalScripts.value_or(ChannelScripts());
+        return QStringList{scripts.preprocessing, scripts.postprocessing, scripts.deploy,
+                           scripts.undeploy};
+    };
+    return a.channel.document == b.channel.document && a.libraries == b.libraries
+        && globalTexts(a) == globalTexts(b);
+}
+
 } // namespace millrace

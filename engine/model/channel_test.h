@@ -5,6 +5,7 @@
 /// Saved tests and the check against history. All types are plain values. See
 /// docs/reference/testing.md.
 
+#include "engine/model/edit_effect.h"
 #include "engine/model/preview.h"
 
 #include <QStringList>
@@ -222,6 +223,7 @@ struct HistoryCheckReport
     QByteArray recording = {}; ///< See PreviewResult::recording.
     std::vector<RepeatedFailure> failures = {};
     std::vector<RepeatedOieDifference> oieDifferences = {}; ///< They change no count.
+    EditEffect effect = {}; ///< The summary for the list of samples.
 
     // The next four are the directions. A message that is not reproduced may have none.
     qint64 repaired = 0; ///< Fewer connectors fail, and the others send the same.

@@ -9,6 +9,8 @@
 
 #include <limits>
 
+#include <thread>
+
 namespace millrace::oie {
 namespace {
 
@@ -30,13 +32,23 @@ Result<void> runSavedTests(const ChannelConfig &channel, TestService &service,
                            const JobControl &control, PushReview &review)
 {
     ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests, service.tests(channel.id).result());
-    QStringList failed;
-    for (const ChannelTest &test : tests) {
-        if (!control.checkpoint(0, 0))
+    SampleRequest request{{channel}};
+    for (const ChannelTest &test : tests)
+        request.samples.push_back({SampleInput::Kind::Test, test});
+    QFuture<Result<std::vector<SampleOutcome>>> running = service.runSamples(request);
+    while (!running.isFinished()) {
+        if (!control.checkpoint(0, 0)) {
+            running.cancel();
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        ASSIGN_OR_RETURN(const TestOutcome outcome, service.runTest({channel}, test).result());
-        if (!outcome.passed())
-            failed += u"  FAILED: "_s + test.name;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(10)); // QFuture has no timed wait.
+    }
+    ASSIGN_OR_RETURN(const std::vector<SampleOutcome> outcomes, running.result());
+
+    QStringList failed;
+    for (size_t at = 0; at < tests.size(); ++at) {
+        if (!outcomes[at].test->passed())
+            failed += u"  FAILED: "_s + tests[at].name;
     }
     review.checks += tests.empty()
         ? u"Saved tests: none"_s

@@ -4,7 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/test_service.h"
-#include "engine/channel_tests/test_runner.h"
+#include "engine/channel_tests/channel_runner.h"
 #include "engine/message_jobs/message_files.h"
 
 namespace millrace::oie {

@@ -720,6 +720,14 @@ public:
     {
         return call(__func__, setup, test);
     }
+    QFuture<Result<std::vector<SampleOutcome>>> runSamples(const SampleRequest &request) override
+    {
+        return call(__func__, request);
+    }
+    QFuture<Result<std::vector<MessageId>>> latestMessages(const ChannelId &id, int count) override
+    {
+        return call(__func__, id, count);
+    }
     QFuture<Result<HistoryCheckReport>> checkHistory(const HistoryCheckRequest &request) override
     {
         return call(__func__, request);

@@ -345,6 +345,8 @@ Methods serviceMethods(const EngineServices &services)
     tests.add("deidentify", &TestService::deidentify);
     tests.add("recordTest", &TestService::recordTest);
     tests.add("runTest", &TestService::runTest);
+    tests.add("runSamples", &TestService::runSamples);
+    tests.add("latestMessages", &TestService::latestMessages);
     tests.add("checkHistory", &TestService::checkHistory);
 
     const Table servers{methods, services.servers, u"servers."_s};

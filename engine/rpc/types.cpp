@@ -7,6 +7,7 @@
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
+#include "engine/api/test_service.h"
 #include "engine/rpc/protocol.h"
 #include "engine/rpc/scalar_codecs.h"
 
@@ -301,6 +302,9 @@ ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SavedCalls, Replayed, Ignored);
 ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed, NoReply, AfterSkippedWrite);
 ENUM(ListedCall::Handling, Replayed, Recorded, Skipped);
+ENUM(SampleInput::Kind, Deployment, Message, Test);
+ENUM(SampleProblem::Kind, Error, Difference, InvalidFhir, Warning, DoubtfulOutput, Blocked,
+     Filtered);
 ENUM(SampleTrait::Kind, None, Repeats, Missing, Empty, Present, Escape, OtherValue);
 ENUM(KeptSample::Kind, Text, BuiltIn, Stored);
 ENUM(SimulatedReply::Kind, Ack, Nack, Timeout, Text);
@@ -556,14 +560,19 @@ STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences,
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
 STRUCT(UncheckedMessages, reason, count, examples, detail);
+STRUCT(EditEffect, nowFailing, nowFiltered, nowSent, changed, same, losing, gaining, fields);
 STRUCT(RepeatedFailure, connector, location, count, example);
 STRUCT(RepeatedOieDifference, difference, messages, matters);
 STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
-       recording, failures, oieDifferences, repaired, newlyFailing, otherOutput, unchanged,
+       recording, failures, oieDifferences, effect, repaired, newlyFailing, otherOutput, unchanged,
        notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys,
        scriptsNotRun);
 STRUCT(HistoryCheckRequest, setup, count, ignored);
+STRUCT(SampleProblem, kind, position, text, cause, code);
+STRUCT(SampleInput, kind, test, message, replies);
+STRUCT(SampleRequest, setup, samples, baseline);
+STRUCT(SampleOutcome, verdict, newFailure, effect, test, problem, quoted, levels);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
        milliseconds);

@@ -3,6 +3,8 @@
 
 #include "engine/channel_tests/deidentification.h"
 #include "engine/channel_tests/history_check.h"
+#include "engine/channel_tests/sample_outcomes.h"
+#include "engine/channel_tests/saved_tests.h"
 #include "engine/channel_tests/stored_input.h"
 #include "engine/channel_tests/stored_samples.h"
 #include "engine/channel_tests/test_files.h"
@@ -264,7 +266,8 @@ QFuture<Result<TestRecording>> LocalTestService::recordTest(const PreviewSetup &
 {
     auditSideEffects(m_runner, setup);
     return m_runner.runCancelable(std::nullopt, [this, setup, test](std::stop_token stop) {
-        return TestRunner(m_open).record(setup, test, stop);
+        ChannelRunner runner(m_open, stop);
+        return recordSavedTest(runner, setup, test);
     });
 }
 
@@ -272,9 +275,32 @@ QFuture<Result<TestOutcome>> LocalTestService::runTest(const PreviewSetup &setup
                                                        const ChannelTest &test)
 {
     auditSideEffects(m_runner, setup);
-    return m_runner.runCancelable(std::nullopt, [this, setup, test](std::stop_token stop) {
-        return TestRunner(m_open).run(setup, test, stop);
+    return m_runner.runCancelable(
+        std::nullopt, [this, setup, test](std::stop_token stop) -> Result<TestOutcome> {
+            ChannelRunner runner(m_open, stop);
+            ASSIGN_OR_RETURN(const SampleRun run, runSavedTest(runner, setup, test));
+            return *run.test;
+        });
+}
+
+QFuture<Result<std::vector<SampleOutcome>>> LocalTestService::runSamples(
+    const SampleRequest &request)
+{
+    auditSideEffects(m_runner, request.setup);
+    return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
+        SampleRequest complete = request;
+        complete.setup = m_previews.withSharedCode(request.setup);
+        if (request.baseline)
+            complete.baseline = m_previews.withSharedCode(*request.baseline);
+        return judgeSamples(complete, m_open, stop);
     });
+}
+
+QFuture<Result<std::vector<MessageId>>> LocalTestService::latestMessages(const ChannelId &id,
+                                                                         int count)
+{
+    return m_reader.read(
+        [id, count](MessageReader &reader) { return latestIds(reader, id, count); });
 }
 
 QFuture<Result<HistoryCheckReport>> LocalTestService::checkHistory(

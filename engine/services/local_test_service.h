@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
-#include "engine/channel_tests/test_runner.h"
+#include "engine/channel_tests/channel_runner.h"
 #include "engine/workspace/sample_repository.h"
 
 namespace millrace {
@@ -45,6 +45,8 @@ public:
                                               const ChannelTest &test) override;
     QFuture<Result<TestOutcome>> runTest(const PreviewSetup &setup,
                                          const ChannelTest &test) override;
+    QFuture<Result<std::vector<SampleOutcome>>> runSamples(const SampleRequest &request) override;
+    QFuture<Result<std::vector<MessageId>>> latestMessages(const ChannelId &id, int count) override;
     QFuture<Result<HistoryCheckReport>> checkHistory(const HistoryCheckRequest &request) override;
 
 private:

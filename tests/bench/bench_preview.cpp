@@ -47,7 +47,7 @@ void awaitResult(const PreviewSession &session)
         qFatal("The preview failed");
 }
 
-// Returns while the samples are running, so that the next key has to interrupt them.
+// Returns once the samples have run.
 void useSamples(PreviewSession &session, const QStringList &files)
 {
     setSampleFiles(session.channelId(), files);

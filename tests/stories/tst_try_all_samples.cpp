@@ -3,7 +3,9 @@
 #include "engine/authoring/samples/sample_format.h"
 #include "engine/authoring/samples/shape_census.h"
 #include "tests/stories/preview_user.h"
+#include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
+#include "tests/support/wait.h"
 #include "tests/ui/targets.h"
 #include "ui/core/command_registry.h"
 #include "ui/document/channel_document.h"
@@ -15,7 +17,9 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
+#include <QDirIterator>
 #include <QRandomGenerator>
+#include <QUndoStack>
 
 namespace tst_try_all_samples {
 
@@ -93,6 +97,38 @@ class tst_TryAllSamples : public QObject
     {
         return waitForIdle() && !engine().channels().snapshots().front().isChangedSinceDeployed();
     }
+    void receive(const QByteArray &content)
+    {
+        RawMessage message;
+        message.content = content;
+        QVERIFY(await(engine().messages().send(m_channel, message)).ok());
+    }
+    static QByteArray ifNamed(const QByteArray &name, const QByteArray &statement)
+    {
+        return "if (msg['PID']['PID.5']['PID.5.1'] == '" + name + "') " + statement + ";\n";
+    }
+    // Saves the one test of the channel with the result of the edited version.
+    void acceptResult()
+    {
+        TestService &tests = engine().services().tests;
+        const std::vector<ChannelTest> saved = *await(tests.tests(m_channel));
+        ChannelTest test = saved.empty()
+            ? ChannelTest{.name = u"Saved"_s, .input = admission("Tested")}
+            : saved.front();
+        fixClockAndZone(test);
+        test.expected = await(tests.recordTest({document().channel()}, test))->results;
+        QVERIFY(await(tests.saveTest(m_channel, test, Unconditional())).ok());
+    }
+    // Reads the list without opening it, which would load it again.
+    QString resultsIn(const SampleSet &list)
+    {
+        waitForIdle();
+        QStringList rows;
+        for (const SampleEntry &entry : list.entries())
+            rows << (entry.isCurrent ? entry.resultText(document().channel()) : u"Outdated"_s);
+        rows << list.storedMessages().resultText(document().channel(), list.storedCount());
+        return rows.join(u'\n');
+    }
 
 private Q_SLOTS:
     void init() { m_workspace = std::make_unique<Workspace>(); }
@@ -115,7 +151,8 @@ private Q_SLOTS:
         QVERIFY(m_user->click("previewSample") && m_user->click("sampleStored"));
         QCOMPARE(
             m_user->rows("sampleTable"),
-            u"A01, like 2 others|Message 5|Ran|\nA01, no PV1|Message 2|Ran|\nA01, PID-3 repeats|Message 3|Ran|\n"_s);
+            u"A01, like 2 others|Message 5|Same|\nA01, no PV1|Message 2|Same|\n"
+            "A01, PID-3 repeats|Message 3|Same|\nThe 5 newest messages|Stored|This version is deployed|\n"_s);
         QVERIFY(chooseRow(u"A01, like 2 others"_s));
 
         setScript(needsVisit
@@ -201,6 +238,157 @@ private Q_SLOTS:
         QVERIFY(isDeployed());
     }
 
+    void theListSaysWhatAnEditChanges()
+    {
+        start(channelWith({scriptStep("Visit", ifNamed("Sent", "destinationSet.removeAll()"))}));
+        for (const char *name : {"Same", "Changed", "Lost", "Sent", "Failing"}) {
+            receive(admission(name));
+            QVERIFY(paste(admission(name)));
+        }
+        const QByteArray harmless = ifNamed("Changed", "msg['PID']['PID.8']['PID.8.1'] = 'F'");
+        const QByteArray losing = harmless + ifNamed("Lost", "destinationSet.removeAll()");
+        setScript(losing + ifNamed("Failing", "throw 'Broken'"));
+        const QStringList rows = resultsIn(session().samples()).split(u'\n');
+        const QStringList starts{
+            u"Same"_s,           u"Changes PID-8"_s, u"Now filtered for D1"_s,
+            u"Now sent to D1"_s, u"Now failing"_s,   u"Compared after saving"_s};
+        for (qsizetype at = 0; at < starts.size(); ++at)
+            QCOMPARE(rows.value(at).left(starts[at].size()), starts[at]);
+
+        document().save();
+        for (const char *count :
+             {"1 now failing", "1 now filtered", "1 now sent", "1 changed", "1 same"})
+            VERIFY_CONTAINS(resultsIn(session().samples()), QString::fromUtf8(count));
+
+        setScript(losing);
+        VERIFY_CONTAINS(deploy(), u"fewer messages"_s);
+        m_user->keepScreen("samples-fewer");
+        setScript(harmless);
+        QCOMPARE(deploy(), QString());
+        QVERIFY(isDeployed());
+    }
+
+    void aMessageThatArrivesAfterSavingCounts()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        receive(admission("Fine"));
+        QVERIFY(paste(admission("Fine")));
+        setScript(needsVisit);
+        document().save();
+        VERIFY_CONTAINS(resultsIn(session().samples()), u"1 same"_s);
+
+        receive(withoutVisit());
+        VERIFY_CONTAINS(deploy(), u"1 now failing"_s);
+        QVERIFY(m_user->clickLink(u"Show the failure"_s) && !isDeployed());
+        QVERIFY(m_user->find("tool.tests.checkHistory"));
+    }
+
+    void anAcceptedResultIsDeployed()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        acceptResult();
+        setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
+        VERIFY_CONTAINS(deploy(), u"not as expected"_s);
+        QVERIFY(m_user->clickLink(u"Show the failure"_s) && waitForIdle());
+        acceptResult();
+        QCOMPARE(deploy(), QString());
+        QVERIFY(isDeployed());
+    }
+
+    void aSlowCheckCanBeSkipped()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        QVERIFY(paste(admission("Fine")));
+        receive(admission("Endless"));
+        setScript(ifNamed("Endless", "for (;;) {}"));
+        m_user->window()->registry()->run(u"channel.deploy"_s);
+
+        const auto *bar = m_user->window()->findChild<MessageBar *>(u"question"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(bar->text().contains(u"0 of 1 stored messages"), pollTimeoutMs);
+        const QList<QAbstractButton *> links = bar->findChildren<QAbstractButton *>();
+        const auto skip = std::ranges::find(links, u"Skip"_s, &QAbstractButton::text);
+        QVERIFY(skip != links.end());
+        (*skip)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!engine().channels().snapshots().front().isChangedSinceDeployed(),
+                                 pollTimeoutMs);
+    }
+
+    void aChangeInTheLinkedFolderIsCheckedAfterItsReview()
+    {
+        start(channelWith({scriptStep("Visit", "'a'.toUpperCase();")}));
+        receive(admission("Fine"));
+        const QTemporaryDir folder;
+        QVERIFY(await(engine().folder().link(folder.path())).ok());
+        for (QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadWrite));
+            QByteArray text = file.readAll();
+            if (text.contains("'a'.toUpperCase"))
+                QVERIFY(file.seek(0)
+                        && file.write(text.replace("toUpperCase", "toUpperCasing")) > 0);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(await(engine().folder().synchronize()).ok() && !isDeployed(),
+                                 pollTimeoutMs);
+
+        QCOMPARE(deploy(), QString());
+        QVERIFY(m_user->click("reviewDeploy") && !isDeployed());
+        VERIFY_CONTAINS(m_user->see<MessageBar>("question")->text(), u"1 now failing"_s);
+        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && isDeployed());
+    }
+
+    // The oracle is a new list, which has no earlier results. MILLRACE_SEED chooses the sequence.
+    void theListAlwaysEqualsAFreshRun()
+    {
+        const QByteArrayList names{"Tested", "Pasted", "Stored"};
+        const QByteArrayList statements{"throw 'Broken'", "destinationSet.removeAll()",
+                                        "$c('n', 1)", "msg['PID']['PID.8']['PID.8.1'] = 'F'",
+                                        "logger.info('')"};
+        start(channelWith({scriptStep("Visit", "")}));
+        receive(admission("Stored"));
+        QVERIFY(paste(admission("Pasted")));
+        acceptResult();
+
+        QRandomGenerator random(quint32(qEnvironmentVariableIntValue("MILLRACE_SEED")));
+        const auto oneOf = [&random](const auto &all) {
+            return all[random.bounded(int(all.size()))];
+        };
+        const auto edit = [&] {
+            const QByteArray name = oneOf(names);
+            const QByteArray script = ifNamed(name, oneOf(statements));
+            const auto change = [&](PropertyTree &tree) {
+                stepElement(tree, {}, {0})->set("script", script);
+            };
+            QVERIFY(document().edit(u"Edit"_s, change).ok());
+        };
+        const QList<std::function<void()>> actions{
+            edit,
+            edit,
+            [&] { document().undoStack()->undo(); },
+            [&] { document().save(); },
+            [&] { acceptResult(); },
+            [&] { session().setSample(oneOf(session().samples().entries()).sample); },
+            [&] {
+                QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, m_channel)).ok());
+            },
+            [&] {
+                if (!deploy().isEmpty())
+                    QVERIFY(
+                        m_user->clickLink(random.bounded(2) ? u"Deploy anyway"_s : u"Cancel"_s));
+            }};
+
+        for (int step = 0; step < (isNightly() ? 150 : 16); ++step) {
+            oneOf(actions)();
+            if (random.bounded(3) == 0)
+                continue; // The next action comes before the list has caught up.
+            const QString kept = resultsIn(session().samples());
+            SampleSet fresh(session());
+            fresh.addView();
+            QCOMPARE(kept, resultsIn(fresh));
+            QVERIFY2(!kept.contains(u"Outdated") && !kept.contains(u"Not run"), qPrintable(kept));
+        }
+    }
+
     void onlyTheCheckedVersionIsDeployed()
     {
         start(channelWith({scriptStep("Visit", "")}));
@@ -213,10 +401,10 @@ private Q_SLOTS:
 
     void oldFailuresAndBlockedCallsHideNoNewFailure()
     {
-        using Kind = authoring::SampleProblem::Kind;
-        const authoring::SampleProblem blocked{Kind::Blocked, {1}};
-        const authoring::SampleProblem atSource{Kind::Error, {0}};
-        const authoring::SampleProblem atSecond{Kind::Error, {2}};
+        using Kind = SampleProblem::Kind;
+        const SampleProblem blocked{Kind::Blocked, {1}};
+        const SampleProblem atSource{Kind::Error, {0}};
+        const SampleProblem atSecond{Kind::Error, {2}};
         QVERIFY(authoring::newFailure({atSecond}, {atSource}));
         QVERIFY(!authoring::newFailure({atSource}, {atSecond}));
         QVERIFY(authoring::newFailure({blocked}, {blocked, atSecond}));

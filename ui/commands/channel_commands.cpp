@@ -321,15 +321,11 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const Deployment &th
         return;
     }
 
-    const auto review = [this, ids, then] {
-        whenReviewed(m_deploymentService, ids, this,
-                     [ids, then](const QStringList &acceptedQueues) { then(ids, acceptedQueues); });
-    };
-
+    const ReviewedDeployment start = std::bind_front(then, ids);
     if (m_deployGuard)
-        m_deployGuard(ids, review);
+        m_deployGuard(ids, start);
     else
-        review();
+        whenReviewed(m_deploymentService, ids, this, start);
 }
 
 void ChannelCommands::deploy(const ChannelId &id)

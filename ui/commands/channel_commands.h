@@ -5,6 +5,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "ui/core/channel_list.h"
+#include "ui/review/deploy_review.h"
 
 #include <QAction>
 #include <QMenu>
@@ -63,9 +64,9 @@ public:
     /// Sets the open documents, whose edits are saved before their channel is deployed. `documents`
     /// may be null and must otherwise outlive this object.
     void setDocuments(ChannelDocuments *documents) { m_documents = documents; }
-    /// Decides whether and when the channels `ids` are deployed, by calling `deploy`.
+    /// Takes the place of whenReviewed(), to which it may add questions of its own.
     using DeployGuard =
-        std::function<void(const std::vector<ChannelId> &ids, const std::function<void()> &deploy)>;
+        std::function<void(const std::vector<ChannelId> &ids, const ReviewedDeployment &deploy)>;
     /// Sets a function that every deployment goes through after the channels have been saved.
     void setDeployGuard(DeployGuard guard) { m_deployGuard = std::move(guard); }
 

@@ -33,9 +33,10 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         reply_commands.cpp
         request_head.cpp
         sample_chooser.cpp
+        sample_entry.cpp
         sample_list.cpp
+        sample_loader.cpp
         sample_menu.cpp
-        sample_runner.cpp
         sample_set.cpp
         sample_setup.cpp
         sample_status.cpp
@@ -43,4 +44,5 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         script_texts.cpp
         script_workbench.cpp
         stage_view.cpp
+        stored_message_check.cpp
 )

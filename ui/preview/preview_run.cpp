@@ -18,8 +18,8 @@ void excuseGaps(PreviewRun &run)
     if (gap == result.blocked.end())
         return;
 
-    const authoring::SampleVerdict verdict = authoring::sampleVerdict(run.channel, result);
-    const auto first = std::ranges::find(verdict, false, &authoring::SampleProblem::isWarning);
+    const SampleVerdict verdict = authoring::sampleVerdict(run.channel, result);
+    const auto first = std::ranges::find(verdict, false, &SampleProblem::isWarning);
     if (first != verdict.end() && first->position == gap->position)
         run.gap = *gap;
 

@@ -28,14 +28,32 @@ namespace {
 
 std::pair<QString, Token> symbolOfSample(const SampleEntry &entry)
 {
-    if (!entry.result || entry.result->isUnchecked())
+    if (!entry.result)
         return {u"info"_s, Token::Text2};
-    if (entry.result->fails())
+    const SampleResult &result = *entry.result;
+    if (result.fails())
         return {u"error"_s, Token::Error};
-    if (entry.result->warns())
+    if (result.warns() || result.isHarmful())
         return {u"warning"_s, Token::Warning};
-    if (!entry.result->verdict.empty())
+    if (result.isUnchecked())
+        return {u"info"_s, Token::Text2};
+    if (result.effect.different() > 0 && !result.test)
+        return {u"info"_s, Token::Accent};
+    if (!result.verdict.empty())
         return {u"minus"_s, Token::Text2};
+    return {u"check"_s, Token::Good};
+}
+
+std::pair<QString, Token> symbolOfStoredMessages(const EditEffect &effect, int count)
+{
+    if (effect.nowFailing > 0)
+        return {u"error"_s, Token::Error};
+    if (effect.nowFiltered > 0)
+        return {u"warning"_s, Token::Warning};
+    if (effect.different() > 0)
+        return {u"info"_s, Token::Accent};
+    if (effect.same < count)
+        return {u"info"_s, Token::Text2};
     return {u"check"_s, Token::Good};
 }
 
@@ -130,9 +148,10 @@ QLayout *SampleList::makeCommands()
     add(u"sampleBuiltIn"_s, tr("Built-in") + u" ▾"_s, [this, menu = makeBuiltInMenu()] {
         menu->popup(mapToGlobal(findChild<QWidget *>(u"sampleBuiltIn"_s)->geometry().bottomLeft()));
     });
-    add(u"sampleStored"_s, tr("Add from stored messages"), [this] {
-        m_session.samples().addStoredMessages();
-    })->setToolTip(tr("Choose up to 20 of the last 1,000 messages that differ in shape"));
+    add(u"sampleStored"_s, tr("Add from stored messages"),
+        [this] { m_session.samples().addStoredMessages(); })
+        ->setToolTip(
+            tr("Choose about 20 of the last 1,000 messages that differ in shape or destination"));
     add(u"sampleVariations"_s, tr("Try variations"), [this] {
         m_session.samples().tryVariations();
     })->setToolTip(tr("Run the shown HL7 v2 message with each change that the standard allows"));
@@ -183,22 +202,39 @@ QTreeWidgetItem *SampleList::nextRow(const std::optional<SampleEntry> &entry)
     return row;
 }
 
+void SampleList::fillRow(QTreeWidgetItem *row, const QStringList &texts, const QString &symbol,
+                         Token color)
+{
+    for (const Column column : {Name, Origin, Outcome})
+        row->setText(column, texts[column].simplified());
+    for (const Column column : {Name, Outcome})
+        row->setToolTip(column, u"<p>%1</p>"_s.arg(row->text(column).toHtmlEscaped()));
+
+    const bool isPlain = color == Token::Good || color == Token::Accent;
+    row->setIcon(Name, icon(symbol, color));
+    row->setForeground(Outcome, Tokens::of(palette())[isPlain ? Token::Text : color]);
+}
+
+void SampleList::addStoredRow(const ChannelConfig &channel)
+{
+    const int count = m_session.samples().storedCount();
+    const StoredMessageCheck &check = m_session.samples().storedMessages();
+    const auto [symbol, color] = symbolOfStoredMessages(check.effect(), count);
+    m_storedRow = int(m_rows.size());
+    fillRow(nextRow(SampleEntry()),
+            {tr("The %n newest messages", nullptr, count), tr("Stored"),
+             check.resultText(channel, count)},
+            symbol, color);
+}
+
 void SampleList::addRow(const SampleEntry &entry, const ChannelConfig &channel)
 {
     QTreeWidgetItem *row = nextRow(entry);
-    row->setText(Name, entry.name(channel));
-    row->setText(Origin, entry.origin());
-    row->setText(Outcome, entry.resultText(channel).simplified());
-    for (const Column column : {Name, Outcome})
-        row->setToolTip(column, u"<p>%1</p>"_s.arg(row->text(column).toHtmlEscaped()));
+    const auto [symbol, color] = symbolOfSample(entry);
+    fillRow(row, {entry.name(channel), entry.origin(), entry.resultText(channel)}, symbol,
+            entry.isCurrent ? color : Token::Text2);
     row->setIcon(Remove, entry.isRemovable() ? icon(u"close"_s, Token::Text2) : QIcon());
     row->setToolTip(Remove, entry.isRemovable() ? tr("Remove from the samples (Del)") : QString());
-
-    auto [symbol, color] = symbolOfSample(entry);
-    if (!entry.isCurrent)
-        color = Token::Text2;
-    row->setIcon(Name, icon(symbol, color));
-    row->setForeground(Outcome, Tokens::of(palette())[color == Token::Good ? Token::Text : color]);
     if (m_table->selectedItems().isEmpty() && entry.sample.isSameAs(m_session.sample()))
         m_table->setCurrentItem(row);
 }
@@ -207,14 +243,19 @@ void SampleList::refresh()
 {
     const SampleSet &set = m_session.samples();
     const ChannelConfig edited = channel();
+    const bool hasStoredRow = set.storedCount() > 0;
     const auto firstHeading = std::ranges::find_if(m_rows, [](const auto &row) { return !row; });
-    if (firstHeading - m_rows.begin() != std::ssize(set.entries()))
+    if (firstHeading - m_rows.begin() != std::ssize(set.entries()) + (hasStoredRow ? 1 : 0)
+        || hasStoredRow != (m_storedRow >= 0))
         m_table->clear(); // The selection would move to another sample.
 
     const size_t rowsBefore = m_rows.size();
     m_rows.clear();
     for (const SampleEntry &entry : set.entries())
         addRow(entry, edited);
+    m_storedRow = -1;
+    if (hasStoredRow)
+        addStoredRow(edited);
     if (const std::optional<SampleSet::Variations> &variations = set.variations()) {
         const bool isDone = variations->tally && variations->done == variations->all.size();
         const QString state = isDone
@@ -273,7 +314,10 @@ void SampleList::activate(int row, Column column)
         return;
     }
     close();
-    m_session.samples().show(entry);
+    if (row == m_storedRow)
+        m_session.samples().showStoredMessages();
+    else
+        m_session.samples().show(entry);
 }
 
 void SampleList::chooseFiles()

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/preview/sample_runner.h"
+#include "ui/preview/sample_entry.h"
+#include "ui/theme/icons.h"
 
 #include <QFrame>
 
@@ -39,6 +40,9 @@ private:
     ChannelConfig channel() const;
     void refresh();
     QTreeWidgetItem *nextRow(const std::optional<SampleEntry> &entry);
+    void fillRow(QTreeWidgetItem *row, const QStringList &texts, const QString &symbol,
+                 Token color);
+    void addStoredRow(const ChannelConfig &channel);
     void addRow(const SampleEntry &entry, const ChannelConfig &channel);
     void place();
     void activate(int row, Column column);
@@ -51,6 +55,7 @@ private:
     QTreeWidget *m_table;
     QLabel *m_notice;
     std::vector<std::optional<SampleEntry>> m_rows; ///< Unset for a heading.
+    int m_storedRow = -1; ///< That of the stored messages, whose entry is empty.
 };
 
 } // namespace millrace::ui

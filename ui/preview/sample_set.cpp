@@ -3,11 +3,16 @@
 
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/channel_code.h"
 #include "ui/core/script_target.h"
+#include "ui/document/channel_document.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/problems/problem_list.h"
+#include "ui/viewer/patient_mask.h"
 
 #include <QCryptographicHash>
+#include <QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -15,14 +20,21 @@ namespace {
 
 NavigationTarget placeOfSampleProblem(const PreviewSetup &setup, const SampleEntry &entry)
 {
-    if (!entry.result || !(entry.result->fails() || entry.result->warns()))
+    if (!entry.result)
         return {};
-    if (!entry.result->target.isNull())
-        return entry.result->target;
-
+    const SampleResult &result = *entry.result;
     const ChannelConfig &channel = setup.channel;
-    const authoring::SampleProblem &problem = entry.result->verdict.front();
-    if (problem.kind == authoring::SampleProblem::Kind::Difference)
+    if (result.problem && result.fails())
+        return ProblemList::targetFor(channel.id, *result.problem);
+
+    const SampleProblem *shown = result.newFilter();
+    if (result.fails() || (!shown && result.warns()))
+        shown = result.mainProblem();
+    if (!shown)
+        return {};
+
+    const SampleProblem &problem = *shown;
+    if (problem.kind == SampleProblem::Kind::Difference && entry.sample.test)
         return {PageId::Tests, channel.id,
                 TestsPlace{TestsPlace::View::Saved, entry.sample.test->folder}};
 
@@ -44,19 +56,119 @@ PreviewSetup setupForSamples(const PreviewSession &session)
     return setup;
 }
 
+PreviewSetup savedSetupForSamples(const PreviewSession &session)
+{
+    const Previews::Services &services = session.previews().services();
+    PreviewSetup setup = setupForSamples(session);
+    if (const Result<ChannelConfig> saved = services.channels.channelConfig(session.channelId()))
+        setup.channel = *saved;
+    setup.libraries = services.configuration.codeTemplateLibraries();
+    setup.globalScripts = services.configuration.globalScripts();
+    return setup;
+}
+
+ChannelSnapshot snapshotOfSession(const PreviewSession &session)
+{
+    const std::vector<ChannelSnapshot> all = session.previews().services().channels.snapshots();
+    const auto found = std::ranges::find(all, session.channelId(), &ChannelSnapshot::id);
+    return found == all.end() ? ChannelSnapshot() : *found;
+}
+
+Timestamp dateOfDeployment(const ChannelSnapshot &channel)
+{
+    return channel.deployedRevision > 0 ? channel.deployedDate : 0;
+}
+
+// The notification about a changed test can arrive after the test itself.
+bool isSameSampleVersion(const PreviewSample &a, const PreviewSample &b)
+{
+    const auto partsOf = [](const ChannelTest &test) {
+        return std::tie(test.expected, test.ignored, test.maps, test.replies, test.calls,
+                        test.clock, test.damage);
+    };
+    return a.isSameAs(b) && a.content == b.content
+        && (!a.test || partsOf(*a.test) == partsOf(*b.test));
+}
+
+bool needsSampleRun(const SampleEntry &entry)
+{
+    return !entry.isCurrent && entry.loadError.isEmpty();
+}
+
+SampleInput sampleInputOf(const ChannelConfig &channel, const PreviewSample &sample,
+                          const RawMessage &message)
+{
+    if (sample.test && !sample.isVariation)
+        return {SampleInput::Kind::Test, sample.test};
+
+    SampleInput input{SampleInput::Kind::Message, sample.test, message};
+    for (const ConnectorConfig &destination : channel.destinations)
+        input.replies[destination.metaDataId] = simulatedReply(
+            resolvedReply({}, destination, sample));
+    return input;
+}
+
+// Makes both versions pass `input`, the template of `destination`, through their source.
+void skipSourceOfRequest(SampleRequest &request, PreviewInput &input, MetaDataId destination)
+{
+    if (request.baseline && request.baseline->channel.connector(destination))
+        request.baseline = previewRequest(*request.baseline, input, destination).setup;
+    else
+        request.baseline.reset();
+
+    const PreviewRequest skipping = previewRequest(request.setup, input, destination);
+    request.setup = skipping.setup;
+    input.message = skipping.inputs.front();
+}
+
+std::vector<SampleResult> withPatientMasks(const std::vector<SampleOutcome> &outcomes)
+{
+    std::vector<SampleResult> results;
+    for (const SampleOutcome &outcome : outcomes) {
+        results.push_back({outcome, std::make_shared<const PatientMask>(outcome.quoted)});
+        results.back().quoted = {};
+    }
+    return results;
+}
+
 } // namespace
 
-SampleSet::SampleSet(PreviewSession &session) : m_session(session), m_runner(session.previews())
+SampleSet::SampleSet(PreviewSession &session)
+    : m_session(session), m_loader(session.previews()),
+      m_stored(session.previews().services().tests)
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &SampleSet::proceed);
     connect(&session, &PreviewSession::stateChanged, this, &SampleSet::schedule);
     connect(&session.previews(), &Previews::optionsChanged, this, &SampleSet::reload);
+    connect(&m_stored, &StoredMessageCheck::changed, this, &SampleSet::changed);
+
     // That is also how changed tests are announced.
-    connect(&session.previews().services().configuration, &ConfigurationService::workspaceChanged,
-            this, &SampleSet::reload);
-    connect(&session.previews().services().channels, &ChannelService::channelListChanged, this,
-            &SampleSet::invalidate);
+    const Previews::Services &services = session.previews().services();
+    connect(&services.configuration, &ConfigurationService::workspaceChanged, this, [this] {
+        discardResults();
+        reload();
+    });
+    connect(&services.channels, &ChannelService::channelListChanged, this, [this] {
+        if (m_views > 0)
+            followCode();
+        reload();
+    });
+    connect(&services.channels, &ChannelService::channelsChanged, this,
+            [this](const std::vector<ChannelSnapshot> &channels) {
+                const auto own = std::ranges::find(channels, m_session.channelId(),
+                                                   &ChannelSnapshot::id);
+                if (own == channels.end() || dateOfDeployment(*own) == m_deployedDate)
+                    return;
+                m_deployedDate = dateOfDeployment(*own);
+                discardResults();
+                reload();
+            });
+}
+
+SampleSet::~SampleSet()
+{
+    m_running.cancel();
 }
 
 void SampleSet::addView()
@@ -84,12 +196,65 @@ void SampleSet::setListed(bool isListed)
 
 void SampleSet::invalidate()
 {
+    if (m_deployments > 0)
+        return; // Edits do not change the version that is about to be deployed.
+    discardResults();
+    schedule();
+    Q_EMIT changed();
+}
+
+void SampleSet::discardResults()
+{
     for (SampleEntry &entry : m_entries)
         entry.isCurrent = false;
     if (m_variations)
         m_variations = Variations{m_variations->original};
+    m_deploymentResult.reset();
+    m_stored.reset();
+}
+
+// Compares instead of relying on notifications, which may still be on their way.
+void SampleSet::followCode()
+{
+    PreviewSetup setup = m_deployments > 0 ? m_toDeploy : setupForSamples(m_session);
+    if (!hasSameCode(setup, m_setup) || setup.replies != m_setup.replies
+        || setup.calls != m_setup.calls)
+        discardResults();
+    m_setup = std::move(setup);
+}
+
+void SampleSet::beginDeployment()
+{
+    ++m_deployments;
+    m_toDeploy = savedSetupForSamples(m_session);
+    followCode();
+
+    const auto isUnanswered = [](const std::optional<SampleResult> &result) {
+        return result && result->isUnanswered;
+    };
+    if (!m_stored.error().isEmpty() || isUnanswered(m_deploymentResult)
+        || std::ranges::any_of(m_entries, isUnanswered, &SampleEntry::result))
+        discardResults();
+    reload();
+}
+
+void SampleSet::endDeployment()
+{
+    --m_deployments;
+    followCode();
+    if (m_stored.state() == StoredMessageCheck::State::Running)
+        m_stored.reset();
     schedule();
     Q_EMIT changed();
+}
+
+bool SampleSet::isComplete() const
+{
+    using State = StoredMessageCheck::State;
+    const bool hasStoredResult = storedCount() == 0 || m_stored.state() == State::Done
+        || m_stored.state() == State::Unchanged;
+    return m_isLoaded && m_deploymentResult && hasStoredResult
+        && std::ranges::none_of(m_entries, needsSampleRun);
 }
 
 void SampleSet::reload()
@@ -133,54 +298,155 @@ SampleEntry SampleSet::shownEntry() const
 
 void SampleSet::schedule()
 {
-    m_runner.cancel();
-    if (m_views > 0)
-        m_timer.start(m_isListed ? 0 : PreviewSession::typingPause);
+    m_loader.cancel();
+    m_latest.discard();
+    std::exchange(m_running, {}).cancel();
+
+    if (m_deployments > 0 || (m_views > 0 && m_isListed))
+        m_timer.start(0);
+    else if (m_views > 0)
+        m_timer.start(PreviewSession::typingPause);
     else
         m_timer.stop();
 }
 
 void SampleSet::proceed()
 {
-    const Previews &previews = m_session.previews();
-    const bool mustWait = m_session.isBusy();
-    if (!m_isLoaded && (!mustWait || m_isListed)) {
-        m_runner.load(m_session.channelId(), m_entries,
-                      [this](const std::vector<SampleEntry> &entries, const QString &error) {
-                          m_loadError = error;
-                          take(entries);
-                      });
+    const bool isDeploying = m_deployments > 0;
+    const bool mustWait = m_session.isBusy() && !isDeploying;
+    if (!m_isLoaded && (!mustWait || m_isListed))
+        return load();
+
+    const bool isAwaited = m_isListed || isDeploying;
+    const bool followsEdits = m_session.previews().isOn(Previews::Option::AutoRun)
+        || m_session.isFresh();
+    if (mustWait || !(isAwaited || followsEdits) || (!isDeploying && m_session.needsConsent()))
         return;
-    }
+    followCode();
 
     // A set of only the shown sample has nothing to add to the preview.
     const bool hasOthers = !std::ranges::all_of(m_entries, &SampleEntry::isTemporary);
-    const bool followsEdits = previews.isOn(Previews::Option::AutoRun) || m_session.isFresh();
-    if (mustWait || !(m_isListed || (hasOthers && followsEdits)) || m_session.needsConsent())
+    const bool isOutdated = !m_deploymentResult || std::ranges::any_of(m_entries, needsSampleRun);
+    if (isOutdated && (isAwaited || hasOthers))
+        return runEntries();
+    runVariations();
+    checkStoredMessages();
+}
+
+void SampleSet::load()
+{
+    const ChannelId id = m_session.channelId();
+    const Timestamp date = dateOfDeployment(snapshotOfSession(m_session));
+    const auto use = [this, date](const Result<PreviewSetup> &deployed,
+                                  const LoadedSamples &loaded) {
+        // New messages may also have changed the global maps, of which the samples get a copy.
+        if (date != m_deployedDate || loaded.latestMessages != m_latestMessages
+            || (date > 0 && deployed) != m_deployed.has_value())
+            discardResults();
+        m_deployedDate = date;
+        m_deployed = date > 0 && deployed ? std::optional(*deployed) : std::nullopt;
+        m_latestMessages = loaded.latestMessages;
+        m_loadError = date > 0 && !deployed ? deployed.error().message : loaded.error;
+        take(loaded.entries);
+    };
+    whenReady(this, m_session.previews().services().tests.deployedSetup(id),
+              m_latest.current().guard([this, id, use](const Result<PreviewSetup> &deployed) {
+                  m_loader.load(id, m_entries, std::bind_front(use, deployed));
+              }));
+}
+
+void SampleSet::runEntries()
+{
+    SampleRequest request{m_setup, {SampleInput()}, m_deployed};
+    std::vector<size_t> rows;
+    qsizetype bytes = 0;
+    for (size_t row = 0; row < m_entries.size() && bytes < SampleRequest::advisedBytes; ++row) {
+        if (!needsSampleRun(m_entries[row]))
+            continue;
+        const PreviewSample sample = m_entries[row].isTemporary ? shownEntry().sample
+                                                                : m_entries[row].sample;
+        std::optional<PreviewInput> input = previewInput(m_setup.channel, sample, sample.connector);
+
+        // Such a sample is the last row, and needs a request of its own.
+        if (input && input->skipsSource) {
+            if (!rows.empty() || !m_deploymentResult)
+                break;
+            skipSourceOfRequest(request, *input, sample.connector);
+        }
+        rows.push_back(row);
+        request.samples.push_back(input ? sampleInputOf(m_setup.channel, sample, input->message)
+                                        : SampleInput());
+        bytes += input ? input->message.content.size() : 0;
+    }
+
+    run(request, [this, rows](const Results &results) {
+        if (!m_deploymentResult)
+            m_deploymentResult = results.front();
+        for (size_t at = 0; at < rows.size(); ++at) {
+            m_entries[rows[at]].result = results[at + 1];
+            m_entries[rows[at]].isCurrent = true;
+        }
+    });
+}
+
+void SampleSet::run(const SampleRequest &request, const std::function<void(const Results &)> &done)
+{
+    const auto finish = m_latest.current().guard([this, done](const Results &results) {
+        done(results);
+        m_timer.start(0);
+        Q_EMIT changed();
+    });
+    const auto receive = [this, finish, count = request.samples.size()](
+                             const Result<std::vector<SampleOutcome>> &outcomes) {
+        if (outcomes)
+            return whenReady(this, QtConcurrent::run(withPatientMasks, *outcomes), finish);
+        SampleResult unanswered;
+        unanswered.verdict.push_back({SampleProblem::Kind::Blocked, {}, outcomes.error().message});
+        unanswered.isUnanswered = true;
+        finish(Results(count, unanswered));
+    };
+
+    m_running = m_session.previews().services().tests.runSamples(request);
+    whenReady(this, m_running, m_latest.current().guard(receive));
+}
+
+void SampleSet::checkStoredMessages()
+{
+    using State = StoredMessageCheck::State;
+    if (storedCount() == 0 || m_stored.state() == State::Running || m_stored.state() == State::Done)
         return;
 
-    const auto next = std::ranges::find_if(m_entries, [](const SampleEntry &entry) {
-        return !entry.isCurrent && entry.loadError.isEmpty();
-    });
-    if (next == m_entries.end())
-        return runNextVariation();
-    m_runner.run(setupForSamples(m_session), next->isTemporary ? shownEntry().sample : next->sample,
-                 [this, next](const SampleResult &result) {
-                     next->result = result;
-                     next->isCurrent = true;
-                     m_timer.start(0);
-                     Q_EMIT changed();
-                 });
+    // A document that has just been saved can differ from the stored one in its revision.
+    const std::shared_ptr<ChannelDocument> document = m_session.previews().document(
+        m_session.channelId());
+    PreviewSetup saved = savedSetupForSamples(m_session);
+    saved.channel = m_setup.channel;
+    const bool isUnsaved = (document && document->isModified()) || !hasSameCode(saved, m_setup);
+
+    if (isUnsaved && m_deployments == 0)
+        m_stored.reset(State::Unsaved);
+    else if (!snapshotOfSession(m_session).isChangedSinceDeployed())
+        m_stored.reset(State::Unchanged);
+    else
+        m_stored.start(m_setup);
+    Q_EMIT changed();
 }
 
 void SampleSet::take(std::vector<SampleEntry> entries)
 {
     const SampleEntry shown = shownEntry();
-    const bool isInSet = std::ranges::any_of(
+    const auto listed = std::ranges::find_if(
         entries, [&](const SampleEntry &entry) { return entry.sample.isSameAs(shown.sample); });
-    const bool wasInSet = std::ranges::any_of(m_entries, [&](const SampleEntry &entry) {
-        return entry.kept && entry.sample.isSameAs(shown.sample);
-    });
+    const bool isInSet = listed != entries.end();
+    if (isInSet && shown.sample.test && !isSameSampleVersion(listed->sample, shown.sample)) {
+        m_variations.reset();
+        return m_session.setSample(listed->sample);
+    }
+
+    const bool wasInSet = shown.sample.test
+        || std::ranges::any_of(m_entries, [&](const SampleEntry &entry) {
+                              return entry.kept && entry.sample.isSameAs(shown.sample);
+                          });
     if (wasInSet && !isInSet && m_loadError.isEmpty()) { // For example, it has been pruned.
         const auto other = std::ranges::find(entries, QString(), &SampleEntry::loadError);
         m_variations.reset();
@@ -196,8 +462,7 @@ void SampleSet::take(std::vector<SampleEntry> entries)
 
     for (SampleEntry &entry : entries) {
         for (const SampleEntry &earlier : m_entries) {
-            if (entry.loadError.isEmpty() && earlier.sample.isSameAs(entry.sample)
-                && earlier.sample.content == entry.sample.content) {
+            if (entry.loadError.isEmpty() && isSameSampleVersion(earlier.sample, entry.sample)) {
                 entry.result = earlier.result;
                 entry.isCurrent = earlier.isCurrent;
             }
@@ -221,13 +486,12 @@ void SampleSet::tryVariations()
     setNotice({});
 }
 
-void SampleSet::runNextVariation()
+void SampleSet::runVariations()
 {
     if (!m_isListed || !m_variations)
         return;
-    const PreviewSetup setup = setupForSamples(m_session);
     const PreviewSample &original = m_variations->original;
-    const std::optional<PreviewInput> input = previewInput(setup.channel, original,
+    const std::optional<PreviewInput> input = previewInput(m_setup.channel, original,
                                                            original.connector);
     if (!m_variations->tally && input && !input->skipsSource)
         m_variations->all = authoring::hl7Variations(input->message.content);
@@ -238,30 +502,43 @@ void SampleSet::runNextVariation()
     if (m_variations->done == m_variations->all.size())
         return;
 
+    std::vector<PreviewSample> samples;
+    SampleRequest request{m_setup};
+    const auto add = [&](const authoring::Hl7Variation &variation) {
+        samples.push_back({.kind = PreviewSample::Kind::Content,
+                           .name = authoring::traitText(variation.change),
+                           .content = variation.appliedTo(input->message.content),
+                           .message = original.message,
+                           .test = original.test,
+                           .isVariation = true,
+                           .sourceMap = input->message.sourceMap});
+        const auto varied = previewInput(m_setup.channel, samples.back(), sourceMetaDataId);
+        request.samples.push_back(sampleInputOf(m_setup.channel, samples.back(), varied->message));
+    };
+
     // The first run is that of the unchanged message, in the same surroundings.
-    const authoring::Hl7Variation variation = m_variations->tally
-        ? m_variations->all[m_variations->done]
-        : authoring::Hl7Variation();
-    const PreviewSample sample{.kind = PreviewSample::Kind::Content,
-                               .name = authoring::traitText(variation.change),
-                               .content = variation.appliedTo(input->message.content),
-                               .message = original.message,
-                               .test = original.test,
-                               .isVariation = true,
-                               .sourceMap = input->message.sourceMap};
-    m_runner.run(setup, sample, [this, variation, sample](const SampleResult &result) {
-        if (!m_variations->tally) {
-            m_variations->tally.emplace(result.verdict, result.levels);
-        } else {
-            ++m_variations->done;
-            for (const authoring::SampleProblem &problem :
-                 m_variations->tally->add(variation, result.verdict))
-                m_variations->problems.push_back({.sample = sample,
-                                                  .result = SampleResult{{problem}, result.mask},
-                                                  .isCurrent = true});
+    if (!m_variations->tally)
+        add({});
+    const auto count = size_t(1 + SampleRequest::advisedBytes / input->message.content.size());
+    for (size_t at = m_variations->done; at < m_variations->all.size() && samples.size() < count;
+         ++at)
+        add(m_variations->all[at]);
+
+    run(request, [this, samples](const Results &results) {
+        for (size_t at = 0; at < results.size(); ++at) {
+            SampleResult result = results[at];
+            if (!m_variations->tally) {
+                m_variations->tally.emplace(result.verdict, result.levels);
+                continue;
+            }
+            const authoring::Hl7Variation &variation = m_variations->all[m_variations->done++];
+            for (const SampleProblem &problem :
+                 m_variations->tally->add(variation, result.verdict)) {
+                result.verdict = {problem};
+                m_variations->problems.push_back(
+                    {.sample = samples[at], .result = result, .isCurrent = true});
+            }
         }
-        m_timer.start(0);
-        Q_EMIT changed();
     });
 }
 
@@ -372,6 +649,12 @@ void SampleSet::show(const SampleEntry &entry)
         return;
     previews.setCurrentChannel(m_session.channelId());
     Q_EMIT previews.navigationRequested(target);
+}
+
+void SampleSet::showStoredMessages()
+{
+    Q_EMIT m_session.previews().navigationRequested(
+        {PageId::Tests, m_session.channelId(), TestsPlace{TestsPlace::View::HistoryCheck}});
 }
 
 } // namespace millrace::ui

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/preview/sample_runner.h"
+#include "ui/preview/sample_loader.h"
+#include "ui/preview/stored_message_check.h"
 
 #include <QTimer>
 
@@ -9,10 +10,10 @@ namespace millrace::ui {
 
 class PreviewSession;
 
-/// All samples of a channel, with what the edited channel makes of each, and the variations of one
-/// of them. See docs/reference/preview.md.
+/// All samples of a channel, with what the edit changes for each and for the stored messages, and
+/// the variations of one of them. See docs/reference/preview.md.
 ///
-/// While a view is shown, the samples run one after another whenever the session is idle, so they
+/// While a view is shown, the samples run whenever the session is idle, so they
 /// never delay the shown one. They run only if the session needs no consent, and never with side
 /// effects. What goes wrong in changing the set becomes its notice(). UI thread only.
 class SampleSet : public QObject
@@ -32,6 +33,7 @@ public:
 
     /// `session` must outlive the set.
     explicit SampleSet(PreviewSession &session);
+    ~SampleSet() override;
 
     /// Each call must be paired with a call of removeView().
     void addView();
@@ -43,9 +45,24 @@ public:
     void invalidate();
     /// Reports that the samples may have changed, but not the code.
     void reload();
-    /// Interrupts the sample that is running, and goes on after a pause if the session is idle
+    /// Interrupts the samples that are running, and goes on after a pause if the session is idle
     /// then.
     void schedule();
+
+    /// Makes the list that of the version which is saved now, and completes it even without a view.
+    /// The user must have reviewed that version. Each call must be paired with endDeployment().
+    void beginDeployment();
+    void endDeployment();
+    /// Returns whether every row has its current result.
+    bool isComplete() const;
+    /// Returns the result of compiling the channel and running its deploy scripts, if it is
+    /// current.
+    const std::optional<SampleResult> &deploymentResult() const { return m_deploymentResult; }
+    const StoredMessageCheck &storedMessages() const { return m_stored; }
+    /// Returns the number of messages for storedMessages(), or 0 if the channel is not deployed.
+    int storedCount() const { return m_deployed ? int(m_latestMessages.size()) : 0; }
+    /// Returns why some samples are missing, if any are.
+    const QString &loadError() const { return m_loadError; }
 
     const std::vector<SampleEntry> &entries() const { return m_entries; }
     const std::optional<Variations> &variations() const { return m_variations; }
@@ -68,25 +85,48 @@ public:
     void tryVariations();
     /// Makes `entry` the shown sample, and opens the place of its problem, if it has one.
     void show(const SampleEntry &entry);
+    /// Opens the check against history, and starts it.
+    void showStoredMessages();
 
 Q_SIGNALS:
     void changed();
 
 private:
+    using Results = std::vector<SampleResult>;
+
     void keep(KeptSample sample);
     void setNotice(const QString &text);
     void proceed();
+    void load();
     void take(std::vector<SampleEntry> entries);
-    void runNextVariation();
+    void discardResults();
+    void followCode();
+    void runEntries();
+    void checkStoredMessages();
+    void runVariations();
+    void run(const SampleRequest &request, const std::function<void(const Results &)> &done);
 
     PreviewSession &m_session;
-    SampleRunner m_runner;
+    SampleLoader m_loader;
+    StoredMessageCheck m_stored;
+    QFuture<Result<std::vector<SampleOutcome>>> m_running;
+    LatestRequest m_latest;
     QTimer m_timer{this};
     int m_views = 0;
     bool m_isListed = false;
     bool m_isLoaded = false;
     std::vector<SampleEntry> m_entries;
     std::optional<Variations> m_variations;
+    std::optional<SampleResult> m_deploymentResult;
+
+    // What the current results are about.
+    PreviewSetup m_setup;
+    std::optional<PreviewSetup> m_deployed;
+    Timestamp m_deployedDate = 0;
+    std::vector<MessageId> m_latestMessages;
+
+    int m_deployments = 0;
+    PreviewSetup m_toDeploy; ///< Replaces the edited version while there are deployments.
     QString m_notice;
     QString m_loadError;
 };

@@ -38,26 +38,44 @@ void SampleStatus::refresh()
     const std::vector<SampleEntry> &entries = m_session.samples().entries();
     const int total = int(entries.size());
     int failing = 0;
+    int filtered = 0;
     int warning = 0;
-    int unchecked = 0;
+    int changed = 0;
+    int checked = 0;
     bool isOutdated = false;
     for (const SampleEntry &entry : entries) {
-        failing += entry.result && entry.result->fails();
-        warning += entry.result && entry.result->warns();
-        unchecked += !entry.result || entry.result->isUnchecked();
-        isOutdated |= entry.result && !entry.isCurrent;
+        if (!entry.result)
+            continue;
+        failing += entry.result->fails();
+        filtered += entry.result->isHarmful() && entry.result->effect.nowFiltered > 0;
+        warning += entry.result->warns();
+        changed += entry.result->effect.different() > 0;
+        checked += !entry.result->isUnchecked();
+        isOutdated |= !entry.isCurrent;
     }
 
-    QString text = tr("%1 of %2 ran").arg(total - unchecked).arg(total);
-    Token color = unchecked > 0 ? Token::Text2 : Token::Good;
+    const EditEffect &stored = m_session.samples().storedMessages().effect();
+    QString text = tr("%1 of %2 ran").arg(checked).arg(total);
+    Token color = checked < total ? Token::Text2 : Token::Good;
     if (failing > 0) {
         text = tr("%n of %1 fail", nullptr, failing).arg(total);
-        if (warning > 0)
+        if (filtered > 0)
+            text += u", "_s + tr("%1 now filtered").arg(filtered);
+        else if (warning > 0)
             text += u", "_s + tr("%n warn", nullptr, warning);
         color = Token::Error;
+    } else if (stored.nowFailing > 0) {
+        text = tr("%1 now failing").arg(stored.nowFailing);
+        color = Token::Error;
+    } else if (filtered > 0 || stored.nowFiltered > 0) {
+        text = tr("%1 now filtered").arg(stored.nowFiltered > 0 ? stored.nowFiltered : filtered);
+        color = Token::Warning;
     } else if (warning > 0) {
         text = tr("%n of %1 warn", nullptr, warning).arg(total);
         color = Token::Warning;
+    } else if (changed > 0 || stored.different() > 0) {
+        text = tr("%1 changed").arg(stored.different() > 0 ? stored.different() : changed);
+        color = Token::Text;
     }
 
     // The last result stays, in gray, so that the header does not move with each key.
@@ -66,7 +84,8 @@ void SampleStatus::refresh()
     m_button->setPalette(colors);
     m_button->setText(text);
     m_button->setAccessibleName(tr("Samples: %1").arg(text));
-    m_button->setVisible(!std::ranges::all_of(entries, &SampleEntry::isTemporary));
+    m_button->setVisible(stored.different() > 0
+                         || !std::ranges::all_of(entries, &SampleEntry::isTemporary));
 }
 
 } // namespace millrace::ui

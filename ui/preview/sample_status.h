@@ -10,7 +10,8 @@ namespace millrace::ui {
 class PreviewSession;
 
 /// A button that sums up the SampleSet of a channel, as in "1 of 6 fails, 1 warns", and opens its
-/// list. It takes no room while the shown sample is the only one. UI thread only.
+/// list. It is hidden while the shown sample is the only one and no stored message changes. UI
+/// thread only.
 class SampleStatus : public QWidget
 {
     Q_OBJECT

@@ -189,30 +189,47 @@ private:
     }
 };
 
-// The files can change while the dialog is open, so what the user has accepted is checked again.
+struct ReviewSteps
+{
+    CheckAfterReview check;
+    ReviewedDeployment deploy;
+    bool isChecked = false;
+};
+
+// The files can change while the dialog is open or the check runs, so what the user has accepted is
+// compared again after each.
 void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<ChannelId> &ids,
-                          QObject *context, const ReviewedDeployment &deploy,
+                          const QPointer<QObject> &context, const ReviewSteps &steps,
                           const DeploymentReview &accepted, const QPointer<QWidget> &window)
 {
+    if (!context)
+        return;
     whenReady(context, deployment.review(ids), [=, &deployment](const Review &review) {
-        if (review
+        const bool isAccepted = review
             && (review->isEmpty()
                 || (review->fileDifferences == accepted.fileDifferences
                     && review->changes == accepted.changes
                     && review->lostRoutes == accepted.lostRoutes
-                    && review->endangeredQueues == accepted.endangeredQueues))) {
-            deploy(review->endangeredQueues);
-            return;
+                    && review->endangeredQueues == accepted.endangeredQueues));
+        if (isAccepted && (!steps.check || steps.isChecked))
+            return steps.deploy(review->endangeredQueues);
+        if (isAccepted) {
+            return steps.check([=, &deployment] {
+                reviewUnlessAccepted(deployment, ids, context, {steps.check, steps.deploy, true},
+                                     *review, window);
+            });
         }
+
         // The active window may still be the previous dialog, which is about to be deleted.
         const QPointer<QWidget> parent = window ? window.data() : QApplication::activeWindow();
         auto *dialog = new DeployReviewDialog(review, parent);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setModal(true);
         QObject::connect(dialog, &QDialog::accepted, context, [=, &deployment] {
-            reviewUnlessAccepted(deployment, ids, context, deploy, *review, parent);
+            reviewUnlessAccepted(deployment, ids, context, {steps.check, steps.deploy}, *review,
+                                 parent);
         });
-        QObject::connect(context, &QObject::destroyed, dialog, &QObject::deleteLater);
+        QObject::connect(context.data(), &QObject::destroyed, dialog, &QObject::deleteLater);
         dialog->show();
     });
 }
@@ -220,9 +237,9 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
 } // namespace
 
 void whenReviewed(DeploymentService &deployment, const std::vector<ChannelId> &ids,
-                  QObject *context, const ReviewedDeployment &deploy)
+                  QObject *context, const ReviewedDeployment &deploy, const CheckAfterReview &check)
 {
-    reviewUnlessAccepted(deployment, ids, context, deploy, {}, {});
+    reviewUnlessAccepted(deployment, ids, context, {check, deploy}, {}, {});
 }
 
 } // namespace millrace::ui

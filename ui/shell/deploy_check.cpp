@@ -4,7 +4,6 @@
 #include "engine/base/when_ready.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
-#include "ui/problems/problem_list.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
@@ -15,7 +14,24 @@ namespace millrace::ui {
 
 namespace {
 
-// Looks for the first new failure of each channel, then deploys or asks. It deletes itself once
+// The user can save or stop a channel while it is being checked, or while the question is open.
+// Returns a function that says whether nothing like that has happened.
+std::function<bool()> watchSituation(Previews &previews, const std::vector<ChannelId> &ids)
+{
+    const auto situation = [services = previews.services(), ids] {
+        std::map<ChannelId, std::tuple<int, ChannelState, Timestamp>> channels;
+        for (const ChannelSnapshot &channel : services.channels.snapshots()) {
+            if (std::ranges::count(ids, channel.id) > 0)
+                channels[channel.id] = {channel.revision, channel.state, channel.deployedDate};
+        }
+        const ChannelScripts global = services.configuration.globalScripts();
+        return std::tuple(channels, services.configuration.codeTemplateLibraries(), global.deploy,
+                          global.preprocessing, global.postprocessing);
+    };
+    return [situation, checked = situation()] { return situation() == checked; };
+}
+
+// Reads the list of samples of each channel, then deploys or asks. It deletes itself once
 // that is settled.
 class DeployCheck : public QObject
 {
@@ -25,13 +41,14 @@ public:
     DeployCheck(Previews &previews, MessageBar *bar, std::vector<ChannelId> ids,
                 std::vector<ChannelId> replaced, std::function<void()> deploy)
         : QObject(&previews), m_previews(previews), m_bar(bar), m_ids(std::move(ids)),
-          m_remaining(std::move(replaced)), m_deploy(std::move(deploy)), m_runner(previews)
+          m_remaining(std::move(replaced)), m_isUnchanged(watchSituation(previews, m_ids)),
+          m_deploy(unlessChanged(std::move(deploy)))
     {
         m_patience.setSingleShot(true);
-        m_patience.start(std::chrono::seconds(2));
+        m_patience.start(std::chrono::milliseconds(1200));
         connect(&m_patience, &QTimer::timeout, this, [this] {
-            present(MessageBar::Kind::Info, tr("Trying the samples before deploying…"), {},
-                    {{tr("Deploy now"), answer(m_deploy)}, {tr("Cancel"), answer({})}});
+            present(MessageBar::Kind::Info, progressText(), {},
+                    {{tr("Skip"), answer(m_deploy)}, {tr("Cancel"), answer({})}});
         });
         connect(bar, &MessageBar::dismissed, this, [this] {
             if (!m_shownText.isEmpty())
@@ -48,7 +65,7 @@ public:
     void end()
     {
         m_hasEnded = true;
-        m_runner.cancel();
+        releaseList();
         m_patience.stop();
         if (!m_shownText.isEmpty() && m_bar->text() == std::exchange(m_shownText, {}))
             m_bar->dismiss();
@@ -57,109 +74,169 @@ public:
 
     void checkNextChannel()
     {
+        releaseList();
         if (m_remaining.empty())
             return conclude();
-        const ChannelId id = m_remaining.front();
+        const Result<ChannelConfig> saved = m_previews.services().channels.channelConfig(
+            m_remaining.front());
         m_remaining.erase(m_remaining.begin());
-        whenReady(this, m_previews.services().tests.deployedSetup(id),
-                  [this, id](const Result<PreviewSetup> &deployed) {
-                      if (m_hasEnded)
-                          return;
-                      // The deployment itself reports a channel that cannot be read.
-                      const Result<ChannelConfig> saved =
-                          m_previews.services().channels.channelConfig(id);
-                      PreviewSession &session = m_previews.session(id);
-                      if (!saved || session.needsConsent())
-                          return checkNextChannel();
+        if (!saved) // The deployment itself reports that.
+            return checkNextChannel();
 
-                      m_saved = {*saved};
-                      if (!deployed)
-                          return giveUp(deployed.error().message);
-                      m_deployed = *deployed;
-                      m_saved.replies = m_deployed.replies = session.usualReplies();
-                      m_saved.calls = m_deployed.calls = session.unsavedCalls();
-                      checkSyntax(session);
+        m_channel = *saved;
+        whenReady(this, m_previews.services().channels.checkChannel(m_channel),
+                  [this](const std::vector<ChannelProblem> &problems) {
+                      if (!m_hasEnded)
+                          awaitList(problems);
                   });
     }
 
 private:
-    void giveUp(const QString &reason)
+    enum class Harm { None, Filtered, Failure };
+
+    std::function<void()> unlessChanged(std::function<void()> deploy) const
     {
-        m_failures << tr("%1 could not be checked: %2").arg(m_saved.channel.name, reason);
-        checkNextChannel();
+        return [isUnchanged = m_isUnchanged, bar = m_bar, deploy = std::move(deploy)] {
+            if (isUnchanged())
+                return deploy();
+            bar->show(
+                MessageBar::Kind::Warning, tr("Nothing was deployed."),
+                tr("A channel, its state or shared code has changed meanwhile. Deploy again."));
+        };
     }
 
-    // A preview does not even compile a channel that needs the JVM or an External Script.
-    void checkSyntax(PreviewSession &session)
+    void awaitList(const std::vector<ChannelProblem> &problems)
     {
-        whenReady(this, m_previews.services().channels.checkChannel(m_saved.channel),
-                  [this, &session](const std::vector<ChannelProblem> &problems) {
-                      if (m_hasEnded)
-                          return;
-                      const auto error = std::ranges::find_if(
-                          problems,
-                          [](const ChannelProblem &one) { return one.is("syntax-error"_code); });
-                      if (error == problems.end())
-                          return loadSamples(session);
-                      addFailure({},
-                                 {{{.text = error->sentence()}},
-                                  {},
-                                  ProblemList::targetFor(session.channelId(), *error)});
-                      checkNextChannel();
-                  });
-    }
+        // Code that has arrived since the review must not run.
+        if (!m_isUnchanged()) {
+            end();
+            return m_deploy();
+        }
 
-    void loadSamples(PreviewSession &session)
-    {
-        m_runner.load(
-            session.channelId(), session.samples().entries(),
-            [this, &session](const std::vector<SampleEntry> &entries, const QString &error) {
-                if (!error.isEmpty())
-                    return giveUp(error);
-                // The deploy script is tried even if there is no sample.
-                m_samples = {std::nullopt};
-                for (const SampleEntry &entry : entries) {
-                    if (entry.loadError.isEmpty())
-                        m_samples.emplace_back(entry);
-                }
-                // A stand-in counts only alone, and once it has been shown.
-                if (!session.hasDefaultSample() || (entries.empty() && session.lastRun()))
-                    m_samples.emplace_back(session.samples().shownEntry());
-                checkSample(0);
-            });
-    }
-
-    void checkSample(size_t at)
-    {
-        if (at == m_samples.size())
+        // A preview does not even compile a channel that needs the JVM or an External Script.
+        const auto error = std::ranges::find_if(
+            problems, [](const ChannelProblem &one) { return one.is("syntax-error"_code); });
+        if (error != problems.end()) {
+            SampleResult result;
+            result.verdict.push_back({.text = error->sentence()});
+            result.problem = *error;
+            addChannelFailure(result);
             return checkNextChannel();
-        const auto sample = m_samples[at] ? std::optional(m_samples[at]->sample) : std::nullopt;
-        m_runner.run(m_saved, sample, [=, this](const SampleResult &after) {
-            if (after.isUnanswered())
-                return giveUp(after.verdict.front().text);
-            if (std::ranges::none_of(after.verdict, &authoring::SampleProblem::isFailure))
-                return checkSample(at + 1);
-            m_runner.run(m_deployed, sample, [=, this](const SampleResult &before) {
-                const auto failure = authoring::newFailure(before.verdict, after.verdict);
-                if (!failure)
-                    return checkSample(at + 1);
-                addFailure(m_samples[at], {{*failure}, after.mask, after.target});
-                checkNextChannel();
-            });
-        });
+        }
+
+        m_list = &m_previews.session(m_channel.id).samples();
+        m_list->beginDeployment();
+        connect(m_list, &SampleSet::changed, this, &DeployCheck::followList, Qt::QueuedConnection);
     }
 
-    void addFailure(const std::optional<SampleEntry> &sample, const SampleResult &result)
+    void releaseList()
     {
-        const ChannelConfig &channel = m_saved.channel;
-        SampleSet &set = m_previews.session(channel.id).samples();
-        SampleEntry entry = sample.value_or(set.shownEntry());
+        if (SampleSet *list = std::exchange(m_list, nullptr)) {
+            list->disconnect(this);
+            list->endDeployment();
+        }
+    }
+
+    void followList()
+    {
+        if (!m_list)
+            return;
+        if (m_list->isComplete()) {
+            readList();
+            return checkNextChannel();
+        }
+        if (!m_shownText.isEmpty() && m_bar->text() == m_shownText) {
+            m_bar->setLead(progressText());
+            m_shownText = m_bar->text();
+        }
+    }
+
+    QString progressText() const
+    {
+        if (!m_list || m_list->storedMessages().state() != StoredMessageCheck::State::Running)
+            return tr("Running the samples of %1 before deploying…").arg(m_channel.name);
+        return tr("Checking %3 before deploying: %1 of %2 stored messages…")
+            .arg(m_list->storedMessages().progress(m_list->storedCount()))
+            .arg(m_list->storedCount())
+            .arg(m_channel.name);
+    }
+
+    void readList()
+    {
+        const SampleResult &deployment = *m_list->deploymentResult();
+        if (deployment.newFailure)
+            return addChannelFailure(deployment);
+
+        const StoredMessageCheck &stored = m_list->storedMessages();
+        QString error = stored.error().isEmpty() ? m_list->loadError() : stored.error();
+        const SampleEntry *worst = nullptr;
+        for (const SampleEntry &entry : m_list->entries()) {
+            if (entry.result && entry.result->isUnanswered)
+                error = entry.result->verdict.front().text;
+            if (isAskedAbout(entry) && (!worst || entry.result->fails() > worst->result->fails()))
+                worst = &entry;
+        }
+        if (deployment.isUnanswered)
+            error = deployment.verdict.front().text;
+
+        if (worst)
+            addSample(tr("%1, with %2").arg(m_channel.name, worst->name(m_channel)), *worst);
+        if (stored.effect().isHarmful()) {
+            m_failures << tr("%1, with the stored messages: %2")
+                              .arg(m_channel.name,
+                                   stored.resultText(m_channel, m_list->storedCount()));
+            offer(stored.effect().nowFailing > 0 ? Harm::Failure : Harm::Filtered,
+                  [list = m_list] { list->showStoredMessages(); });
+        }
+        if (!error.isEmpty())
+            m_failures << tr("%1 could not be checked: %2").arg(m_channel.name, error);
+    }
+
+    bool isAskedAbout(const SampleEntry &entry) const
+    {
+        if (!entry.result || !entry.result->isHarmful())
+            return false;
+
+        // A stand-in need not resemble the traffic. It counts only if the user could see it fail.
+        const PreviewSession &session = m_previews.session(m_channel.id);
+        const bool isStandIn = entry.isTemporary && session.hasDefaultSample();
+        return !isStandIn || (session.lastRun() && entry.result->newFailure);
+    }
+
+    void addChannelFailure(const SampleResult &result)
+    {
+        SampleEntry entry = m_previews.session(m_channel.id).samples().shownEntry();
         entry.result = result;
-        const QString subject = sample ? tr("%1, with %2").arg(channel.name, entry.name(channel))
-                                       : channel.name;
-        m_failures << subject + u": "_s + entry.resultText(channel).left(200);
-        if (!m_showFirst)
-            m_showFirst = [&set, entry] { set.show(entry); };
+        addSample(m_channel.name, entry);
+    }
+
+    void addSample(const QString &subject, const SampleEntry &entry)
+    {
+        m_failures << subject + u": "_s + entry.resultText(m_channel).left(200);
+        const SampleResult &result = *entry.result;
+        const bool isFiltered = !result.newFailure && result.effect.nowFailing == 0
+            && !result.problem;
+        offer(isFiltered ? Harm::Filtered : Harm::Failure,
+              [&list = m_previews.session(m_channel.id).samples(), entry] { list.show(entry); });
+    }
+
+    void offer(Harm harm, const std::function<void()> &show)
+    {
+        if (harm <= m_harm)
+            return;
+        m_harm = harm;
+        m_showFirst = show;
+    }
+
+    QString questionText() const
+    {
+        switch (m_harm) {
+        case Harm::Failure: return tr("Not deployed yet, because of a new failure.");
+        case Harm::Filtered:
+            return tr("Not deployed yet, because a destination would get fewer messages.");
+        case Harm::None: break;
+        }
+        return tr("Nothing was deployed.");
     }
 
     void conclude()
@@ -173,16 +250,16 @@ private:
 
         QStringList lines = m_failures.mid(0, maxListed);
         if (m_failures.size() > maxListed)
-            lines << tr("%1 channels fail in all.").arg(m_failures.size());
+            lines << tr("%1 more are not listed.").arg(m_failures.size() - maxListed);
         // Enter takes the first link, which must therefore not deploy.
         std::vector<MessageBar::Link> links{{tr("Cancel"), answer({})},
                                             {tr("Deploy anyway"), answer(m_deploy)}};
         if (m_showFirst)
-            links.insert(links.begin(), {tr("Show the failure"), answer(m_showFirst)});
-        present(MessageBar::Kind::Warning,
-                m_showFirst ? tr("Not deployed yet, because of a new failure.")
-                            : tr("Nothing was deployed."),
-                lines.join(u'\n'), std::move(links));
+            links.insert(
+                links.begin(),
+                {m_harm == Harm::Failure ? tr("Show the failure") : tr("Show the messages"),
+                 answer(m_showFirst)});
+        present(MessageBar::Kind::Warning, questionText(), lines.join(u'\n'), std::move(links));
         m_bar->setFocus(Qt::OtherFocusReason);
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
@@ -212,44 +289,20 @@ private:
     MessageBar *m_bar;
     const std::vector<ChannelId> m_ids;
     std::vector<ChannelId> m_remaining;
+    const std::function<bool()> m_isUnchanged;
     const std::function<void()> m_deploy;
-    SampleRunner m_runner;
     QTimer m_patience{this};
     QString m_shownText; // Recognizes our message, since the bar is shared.
     bool m_hasEnded = false;
 
     // The channel that is being checked.
-    PreviewSetup m_saved;
-    PreviewSetup m_deployed;
-    std::vector<std::optional<SampleEntry>> m_samples;
+    ChannelConfig m_channel;
+    SampleSet *m_list = nullptr;
 
     QStringList m_failures;
     std::function<void()> m_showFirst;
+    Harm m_harm = Harm::None; // The worst, which m_showFirst is about.
 };
-
-// The user can save or stop a channel while it is being checked, or while the question is open.
-std::function<void()> unlessChanged(Previews &previews, MessageBar *bar,
-                                    const std::vector<ChannelId> &ids,
-                                    const std::function<void()> &deploy)
-{
-    const auto situation = [services = previews.services(), ids] {
-        std::map<ChannelId, std::pair<int, ChannelState>> channels;
-        for (const ChannelSnapshot &channel : services.channels.snapshots()) {
-            if (std::ranges::count(ids, channel.id) > 0)
-                channels[channel.id] = {channel.revision, channel.state};
-        }
-        const ChannelScripts global = services.configuration.globalScripts();
-        return std::tuple(channels, services.configuration.codeTemplateLibraries(), global.deploy,
-                          global.preprocessing, global.postprocessing);
-    };
-    return [situation, checked = situation(), bar, deploy] {
-        if (situation() == checked)
-            return deploy();
-        bar->show(MessageBar::Kind::Warning, DeployCheck::tr("Nothing was deployed."),
-                  DeployCheck::tr(
-                      "A channel, its state or shared code has changed meanwhile. Deploy again."));
-    };
-}
 
 } // namespace
 
@@ -265,16 +318,12 @@ void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<Chan
 
     std::vector<ChannelId> replaced;
     for (const ChannelSnapshot &channel : previews.services().channels.snapshots()) {
-        const bool isRunning = channel.state == ChannelState::Started
-            || channel.state == ChannelState::Paused;
-        if (isRunning && channel.isChangedSinceDeployed()
-            && std::ranges::count(ids, channel.id) > 0)
+        if (channel.isChangedSinceDeployed() && std::ranges::count(ids, channel.id) > 0)
             replaced.push_back(channel.id);
     }
     if (replaced.empty())
         return deploy();
-    (new DeployCheck(previews, bar, ids, replaced, unlessChanged(previews, bar, ids, deploy)))
-        ->checkNextChannel();
+    (new DeployCheck(previews, bar, ids, replaced, deploy))->checkNextChannel();
 }
 
 } // namespace millrace::ui

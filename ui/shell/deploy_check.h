@@ -11,9 +11,9 @@ namespace millrace::ui {
 class MessageBar;
 class Previews;
 
-/// Calls `deploy`, unless the saved version of a running channel among `ids` fails a test or sample
-/// that its deployed version does not fail. Then `bar` asks first. Code that needs consent is not
-/// run, since the review of imports asks anyway.
+/// Calls `deploy`, unless the list of samples of a deployed channel among `ids` shows a new failure
+/// of its saved version, or messages that a destination would no longer get. Then `bar` asks first.
+/// The saved versions run, so the user must have reviewed those that were imported.
 ///
 /// Nothing is called after `previews` is destroyed, which `bar` must outlive. UI thread only.
 void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<ChannelId> &ids,

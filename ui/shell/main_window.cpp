@@ -233,7 +233,7 @@ void MainWindow::makeCentralWidget()
     m_rows->setChildrenCollapsible(false);
     const auto hasUnsavedEdits = [this](const ChannelId &id) { return m_unsaved->affect(id); };
     const auto saveAndDeploy = [this](const std::vector<ChannelId> &ids,
-                                      const std::function<void()> &deploy) {
+                                      const ReviewedDeployment &deploy) {
         m_unsaved->saveChannelsAndDeploy(ids, deploy);
     };
 
@@ -243,7 +243,7 @@ void MainWindow::makeCentralWidget()
          *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
          std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace), m_newChannelMenu},
         m_rows);
-    m_unsaved = new UnsavedEdits(m_pages, m_previews, m_question, this);
+    m_unsaved = new UnsavedEdits(m_pages, m_services.deployment, m_previews, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
     m_bottom->setObjectName(u"bottom"_s);

@@ -6,6 +6,7 @@
 
 #include "engine/api/engine_services.h"
 #include "ui/core/page.h"
+#include "ui/review/deploy_review.h"
 
 #include <functional>
 #include <vector>
@@ -40,7 +41,7 @@ struct PageContext
     Previews &previews;
     /// See MessageActions::UnsavedWork.
     std::function<bool(const ChannelId &channel)> hasUnsavedEdits = {};
-    std::function<void(const std::vector<ChannelId> &channels, const std::function<void()> &deploy)>
+    std::function<void(const std::vector<ChannelId> &channels, const ReviewedDeployment &deploy)>
         saveAndDeploy = {};
     /// Adds the commands that rename, export and delete a group of channels.
     std::function<void(QMenu *menu, const QString &groupId)> fillGroupMenu = {};

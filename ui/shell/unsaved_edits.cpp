@@ -25,8 +25,10 @@ QString titlesOf(const QList<Page *> &pages)
 
 } // namespace
 
-UnsavedEdits::UnsavedEdits(PageArea *pages, Previews &previews, MessageBar *notice, QObject *parent)
-    : QObject(parent), m_pages(pages), m_previews(previews), m_notice(notice)
+UnsavedEdits::UnsavedEdits(PageArea *pages, DeploymentService &deployment, Previews &previews,
+                           MessageBar *notice, QObject *parent)
+    : QObject(parent), m_pages(pages), m_deployment(deployment), m_previews(previews),
+      m_notice(notice)
 {
     connect(pages, &PageArea::currentTextChanged, this, [this] {
         if (m_notice->text() == m_questionText && m_pages->modifiedPages().isEmpty())
@@ -87,10 +89,11 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
 }
 
 void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
-                                         const std::function<void()> &deploy)
+                                         const ReviewedDeployment &deploy)
 {
     const auto check = [this, channelIds, deploy] {
-        whenSamplesPass(m_previews, m_notice, channelIds, deploy);
+        whenReviewed(m_deployment, channelIds, this, deploy,
+                     std::bind_front(whenSamplesPass, std::ref(m_previews), m_notice, channelIds));
     };
 
     const UnsavedPages used = [this, channelIds] {
@@ -138,7 +141,7 @@ bool UnsavedEdits::affect(const QString &channelId) const
 }
 
 void UnsavedEdits::saveChannelsAndDeploy(const std::vector<QString> &channelIds,
-                                         const std::function<void()> &deploy)
+                                         const ReviewedDeployment &deploy)
 {
     const UnsavedPages own = [this, channelIds] {
         QList<Page *> pages = m_pages->modifiedPages();

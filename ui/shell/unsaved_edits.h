@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/review/deploy_review.h"
+
 #include <QObject>
 #include <QPointer>
 
@@ -23,7 +25,8 @@ class UnsavedEdits : public QObject
     Q_OBJECT
 
 public:
-    UnsavedEdits(PageArea *pages, Previews &previews, MessageBar *notice, QObject *parent);
+    UnsavedEdits(PageArea *pages, DeploymentService &deployment, Previews &previews,
+                 MessageBar *notice, QObject *parent);
 
     /// Saves the current page and cancels any pending whenAllIsSaved() action.
     void save();
@@ -34,16 +37,16 @@ public:
     /// `consequence` is added to the question.
     void whenAllIsSaved(const QString &actionText, std::function<void()> then,
                         const QString &consequence = {});
-    /// Continues with whenSamplesPass() immediately if the channels use nothing that has unsaved
-    /// edits, such as a code template, and otherwise once the user has saved those or chosen to go
-    /// without them.
+    /// Continues with whenReviewed() and whenSamplesPass() immediately if the channels use nothing
+    /// that has unsaved edits, such as a code template, and otherwise once the user has saved those
+    /// or chosen to go without them.
     void whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
-                               const std::function<void()> &deploy);
+                               const ReviewedDeployment &deploy);
     /// Returns whether a channel, or something that it uses, has unsaved edits.
     bool affect(const QString &channelId) const;
     /// Saves the edits of these channels, and continues like whenUsedEditsAreSaved().
     void saveChannelsAndDeploy(const std::vector<QString> &channelIds,
-                               const std::function<void()> &deploy);
+                               const ReviewedDeployment &deploy);
     /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 
@@ -54,6 +57,7 @@ private:
     void saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy);
 
     PageArea *m_pages;
+    DeploymentService &m_deployment;
     Previews &m_previews;
     MessageBar *m_notice;
     QString m_questionText; ///< Recognizes our question, since the bar is shared.

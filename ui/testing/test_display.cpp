@@ -43,17 +43,6 @@ QString maskedUnlessStatus(const QString &part, const QString &text, PatientText
 
 } // namespace
 
-bool hasSameCode(const PreviewSetup &a, const PreviewSetup &b)
-{
-    const auto globalTexts = [](const PreviewSetup &setup) {
-        const ChannelScripts scripts = setup.globalScripts.value_or(ChannelScripts());
-        return QStringList{scripts.preprocessing, scripts.postprocessing, scripts.deploy,
-                           scripts.undeploy};
-    };
-    return a.channel.document == b.channel.document && a.libraries == b.libraries
-        && globalTexts(a) == globalTexts(b);
-}
-
 QString partLabel(const QString &part, const ChannelConfig &channel)
 {
     const QString first = part.section(u'/', 0, 0);

@@ -4,6 +4,7 @@
 /// \file
 /// Presents test results, so that all views word them alike. No function can fail. UI thread only.
 
+#include "engine/model/channel_code.h"
 #include "engine/model/channel_test.h"
 #include "ui/widgets/message_bar.h"
 
@@ -18,10 +19,6 @@ enum class PatientText { Shown, Masked };
 /// Returns a channel with its unsaved edits and those of the code templates and global scripts. The
 /// channel is empty if it does not exist.
 using SetupLookup = std::function<PreviewSetup(const ChannelId &)>;
-
-/// Returns whether the channel, the code templates and the global scripts are the same, so that a
-/// result for `a` also holds for `b`.
-bool hasSameCode(const PreviewSetup &a, const PreviewSetup &b);
 
 /// Returns a label such as "D1 Lab · Encoded" for a key of TestResults.
 QString partLabel(const QString &part, const ChannelConfig &channel);

@@ -129,7 +129,7 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         printError(text);
 }
 
-QString problemTextWithCode(const authoring::SampleProblem &problem)
+QString problemTextWithCode(const SampleProblem &problem)
 {
     if (problem.code.isEmpty())
         return problem.text;
@@ -150,7 +150,7 @@ void printFileProblems(const QStringList &files, size_t at, const ChannelConfig 
     if (result.outputs[at].messages.empty() && !result.outputs[at].error.isEmpty())
         return; // The caller reports a refusal.
 
-    using Kind = authoring::SampleProblem::Kind;
+    using Kind = SampleProblem::Kind;
     PreviewResult own{.outputs = {{result.outputs[at].messages}}, .levels = result.levels};
     if (files.size() == 1)
         own.calls = result.calls;
@@ -159,7 +159,7 @@ void printFileProblems(const QStringList &files, size_t at, const ChannelConfig 
         [](const BlockedCall &call) { return call.reason == BlockedCall::Reason::NoReply; });
 
     QStringList lines;
-    for (const authoring::SampleProblem &problem : authoring::sampleVerdict(channel, own)) {
+    for (const SampleProblem &problem : authoring::sampleVerdict(channel, own)) {
         const bool isAboutOutput = problem.isWarning() || problem.kind == Kind::InvalidFhir;
         if (isAboutOutput || (problem.kind == Kind::Error && files.size() > 1))
             lines << u"%1: %2: %3: %4"_s.arg(
@@ -206,7 +206,7 @@ void printPreviewText(const QString &title, const Message &message)
 }
 
 void printVariationProblem(const CommandLine &line, const QString &file, const QString &variation,
-                           const ChannelConfig &channel, const authoring::SampleProblem &problem)
+                           const ChannelConfig &channel, const SampleProblem &problem)
 {
     const QString where = placeOfProblem(channel, problem.position);
     const QString severity = problem.isFailure() ? u"error"_s : u"warning"_s;
@@ -225,8 +225,7 @@ void printVariationProblem(const CommandLine &line, const QString &file, const Q
                               {u"problem"_s, problem.text}});
 }
 
-// Each variation gets a preview of its own, so that none sees the global maps of another.
-Result<ExitCode> previewVariations(const CommandLine &line, PreviewService &service,
+Result<ExitCode> previewVariations(const CommandLine &line, TestService &service,
                                    const PreviewRequest &request)
 {
     const ChannelConfig &channel = request.setup.channel;
@@ -239,26 +238,32 @@ Result<ExitCode> previewVariations(const CommandLine &line, PreviewService &serv
             return failed(
                 Error{ErrorCode::Invalid, u"%1 has no HL7 v2 fields to vary"_s.arg(file)});
 
-        ASSIGN_OR_RETURN(const PreviewResult original,
-                         service.preview({request.setup, {input}}).result());
-        if (!original.problems.empty()) {
-            printError(original.problems.front().sentence());
+        const SampleInput unchanged{SampleInput::Kind::Message, {}, input};
+        ASSIGN_OR_RETURN(std::vector<SampleOutcome> outcomes,
+                         service.runSamples({request.setup, {unchanged}}).result());
+        const SampleOutcome original = outcomes.front();
+        if (original.problem) {
+            printError(original.problem->sentence());
             return ExitCode::NotDeployed;
         }
-        const authoring::SampleVerdict own = authoring::sampleVerdict(channel, original);
-        for (const authoring::SampleProblem &problem : own)
+        for (const SampleProblem &problem : original.verdict)
             printError(u"%1, unchanged: %2"_s.arg(file, problem.text));
 
-        authoring::VariationTally tally(own, original.levels);
-        for (const authoring::Hl7Variation &variation : variations) {
-            RawMessage varied = input;
-            varied.content = variation.appliedTo(input.content);
-            ASSIGN_OR_RETURN(const PreviewResult result,
-                             service.preview({request.setup, {varied}}).result());
-            for (const authoring::SampleProblem &problem :
-                 tally.add(variation, authoring::sampleVerdict(channel, result)))
-                printVariationProblem(line, file, authoring::traitText(variation.change), channel,
-                                      problem);
+        authoring::VariationTally tally(original.verdict, original.levels);
+        const auto perRequest = size_t(1 + SampleRequest::advisedBytes / input.content.size());
+        for (size_t done = 0; done < variations.size();) {
+            SampleRequest varied{request.setup};
+            for (size_t at = done; at < std::min(done + perRequest, variations.size()); ++at)
+                varied.samples.emplace_back(unchanged).message.content = variations[at].appliedTo(
+                    input.content);
+            ASSIGN_OR_RETURN(outcomes, service.runSamples(varied).result());
+
+            for (const SampleOutcome &outcome : outcomes) {
+                const authoring::Hl7Variation &variation = variations[done++];
+                for (const SampleProblem &problem : tally.add(variation, outcome.verdict))
+                    printVariationProblem(line, file, authoring::traitText(variation.change),
+                                          channel, problem);
+            }
         }
         printError(u"Variations of %1: %2"_s.arg(file, tally.summary()));
     }
@@ -277,7 +282,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         return misused(noChannelToPreview());
     RETURN_IF_ERROR(completeRequest(line, workspace, *request));
     if (line.has(u"--variations"_s))
-        return previewVariations(line, workspace.services.preview, *request);
+        return previewVariations(line, workspace.services.tests, *request);
 
     const Result<PreviewResult> result = workspace.services.preview.preview(*request).result();
     if (!result)

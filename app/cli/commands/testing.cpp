@@ -99,19 +99,29 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
                                          std::vector<TestUpdate> &updates)
 {
     TestService &service = workspace.services.tests;
-    ASSIGN_OR_RETURN(const std::vector<ChannelTest> tests,
-                     service.tests(setup.channel.id).result());
+    ASSIGN_OR_RETURN(std::vector<ChannelTest> tests, service.tests(setup.channel.id).result());
+    std::erase_if(tests, [&line](const ChannelTest &test) {
+        return line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name);
+    });
     ChannelOutcomes outcomes = printProblems(setup.channel.name, setup.channel.name, problems);
+
+    SampleRequest request{setup};
     for (ChannelTest test : tests) {
-        if (line.has(u"--only"_s) && !line.values(u"--only"_s).contains(test.name))
-            continue;
-        PreviewSetup checked = setup;
-        const QByteArray earlierCalls = test.calls;
         if (line.has(u"--record-calls"_s)) {
             ASSIGN_OR_RETURN(test.calls, recordedCalls(workspace.services, setup, test));
-            checked.allowed &= ~recordableEffects; // What has happened must not happen twice.
+            request.setup.allowed &= ~recordableEffects; // What has happened must not happen twice.
         }
-        ASSIGN_OR_RETURN(TestOutcome outcome, service.runTest(checked, test).result());
+        request.samples.push_back({SampleInput::Kind::Test, test});
+    }
+    if (tests.empty())
+        return outcomes;
+    ASSIGN_OR_RETURN(const std::vector<SampleOutcome> results,
+                     service.runSamples(request).result());
+
+    for (size_t at = 0; at < tests.size(); ++at) {
+        const ChannelTest &test = *request.samples[at].test;
+        const QByteArray &earlierCalls = tests[at].calls;
+        TestOutcome outcome = *results[at].test;
         // A peer that is down must not cost the test its answers.
         if (test.calls != earlierCalls && outcome.passed())
             updates.push_back({setup.channel.id, test});

@@ -2,37 +2,11 @@
 #pragma once
 
 #include "engine/authoring/samples/hl7_variations.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/sample_run.h"
 
 #include <QSet>
 
 namespace millrace::authoring {
-
-/// Something that went wrong with a sample, or that ended it. A plain value.
-struct SampleProblem
-{
-    /// The most serious comes first.
-    enum class Kind {
-        Error,
-        Difference, ///< A test has other results than it expects.
-        InvalidFhir,
-        Warning,
-        DoubtfulOutput, ///< See outputProblemsIn().
-        Blocked, ///< The preview could not make a call, so the result says little.
-        Filtered,
-    };
-    Kind kind = Kind::Error;
-    ScriptPosition position = {}; ///< Its context is None if only the connector is known.
-    QString text = {}; ///< One line, which may quote the message.
-    QString cause = {}; ///< The same for problems of one kind and connector that have one remedy.
-    QByteArray code = {}; ///< Of a warning or of doubtful output.
-
-    bool isFailure() const { return kind <= Kind::InvalidFhir; }
-    bool isWarning() const { return kind == Kind::Warning || kind == Kind::DoubtfulOutput; }
-};
-
-/// The problems of one run, the most serious first. There are none if the sample simply ran.
-using SampleVerdict = std::vector<SampleProblem>;
 
 /// Judges the preview of `channel` on one sample, or on none. Of what may follow from a blocked
 /// call, only errors other than its own exception are listed, behind that call. Thread-safe.

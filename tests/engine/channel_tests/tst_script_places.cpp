@@ -206,7 +206,7 @@ private Q_SLOTS:
         QVERIFY2(
             preview.problems.empty(),
             qPrintable(preview.problems.empty() ? QString() : preview.problems.front().sentence()));
-        const authoring::SampleVerdict verdict = authoring::sampleVerdict(broken.channel, preview);
+        const SampleVerdict verdict = authoring::sampleVerdict(broken.channel, preview);
         const bool hasThrown = !verdict.empty() && verdict.front().isFailure()
             && verdict.front().text.contains(u"broken");
         QVERIFY(hasThrown != isAmong(preview.outputs.at(0).scriptsNotRun));

@@ -275,18 +275,14 @@ void MessageActions::deployThen(const std::vector<ChannelId> &channels,
     if (channels.empty())
         return next();
     // The browser may be closed while the user is being asked.
-    const auto deploy = [self = QPointer(this), channels, next] {
-        if (self) {
-            whenReviewed(self->m_deploymentService, channels, self,
-                         [self, channels, next](const QStringList &acceptedQueues) {
-                             self->deployInTurn(channels, acceptedQueues, next);
-                         });
-        }
+    const auto deploy = [self = QPointer(this), channels, next](const QStringList &acceptedQueues) {
+        if (self)
+            self->deployInTurn(channels, acceptedQueues, next);
     };
     if (m_unsaved.saveThen)
         m_unsaved.saveThen(channels, deploy);
     else
-        deploy();
+        whenReviewed(m_deploymentService, channels, this, deploy);
 }
 
 void MessageActions::deployInTurn(std::vector<ChannelId> channels,

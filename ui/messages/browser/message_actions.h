@@ -5,6 +5,7 @@
 #include "engine/api/message_service.h"
 #include "ui/messages/browser/job_panel.h"
 #include "ui/messages/browser/reprocess_form.h"
+#include "ui/review/deploy_review.h"
 
 #include <QAction>
 #include <QFuture>
@@ -61,9 +62,10 @@ public:
     {
         /// Returns whether there are any in a channel, or in code that it uses.
         std::function<bool(const ChannelId &channel)> exists;
-        /// Saves those in the channels, offers to save the others, and then calls `deploy`.
+        /// Saves those in the channels, offers to save the others, and continues like
+        /// whenReviewed().
         std::function<void(const std::vector<ChannelId> &channels,
-                           const std::function<void()> &deploy)>
+                           const ReviewedDeployment &deploy)>
             saveThen;
     };
     void setUnsavedWork(UnsavedWork work) { m_unsaved = std::move(work); }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel_tests/test_runner.h"
+#include "engine/channel_tests/saved_tests.h"
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/fhir_output.h"
@@ -67,26 +67,6 @@ QStringList clockValues(const TestResults &results, const ChannelConfig &channel
     return paths;
 }
 
-const QString writePartPrefix = u"write"_s;
-
-void addWrite(TestResults &results, size_t number, const QByteArray &call,
-              const QByteArray &content)
-{
-    const QString prefix = writePartPrefix + QString::number(number);
-    results.insert(prefix + u"/call"_s, call);
-    if (!content.isEmpty())
-        results.insert(prefix + u"/content"_s, content);
-}
-
-void addWrites(TestResults &results, const std::vector<ListedCall> &calls)
-{
-    size_t number = 0;
-    for (const ListedCall &call : calls) {
-        if (call.isWrite)
-            addWrite(results, ++number, call.name.toUtf8(), call.content);
-    }
-}
-
 // The call and the content of a write.
 using TestWrite = std::pair<QByteArray, QByteArray>;
 
@@ -131,23 +111,6 @@ void alignWrites(TestResults &results, TestResults expectedParts, SideEffects al
         addWrite(results, at + 1, actual[at].first, actual[at].second);
 }
 
-TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &preview)
-{
-    TestObstacle obstacle;
-    for (const BlockedCall &call : trace.blocked) {
-        if (!call.needsPermission())
-            continue;
-        if (obstacle.text.isEmpty() && call.reason != BlockedCall::Reason::Assumed)
-            obstacle.text = call.sentence();
-        obstacle.blocked |= call.kind;
-        if (call.reason != BlockedCall::Reason::Blocked)
-            obstacle.unrecorded |= call.kind;
-    }
-    if (!preview.problems().empty())
-        obstacle.text = preview.problems().front().sentence();
-    return obstacle;
-}
-
 // A clock that fixClockAndZone() has just set counts as the present, so that the test gets the
 // rules with which it also passes without that clock.
 Timestamp startOfRecording(const ChannelTest &test)
@@ -165,89 +128,51 @@ bool isRepeatable(const PreviewSetup &setup)
     return !setup.allowed && !setup.recorded;
 }
 
-} // namespace
-
-RunNotes takeRunNotes(ChannelPreview &preview)
+struct TestPass
 {
-    const PreviewResult trace = preview.takeTrace();
-    RunNotes notes{obstacleIn(trace, preview), trace.oieDifferences,  {},
-                   preview.takeReached(),      !trace.errors.empty(), trace.missingKeys};
-    addWrites(notes.writes, trace.calls);
-    notes.calls = trace.calls;
-    notes.lacksReply =
-        std::ranges::count(trace.blocked, BlockedCall::Reason::NoReply, &BlockedCall::reason) > 0;
-    return notes;
-}
+    TestRecording recording;
+    std::vector<TestDifference> fhirProblems = {};
+    TestResults expected = {}; // The test's, with secrets hidden as in the results.
+    SampleRun run = {};
+};
 
-RunNotes takeDeployNotes(ChannelPreview &preview)
+// Uses the calls and the timeout of `given`, and all else of `test`.
+Result<TestPass> processTest(ChannelRunner &runner, const PreviewSetup &given,
+                             const ChannelTest &test)
 {
-    const PreviewResult trace = preview.trace();
-    RunNotes notes = takeRunNotes(preview);
-    for (const PreviewScriptError &error : trace.errors)
-        notes.scriptsNotRun.push_back(error.position);
-    if (!trace.errors.empty() && trace.blocked.empty() && trace.missingKeys.empty())
-        notes.deployFailure = trace.errors.front();
+    const Result<PreviewSetup> setup = setupOfTest(given, test);
+    if (!setup)
+        return TestPass{{{setup.error().message}}};
 
-    if (preview.problems().empty())
-        notes.obstacle.text.clear();
-    return notes;
-}
-
-Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTest &test,
-                                            const std::stop_token &stop) const
-{
-    if (!test.damage.isEmpty())
-        return Run{{{test.damage}}};
-
-    for (const auto &[id, reply] : test.replies) {
-        if (!setup.channel.connector(id))
-            return Run{
-                {{u"The test has a reply, but the channel has no destination %1"_s.arg(id)}}};
-    }
-
-    const Result<std::optional<Timestamp>> clock = readTestClock(test.clock, test.timeZone);
-    if (!clock)
-        return Run{{{clock.error().message}}};
-
-    setup.clock = *clock;
-    setup.timeZone = test.timeZone;
-    if (!setup.clock && !test.timeZone.isEmpty()) // Only a clock has a zone.
-        setup.clock = QDateTime::currentMSecsSinceEpoch();
-    setup.globalMap = test.globalMap;
-    setup.globalChannelMap = test.globalChannelMap;
-    setup.replies = test.replies;
-    setup.maps = PreviewMaps::Empty;
-    setup.timeout = testScriptTimeout;
-    const std::unique_ptr<ChannelPreview> preview = m_open(setup, stop);
-    QStringList assumptions = assumptionsIn(preview->trace(), setup.channel);
-    const RunNotes deployed = takeDeployNotes(*preview);
-    Run done{{deployed.obstacle}, {}, deployed.oieDifferences};
+    TestPass done;
     TestRecording &recording = done.recording;
-    done.scriptsNotRun = deployed.scriptsNotRun;
-    if (const std::optional<PreviewScriptError> &error = deployed.deployFailure)
-        recording.obstacle.text = error->position.toString(setup.channel) + u": "_s + error->text;
+    const ChannelRun &deployed = done.run.deployment = runner.deploy(*setup);
+    QStringList assumptions = assumptionsIn(deployed.trace, given.channel);
+    recording.obstacle = deployed.notes.obstacle;
+    if (const std::optional<PreviewScriptError> &error = deployed.notes.deployFailure)
+        recording.obstacle.text = error->position.toString(given.channel) + u": "_s + error->text;
+
     if (recording.obstacle.text.isEmpty()) {
         RawMessage input;
         input.content = test.input;
         input.sourceMap = test.sourceMap;
-        const PreviewOutput output = preview->process(std::move(input));
-        recording.results = batchResults(output, setup.channel, test);
-        std::ranges::copy(output.scriptsNotRun, std::back_inserter(done.scriptsNotRun));
-        done.fhirProblems = fhirProblemsOf(output, setup.channel);
-        PreviewResult trace = preview->takeTrace();
-        trace.outputs = {output};
-        addWrites(recording.results, trace.calls);
-        assumptions += assumptionsIn(trace, setup.channel);
-        std::ranges::copy(trace.oieDifferences, std::back_inserter(done.oieDifferences));
-        const TestObstacle met = obstacleIn(trace, *preview);
+        const ChannelRun &run = done.run.message = runner.process(input);
+        recording.results = batchResults(run.output, given.channel, test);
+        recording.results.insert(run.notes.writes);
+        done.fhirProblems = fhirProblemsOf(run.output, given.channel);
+
+        PreviewResult trace = run.trace;
+        trace.outputs = {run.output};
+        assumptions += assumptionsIn(trace, given.channel);
+        const TestObstacle &met = run.notes.obstacle;
         recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
                               met.unrecorded | recording.obstacle.unrecorded};
     }
 
-    recording.calls = preview->calls().recording().text();
+    recording.calls = runner.preview().calls().recording().text();
     // Results end up in git, and differences in the log of a build server. A test that already
     // expects a secret goes on passing.
-    const auto hide = preview->calls().secretFilter();
+    const auto hide = runner.preview().calls().secretFilter();
     done.expected = test.expected;
     for (TestResults *results : {&recording.results, &done.expected}) {
         for (auto part = results->begin(); part != results->end(); ++part) {
@@ -263,24 +188,23 @@ Result<TestRunner::Run> TestRunner::process(PreviewSetup setup, const ChannelTes
     recording.obstacle.text = QString::fromUtf8(hide(recording.obstacle.text.toUtf8()));
     for (TestDifference &problem : done.fhirProblems)
         problem.actual = QString::fromUtf8(hide(problem.actual.value_or(QString()).toUtf8()));
-    if (stop.stop_requested())
-        return Error{ErrorCode::Stopped, u"The test was canceled"_s};
+    RETURN_IF_ERROR(runner.checkNotStopped());
     return done;
 }
 
 // The results are those of a replay, since that is what the test will do. `setup` becomes the one
 // that has given them.
-Result<TestRunner::Run> TestRunner::recordCalls(PreviewSetup &setup, const ChannelTest &test,
-                                                const std::stop_token &stop) const
+Result<TestPass> recordCallsOfTest(ChannelRunner &runner, PreviewSetup &setup,
+                                   const ChannelTest &test)
 {
-    ASSIGN_OR_RETURN(const Run real, process(setup, test, stop));
+    ASSIGN_OR_RETURN(const TestPass real, processTest(runner, setup, test));
     if (!real.recording.obstacle.text.isEmpty() || (setup.allowed & ~recordableEffects))
         return real;
     PreviewSetup replay = setup;
     replay.allowed = replay.recorded = {};
     replay.calls = real.recording.calls;
     replay.savedCalls = SavedCalls::Ignored;
-    ASSIGN_OR_RETURN(Run replayed, process(replay, test, stop));
+    ASSIGN_OR_RETURN(TestPass replayed, processTest(runner, replay, test));
     const TestObstacle &obstacle = replayed.recording.obstacle;
     if (setup.allowed && obstacle.blocked != obstacle.unrecorded) // Such as an External Script.
         return real;
@@ -290,11 +214,36 @@ Result<TestRunner::Run> TestRunner::recordCalls(PreviewSetup &setup, const Chann
     return replayed;
 }
 
-Result<TestRecording> TestRunner::record(const PreviewSetup &given, const ChannelTest &test,
-                                         const std::stop_token &stop) const
+} // namespace
+
+Result<PreviewSetup> setupOfTest(PreviewSetup setup, const ChannelTest &test)
+{
+    if (!test.damage.isEmpty())
+        return Error{ErrorCode::Invalid, test.damage};
+    for (const auto &[id, reply] : test.replies) {
+        if (!setup.channel.connector(id))
+            return Error{ErrorCode::Invalid,
+                         u"The test has a reply, but the channel has no destination %1"_s.arg(id)};
+    }
+
+    ASSIGN_OR_RETURN(setup.clock, readTestClock(test.clock, test.timeZone));
+    setup.timeZone = test.timeZone;
+    if (!setup.clock && !test.timeZone.isEmpty()) // Only a clock has a zone.
+        setup.clock = QDateTime::currentMSecsSinceEpoch();
+
+    setup.globalMap = test.globalMap;
+    setup.globalChannelMap = test.globalChannelMap;
+    setup.replies = test.replies;
+    setup.maps = PreviewMaps::Empty;
+    return setup;
+}
+
+Result<TestRecording> recordSavedTest(ChannelRunner &runner, const PreviewSetup &given,
+                                      const ChannelTest &test)
 {
     // A test without calls takes those that it needs from the channel's other recordings.
     PreviewSetup setup = given;
+    setup.timeout = testScriptTimeout;
     const bool hasCalls = !test.calls.trimmed().isEmpty();
     if (hasCalls) {
         setup.calls = test.calls;
@@ -302,8 +251,9 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
     }
 
     const Timestamp start = startOfRecording(test);
-    ASSIGN_OR_RETURN(Run firstRun,
-                     setup.recorded ? recordCalls(setup, test, stop) : process(setup, test, stop));
+    ASSIGN_OR_RETURN(TestPass firstRun,
+                     setup.recorded ? recordCallsOfTest(runner, setup, test)
+                                    : processTest(runner, setup, test));
     TestRecording &first = firstRun.recording;
     const bool hasRun = first.obstacle.text.isEmpty() || !first.results.isEmpty();
     if (given.recorded ? !hasRun : hasCalls || !first.obstacle.text.isEmpty())
@@ -314,7 +264,7 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
     const TimeSpan span{start, QDateTime::currentMSecsSinceEpoch()};
     QStringList changing = clockValues(first.results, setup.channel, test, span);
     if (isRepeatable(setup)) {
-        ASSIGN_OR_RETURN(const Run second, process(setup, test, stop));
+        ASSIGN_OR_RETURN(const TestPass second, processTest(runner, setup, test));
         for (const TestDifference &difference :
              compareResults(first.results, second.recording.results, setup.channel,
                             IgnoreRules(QStringList()))) {
@@ -331,21 +281,34 @@ Result<TestRecording> TestRunner::record(const PreviewSetup &given, const Channe
     return first;
 }
 
-Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest &test,
-                                    const std::stop_token &stop) const
+Result<SampleRun> runSavedTest(ChannelRunner &runner, const PreviewSetup &setup,
+                               const ChannelTest &test)
 {
     QElapsedTimer timer;
     timer.start();
     PreviewSetup own = setup;
     own.calls = test.calls;
     own.savedCalls = SavedCalls::Ignored;
-    ASSIGN_OR_RETURN(Run done, process(own, test, stop));
+
+    // The time limit is compiled in, so a test shares that of the samples until it needs more.
+    if (!isRepeatable(own))
+        own.timeout = testScriptTimeout;
+    ASSIGN_OR_RETURN(TestPass done, processTest(runner, own, test));
+    const bool hasTimedOut = done.run.deployment.hasTimedOut || done.run.message.hasTimedOut;
+    if (hasTimedOut && own.timeout < testScriptTimeout) {
+        own.timeout = testScriptTimeout;
+        ASSIGN_OR_RETURN(done, processTest(runner, own, test));
+    }
+
     TestRecording &recording = done.recording;
     alignWrites(recording.results, done.expected, setup.allowed);
     TestOutcome outcome{recording.obstacle};
     outcome.actual = test.expected;
-    outcome.oieDifferences = std::move(done.oieDifferences);
-    outcome.scriptsNotRun = std::move(done.scriptsNotRun);
+    for (const ChannelRun *run : {&done.run.deployment, &done.run.message}) {
+        std::ranges::copy(run->notes.oieDifferences, std::back_inserter(outcome.oieDifferences));
+        std::ranges::copy(run->notes.scriptsNotRun, std::back_inserter(outcome.scriptsNotRun));
+    }
+
     if (outcome.obstacle.text.isEmpty()) {
         const TestResults &results = recording.results;
         const IgnoreRules rules(test.ignored);
@@ -366,7 +329,8 @@ Result<TestOutcome> TestRunner::run(const PreviewSetup &setup, const ChannelTest
     }
 
     outcome.milliseconds = timer.elapsed();
-    return outcome;
+    done.run.test = std::move(outcome);
+    return std::move(done.run);
 }
 
 } // namespace millrace

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel_tests/channel_runner.h"
+#include "engine/model/sample_run.h"
+
+namespace millrace {
+
+/// Implements TestService::runSamples(). The setups must have their libraries and global scripts.
+/// Blocks, and fails only with Stopped. Thread-safe.
+Result<std::vector<SampleOutcome>> judgeSamples(const SampleRequest &request,
+                                                const OpenPreview &open,
+                                                const std::stop_token &stop);
+
+} // namespace millrace
