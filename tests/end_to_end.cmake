@@ -152,6 +152,7 @@ add_e2e_test(storage/stored_data --flips 100)
 add_e2e_test(storage/upgrade)
 add_e2e_test(testing/offline_lookup)
 add_e2e_test(testing/recordings --shim $<TARGET_FILE:later_shim>)
+add_e2e_test(testing/sample_isolation)
 add_e2e_test(testing/simulation)
 add_e2e_test(testing/variations)
 #The AS4 example takes the first free port, which another test could take at the same moment.

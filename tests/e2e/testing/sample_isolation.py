@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that samples which share a compiled channel see nothing of each other, and what they
+report about an edit."""
+
+import base64
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
+from harness import QUEUED, check, expect, main
+from session import Session
+
+HTTP = {"host": "http://127.0.0.1:1/", "content": "${message.encodedData}"}
+# Each is a way to leave something behind, and the condition that finds it.
+LEFTOVERS = [
+    ("$g('n', 1)", "$g('n')"),
+    ("$gc('n', 1)", "$gc('n')"),
+    ("globalMap.putSync('n', 1)", "globalMap.containsKeySync('n')"),
+    ("$gc('list').push(1)", "$gc('list').length"),
+    ("implicit = 1", "typeof implicit != 'undefined'"),
+    ("String.prototype.pad = function() {}", "''.pad"),
+    ("String.prototype.trim = function() { return 'x'; }", "' '.trim()"),
+    ("Math.seen = 1", "Math.seen"),
+    ("var m = JSON; m.seen = 1", "JSON.seen"),
+    ("XML.prettyIndent = 7", "XML.prettyIndent == 7"),
+    ("FileUtil.write('/nowhere/a', false, 'x')", "connectorMessage.getMessageId() != 1"),
+]
+
+
+def version(box, session, **options):
+    """Returns the PreviewSetup of a channel that is made with these options."""
+    box.run("import", "--replace", box.channel("lab", **options))
+    return session.call("tests.deployedSetup", "lab")
+
+
+def run(session, setup, texts, baseline=None, replies=()):
+    samples = [
+        {"kind": "Message", "message": {"content": {"base64": base64.b64encode(text).decode()}}}
+        for text in texts
+    ]
+    samples[0]["replies"] = replies
+    return session.call(
+        "tests.runSamples", {"setup": setup, "samples": samples, "baseline": baseline}
+    )
+
+
+def counts(outcomes):
+    return [
+        " ".join(name for name, count in each["effect"].items() if count == 1) for each in outcomes
+    ]
+
+
+@check
+def no_sample_sees_what_another_has_left(box):
+    step = "".join(f"if ({found}) throw 'left {at}';\n" for at, (_, found) in enumerate(LEFTOVERS))
+    step += "".join(
+        f"if (msg == '{at}') {{ {leave}; }}\n" for at, (leave, _) in enumerate(LEFTOVERS)
+    )
+    settings = {"deployScript": "$gc('list', []);", "clearGlobalChannelMap": False}
+    box.serve()
+    with Session(box.data) as session:
+        setup = version(box, session, step=step, settings=settings)
+        outcomes = run(session, setup, [b"%d" % at for at in range(len(LEFTOVERS) + 1)])
+    expect([problem["text"] for each in outcomes for problem in each["verdict"]], [])
+
+
+@check
+def a_queued_sample_does_not_hold_up_the_next(box):
+    box.serve()
+    with Session(box.data) as session:
+        before, after = (
+            version(box, session, destination=("HTTP Sender", "HttpDispatcher", HTTP | queue))
+            for queue in ({}, QUEUED)
+        )
+        outcomes = run(session, after, [b"a", b"b", b"c"], before, [[1, {"kind": "Timeout"}]])
+    expect([each["effect"]["nowFailing"] for each in outcomes], [0, 0, 0])
+    expect(["d1/status" in each["effect"]["fields"] for each in outcomes], [True, False, False])
+
+
+@check
+def random_values_are_no_change(box):
+    step = "$c('id', UUIDGenerator.getUUID()); $c('n', Math.random()); $c('time', Date.now());"
+    sender = "HTTP Sender", "HttpDispatcher", HTTP | {"content": "${COUNT}"}
+    box.serve()
+    with Session(box.data) as session:
+        before = version(box, session, step=step, destination=sender)
+        after = version(box, session, step=step + "if (msg == 'b') msg = 'x';", destination=sender)
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["same", "changed"])
+
+
+@check
+def a_blocked_call_hides_no_filtered_message(box):
+    writer = (
+        "JavaScript Writer",
+        "JavaScriptDispatcher",
+        {"script": f"FileUtil.read('{__file__}');"},
+    )
+    box.serve(box.channel("lab", destination=writer))
+    box.send_all("lab", ["a", "b"])
+    box.run("undeploy", "--channel", "lab")
+    with Session(box.data) as session:
+        after = version(
+            box, session, destination=writer, step="if (msg == 'b') destinationSet.removeAll();"
+        )
+        before = version(box, session, destination=writer)
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "nowFiltered"])
+        expect(counts([session.call("tests.checkHistory", {"setup": after})]), ["nowFiltered"])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
