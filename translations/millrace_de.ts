@@ -10669,24 +10669,12 @@
 <context>
     <name>millrace::ui::DeployCheck</name>
     <message>
-        <source>Trying the samples before deploying…</source>
-        <translation>Die Beispiele werden vor dem Bereitstellen geprüft…</translation>
-    </message>
-    <message>
-        <source>Deploy now</source>
-        <translation>Jetzt bereitstellen</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
     <message>
         <source>%1, with %2</source>
         <translation>%1, mit %2</translation>
-    </message>
-    <message>
-        <source>%1 channels fail in all.</source>
-        <translation>Insgesamt schlagen %1 Kanäle fehl.</translation>
     </message>
     <message>
         <source>Show the failure</source>
@@ -10711,6 +10699,34 @@
     <message>
         <source>A channel, its state or shared code has changed meanwhile. Deploy again.</source>
         <translation>Ein Kanal, sein Zustand oder gemeinsamer Code hat sich inzwischen geändert. Stellen Sie erneut bereit.</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Überspringen</translation>
+    </message>
+    <message>
+        <source>Running the samples of %1 before deploying…</source>
+        <translation>Die Beispiele von %1 laufen vor der Bereitstellung…</translation>
+    </message>
+    <message>
+        <source>Checking %3 before deploying: %1 of %2 stored messages…</source>
+        <translation>%3 wird vor der Bereitstellung geprüft: %1 von %2 gespeicherten Nachrichten…</translation>
+    </message>
+    <message>
+        <source>%1, with the stored messages: %2</source>
+        <translation>%1, mit den gespeicherten Nachrichten: %2</translation>
+    </message>
+    <message>
+        <source>Not deployed yet, because a destination would get fewer messages.</source>
+        <translation>Noch nicht bereitgestellt, weil ein Ziel weniger Nachrichten erhalten würde.</translation>
+    </message>
+    <message>
+        <source>%1 more are not listed.</source>
+        <translation>Nicht aufgeführt: %1 weitere.</translation>
+    </message>
+    <message>
+        <source>Show the messages</source>
+        <translation>Nachrichten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -18453,6 +18469,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Its Raw content is not stored.</source>
         <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
     </message>
+    <message>
+        <source>Now failing</source>
+        <translation>Schlägt jetzt fehl</translation>
+    </message>
+    <message>
+        <source>Now filtered by %1</source>
+        <translation>Jetzt gefiltert durch %1</translation>
+    </message>
+    <message>
+        <source>Now filtered for %1</source>
+        <translation>Jetzt gefiltert für %1</translation>
+    </message>
+    <message>
+        <source>Now sent to %1</source>
+        <translation>Jetzt gesendet an %1</translation>
+    </message>
+    <message>
+        <source>Changes %1</source>
+        <translation>Ändert %1</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Unverändert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleList</name>
@@ -18489,10 +18529,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aus gespeicherten Nachrichten</translation>
     </message>
     <message>
-        <source>Choose up to 20 of the last 1,000 messages that differ in shape</source>
-        <translation>Bis zu 20 der letzten 1.000 Nachrichten wählen, die sich im Aufbau unterscheiden</translation>
-    </message>
-    <message>
         <source>Try variations</source>
         <translation>Varianten ausprobieren</translation>
     </message>
@@ -18527,6 +18563,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Add files to the samples</source>
         <translation>Dateien zu den Beispielen hinzufügen</translation>
+    </message>
+    <message>
+        <source>Choose about 20 of the last 1,000 messages that differ in shape or destination</source>
+        <translation>Etwa 20 der letzten 1.000 Nachrichten wählen, die sich in Aufbau oder Ziel unterscheiden</translation>
+    </message>
+    <message numerus="yes">
+        <source>The %n newest messages</source>
+        <translation>
+            <numerusform>%n neueste Nachricht</numerusform>
+            <numerusform>Die %n neuesten Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>Gespeichert</translation>
     </message>
 </context>
 <context>
@@ -18886,6 +18937,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Samples: %1</source>
         <translation>Beispiele: %1</translation>
+    </message>
+    <message>
+        <source>%1 now filtered</source>
+        <translation>%1 jetzt gefiltert</translation>
+    </message>
+    <message>
+        <source>%1 now failing</source>
+        <translation>%1 jetzt fehlerhaft</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 geändert</translation>
     </message>
 </context>
 <context>
@@ -22128,6 +22191,57 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 per message written, %2 kept</source>
         <translation>%1 je Nachricht geschrieben, %2 behalten</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::StoredMessageCheck</name>
+    <message>
+        <source>The check was canceled.</source>
+        <translation>Die Prüfung wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>Compared after saving</source>
+        <translation>Wird nach dem Speichern verglichen</translation>
+    </message>
+    <message>
+        <source>This version is deployed</source>
+        <translation>Diese Version ist bereitgestellt</translation>
+    </message>
+    <message>
+        <source>%1 of %2 compared…</source>
+        <translation>%1 von %2 verglichen…</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>%1 now failing</source>
+        <translation>%1 jetzt fehlerhaft</translation>
+    </message>
+    <message>
+        <source>%1 now filtered</source>
+        <translation>%1 jetzt gefiltert</translation>
+    </message>
+    <message>
+        <source>%1 now sent</source>
+        <translation>%1 jetzt gesendet</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>%1 same</source>
+        <translation>%1 unverändert</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 nicht geprüft</translation>
     </message>
 </context>
 <context>

@@ -247,6 +247,16 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::SampleList</name>
+    <message numerus="yes">
+        <source>The %n newest messages</source>
+        <translation>
+            <numerusform>The newest message</numerusform>
+            <numerusform>The %n newest messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SampleStatus</name>
     <message numerus="yes">
         <source>%n of %1 fail</source>
