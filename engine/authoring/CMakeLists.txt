@@ -53,6 +53,7 @@ millrace_add_module(millrace_authoring
         mapping/hl7_messages.cpp
         mapping/inputs.cpp
         mapping/lookup_files.cpp
+        mapping/matched_items.cpp
         mapping/plain_steps.cpp
         mapping/row_reader.cpp
         mapping/row_text.cpp

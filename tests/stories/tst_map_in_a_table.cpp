@@ -2,6 +2,7 @@
 // Builds mappings with the mouse and keyboard in a window of 1280 by 720, and runs messages through
 // them that differ from the sample. The count of actions starts on the Transformer page.
 #include "engine/authoring/connector_types.h"
+#include "engine/authoring/mapping/table_problems.h"
 #include "tests/stories/mapping_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
@@ -10,6 +11,7 @@
 #include "ui/document/data_type_edits.h"
 #include "ui/document/step_text.h"
 #include "ui/search/searched_fields.h"
+#include "ui/shell/channel_dialogs.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/widgets/message_bar.h"
 
@@ -279,6 +281,51 @@ private Q_SLOTS:
         }));
         VERIFY_CONTAINS(QString::fromUtf8(output("mrn,last_name,dob\n9,Loe,\n")),
                         u"PID|||9||Loe"_s);
+    }
+
+    void editsTheMatchingItemInPlace()
+    {
+        const QByteArray input = admitHeader
+            + "PID|||9^^^^SS~1^^^^MR\rOBR|1\rOBX|||A||a\rOBX|||B||b\r";
+        start(u"HL7V2"_s, input);
+        MappingUser *user = m_user.get();
+        QVERIFY(typeTarget(u"PID-3.1"_s) && user->enter(u"\"0\" + PID-3.1\n"_s));
+        QVERIFY(user->open(u"PID-3.1"_s, ConversionColumn) && user->answer(u"Take the one where…"_s)
+                && user->confirm("qualifierDialog", u"MR"_s));
+        QCOMPARE(user->tableRows().value(0), u"PID-3.1|\"0\" + PID-3.1 where PID-3.5 is MR||01"_s);
+        QVERIFY(typeTarget(u"PID-3.1"_s)
+                && user->enter(u"\"P\" + PID-3.1 where PID-3.5 is PI, if any\n"_s));
+        VERIFY_CONTAINS(user->tableRows().value(1), u"|No match"_s);
+        QVERIFY(typeTarget(u"OBX-6"_s) && user->enter(u"OBX-5 where OBX-3.1 is B\n"_s));
+        const QByteArray matching = "PID|||9^^^^SS~01^^^^MR\rOBR|1\rOBX|||A||a\rOBX|||B||b|b\r";
+        QCOMPARE(output(input), matching);
+
+        QVERIFY(user->open(u"OBX-6"_s, TargetColumn) && user->enter(u"OBX[1]-6\n"_s));
+        QVERIFY(output(input).endsWith("OBX|||A||a|b\rOBX|||B||b\r"));
+        QVERIFY(mapping::checkTables(document()->tree()).empty());
+
+        // Version 1.3 wrote the same step without its last line.
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            PropertyTree &step = tree.find("sourceConnector/transformer/elements")->children.back();
+            step.set("script", step.string("script").section(u'\n', 0, -2).toUtf8());
+        }));
+        user->window()->findChild<ChannelDialogs *>()->applyRemedy(
+            m_channel, mapping::checkTables(document()->tree()).at(0));
+        QVERIFY(waitForIdle());
+        user->keepScreen("table-11-item");
+        QVERIFY(user->clickLink(u"Each matching item"_s) && waitForIdle());
+        QCOMPARE(output(input), matching);
+    }
+
+    void editsTheMatchingJsonItemInPlace()
+    {
+        const QByteArray input = R"({"id":[{"k":"A","v":"1"},{"k":"B","v":"2"}]})";
+        start(u"JSON"_s, input);
+        MappingUser *user = m_user.get();
+        QVERIFY(typeTarget(u"id.v"_s) && user->enter(u"\"0\" + id.v where id.k is B\n"_s));
+        QCOMPARE(output(input), "{'id':[{'k':'A','v':'1'},{'k':'B','v':'02'}]}");
+        QVERIFY(user->open(u"$.id.v"_s, SourceColumn) && user->enter(u"\"x\"\n"_s));
+        QCOMPARE(user->tableRows().value(0), u"$.id[0].v|\"x\"||x"_s);
     }
 
     void twoIdentifiersStayApart()

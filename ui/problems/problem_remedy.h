@@ -20,6 +20,7 @@ public:
         ChooseLibraries,
         OpenTemplate,
         UpdateTable,
+        ChooseItem,
         RecordHeader
     };
 

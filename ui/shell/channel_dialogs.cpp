@@ -371,23 +371,11 @@ void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &prob
         target = {PageId::Settings, {}, ItemPlace{u"pathMappings"_s}};
         break;
     case ProblemRemedy::Kind::UpdateTable:
-        // The edit is shown where it happens, and is not saved.
         Q_EMIT navigationRequested(target);
-        if (const std::shared_ptr<ChannelDocument> document = m_documents.open(id)) {
-            Result<void> updated;
-            const Result<void> done = document->edit(remedy.label, [&](PropertyTree &tree) {
-                PropertyTree *connector = connectorElement(tree, *problem.location.connector);
-                const bool isResponse = problem.location.part == ProblemPart::ResponseTransformer;
-                if (PropertyTree *transformer = connector
-                        ? connector->child(isResponse ? "responseTransformer" : "transformer")
-                        : nullptr)
-                    updated = authoring::mapping::updateTable(*transformer, *connector);
-            });
-            if (!updated || !done)
-                showFailure(tr("The table was not updated."),
-                            (updated ? done : updated).error().message);
-        }
-        return;
+        return updateTable(id, problem.location, authoring::mapping::updateTable);
+    case ProblemRemedy::Kind::ChooseItem:
+        Q_EMIT navigationRequested(target);
+        return askMeantItem(id, problem);
     case ProblemRemedy::Kind::RecordHeader:
         Q_EMIT navigationRequested(target);
         return askCsvHeader(id);
@@ -413,6 +401,46 @@ MessageBar::Link ChannelDialogs::deployLink(const std::vector<ChannelId> &ids)
                 m_notice->dismiss();
                 m_commands.runForAll(ChannelCommands::Command::Deploy, ids);
             }};
+}
+
+void ChannelDialogs::updateTable(const ChannelId &id, const ProblemLocation &location,
+                                 const TableChange &change)
+{
+    const std::shared_ptr<ChannelDocument> document = m_documents.open(id);
+    if (!document)
+        return;
+
+    const char *name = location.part == ProblemPart::ResponseTransformer ? "responseTransformer"
+                                                                         : "transformer";
+    Result<void> updated;
+    const Result<void> done = document->edit(tr("Update the table"), [&](PropertyTree &tree) {
+        PropertyTree *connector = connectorElement(tree, *location.connector);
+        if (PropertyTree *transformer = connector ? connector->child(name) : nullptr)
+            updated = change(*transformer, *connector);
+    });
+    if (!updated || !done)
+        showFailure(tr("The table was not updated."), (updated ? done : updated).error().message);
+}
+
+void ChannelDialogs::askMeantItem(const ChannelId &id, const ChannelProblem &problem)
+{
+    using authoring::mapping::MeantItem;
+    const auto answer = [&](MeantItem meant) {
+        return [this, id, problem, meant] {
+            m_question->dismiss();
+            Q_EMIT navigationRequested(ProblemList::targetFor(id, problem));
+            updateTable(id, problem.location, [&](PropertyTree &transformer, const PropertyTree &) {
+                return confirmTarget(transformer, problem.diagnostic, meant);
+            });
+        };
+    };
+
+    std::vector<MessageBar::Link> links{{tr("Each matching item"), answer(MeantItem::Matching)}};
+    if (problem.is("ambiguous-target/first"_code))
+        links.push_back({tr("The first item"), answer(MeantItem::First)});
+    m_question->show(MessageBar::Kind::Warning, tr("Which item should this row change?"),
+                     problem.diagnostic.arguments.value(0), std::move(links));
+    m_question->setFocus(Qt::OtherFocusReason);
 }
 
 // The Column names need not be the titles, and the stored messages no longer have their header.

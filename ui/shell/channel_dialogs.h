@@ -67,6 +67,12 @@ private:
     void limitNotice(const ChannelId &id,
                      const std::function<bool(const ChannelSnapshot &)> &isOver);
     void dismissOutdatedNotice();
+    using TableChange =
+        std::function<Result<void>(PropertyTree &transformer, const PropertyTree &connector)>;
+    /// Changes the table at `location` in the editor, without saving it.
+    void updateTable(const ChannelId &id, const ProblemLocation &location,
+                     const TableChange &change);
+    void askMeantItem(const ChannelId &id, const ChannelProblem &problem);
     void askCsvHeader(const ChannelId &id);
     void mapPaths(const authoring::PathProposal &proposal,
                   const std::vector<ChannelId> &deployable);

@@ -2,6 +2,7 @@
 #include "ui/steps/row_results.h"
 
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
@@ -152,12 +153,18 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
     } else if (const auto *assignment = std::get_if<mapping::Assignment>(&row.content)) {
         const bool isPlainCopy = row.isGenerated && row.step.value("script").startsWith("//")
             && !assignment->sources.front().field.empty();
+        const bool needsMatch = matchedItems(*assignment, table).has_value();
         if (assignment->copy == mapping::Assignment::Copy::Whole || isPlainCopy) {
-            if ((earlier == outcomes.end() || isPlainCopy) && passes > 0)
+            if ((earlier == outcomes.end() || isPlainCopy) && passes > 0 && !needsMatch)
                 text = RowResults::tr("Copied");
         } else if (const LineValues *line = lastValues(
                        values, row.position, row.isGenerated ? u"mappedValue"_s : QString())) {
             text = resultText(*line, repetitionMark(*assignment, table), mask);
+        } else if (needsMatch) {
+            const bool hasRun = passes > 0
+                && (earlier == outcomes.end() || earlier->second.color == Token::Good);
+            if (hasRun)
+                text = RowResults::tr("No match");
         } else if (const mapping::Source &source = assignment->sources.front();
                    source.kind == mapping::Source::Kind::Constant) {
             // A preview does not report the values of literals.

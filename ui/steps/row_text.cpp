@@ -3,6 +3,7 @@
 
 #include "engine/authoring/hl7_names.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
@@ -537,7 +538,11 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
         conversions << RowText::tr("Whole field");
     for (const mapping::Conversion &conversion : assignment->conversions)
         conversions << conversionText(conversion);
-    RowCells cells{shownField(assignment->target, table.targetFormat(), first),
+
+    // In a step from OIE, a path without an index means what it does in a script.
+    const bool isFromOie = !row.isGenerated && !row.step.name.isEmpty();
+    const Path target = isFromOie ? assignment->target : explicitTarget(*assignment, table);
+    RowCells cells{shownField(target, table.targetFormat(), first),
                    sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);

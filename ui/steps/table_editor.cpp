@@ -2,6 +2,7 @@
 #include "ui/steps/table_editor.h"
 
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/base/literals.h"
 #include "ui/preview/preview_pane.h"
 #include "ui/steps/conversions.h"
@@ -79,10 +80,73 @@ bool hasParticularItem(const mapping::Path &path)
     return std::ranges::any_of(path, [](const mapping::PathPart &part) { return part.index >= 0; });
 }
 
+bool hasQualifiedSource(const Assignment &assignment)
+{
+    return std::ranges::any_of(assignment.sources, mapping::isQualified);
+}
+
+// Removes the indexes that the editor has given a target, if a condition selects its item.
+void targetMatches(Assignment &assignment, const mapping::Table &table)
+{
+    assignment = withMatchedTarget(assignment, table);
+
+    // Each repetition of a field in a matching segment stays in its place.
+    const std::optional<mapping::MatchedItems> matched = matchedItems(assignment, table);
+    if (matched && table.inbound.kind == mapping::Format::Kind::Hl7
+        && mapping::withoutFirstIndexes(assignment.target) == matched->source.field)
+        assignment.target = matched->source.field;
+}
+
+// Likewise, but keeps an index that is in the `typed` text of the target.
+void followTypedTarget(Assignment &assignment, const QString &typed, const mapping::Table &table)
+{
+    assignment.hasUnconfirmedTarget = false;
+    if (!typed.contains(u'['))
+        return targetMatches(assignment, table);
+
+    const Assignment matching = withMatchedTarget(assignment, table);
+    const QString shown = shownField(matching.target, table.targetFormat(),
+                                     mapping::FirstItem::Named);
+    const bool keepsIndexes = shown.mid(shown.indexOf(u'['))
+        == typed.mid(typed.indexOf(u'[')).trimmed();
+    if (keepsIndexes)
+        assignment = matching;
+}
+
+// Adapts the target to a condition that the sources have gained or lost since `before`.
+void followCondition(Assignment &assignment, const Assignment &before, const mapping::Table &table,
+                     const FieldLookup &targets)
+{
+    const bool changedMatches = matchedItems(before, table).has_value();
+    const bool isItemSettled = mayMeanMatchedItem(before, table) && !changedMatches;
+    if (assignment.sources == before.sources || isItemSettled)
+        return;
+
+    if (changedMatches)
+        assignment = withMatchedTarget(assignment, table);
+    else if (mayMeanMatchedItem(assignment, table))
+        targetMatches(assignment, table);
+    if (matchedItems(assignment, table))
+        return;
+
+    // Outside HL7, only the sample tells which parts need their indexes again.
+    if (changedMatches && table.inbound.kind != mapping::Format::Kind::Hl7) {
+        const QString text = shownField(assignment.target, table.inbound,
+                                        mapping::FirstItem::Named);
+        if (const Result<mapping::Path> target = readField(text, targets))
+            assignment.target = *target;
+    } else if (hasQualifiedSource(assignment)) {
+        assignment.target = explicitTarget(assignment, table);
+    }
+}
+
 // Adapts the target of the row at `path` to its new sources.
 void keepRepetitions(Assignment &assignment, const mapping::Table &table,
                      const mapping::RowPath &path)
 {
+    if (table.isInPlace && hasQualifiedSource(assignment))
+        return;
+
     const auto readsAll = [](const mapping::Source &source) {
         return !source.field.empty() && !hasParticularItem(source.field);
     };
@@ -358,6 +422,7 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     for (Assignment &reading : readings) {
         reading.copy = Assignment::Copy::Text;
         keepRepetitions(reading, table, row);
+        followCondition(reading, *present, table, targetLookup(loopsAround(table, row)));
     }
 
     ask(tr("This row has a source. Replace it, or join the two?"),
@@ -434,6 +499,7 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
 
     if (assignment.sources.size() > 1)
         keepRepetitions(assignment, table, {0});
+    targetMatches(assignment, table);
     return offer(planTyped(assignment, text), Origin::Typing);
 }
 
@@ -480,6 +546,7 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     adaptToFields(assignment);
     if (assignment.sources.size() > 1 && !target.contains(u'['))
         keepRepetitions(assignment, m_steps.table(), {0});
+    followTypedTarget(assignment, target, m_steps.table());
     return offer(planTyped(assignment, source), Origin::Typing);
 }
 
@@ -499,6 +566,7 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         return editLoop(table, row, column, text);
 
     const std::vector<mapping::Loop> loops = loopsAround(table, row);
+    const Assignment before = *assignment;
     const bool isNew = column == SourceColumn
         && assignment->sources == std::vector<mapping::Source>(1);
     if (column == TargetColumn)
@@ -513,6 +581,9 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         keepRepetitions(*assignment, table, row);
         if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
             keepCopiedItem(*assignment, item->back().index, table.inbound.kind);
+        followCondition(*assignment, before, table, targetLookup(loops));
+    } else {
+        followTypedTarget(*assignment, text, table);
     }
 
     if (isOutputPosition)
@@ -576,11 +647,12 @@ void TableEditor::editConversions(const QPoint &position)
         *assignment, table.targetFormat().kind == mapping::Format::Kind::Json,
         assignment->conversions.empty() && mayCopyWhole(table, source, assignment->target),
         m_trees.inbound()->fieldAt(source), targets().fieldAt(targetInTemplate(table, row))};
-    const auto accept = [this, row, before = *assignment](const Assignment &changed) {
+    const auto accept = [this, row, before = *assignment](Assignment changed) {
         // Someone else may have saved the channel while the dialog was open.
         mapping::Table now = flushedTable();
         if (mapping::Row *edited = rowAt(now, row);
             edited && edited->content == mapping::Row::Content(before)) {
+            followCondition(changed, before, now, targetLookup(loopsAround(now, row)));
             edited->content = changed;
             m_steps.setTable(tr("Change a conversion"), now, row);
         } else {

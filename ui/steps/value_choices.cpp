@@ -2,6 +2,7 @@
 #include "ui/steps/value_choices.h"
 
 #include "engine/authoring/hl7_names.h"
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "ui/widgets/error_line.h"
@@ -27,11 +28,6 @@ struct ValueChoices
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ValueChoices)
 };
-
-bool isQualified(const mapping::Source &source)
-{
-    return source.pick == ValuePick::Match || source.pick == ValuePick::MatchOrNone;
-}
 
 // Returns the fields that may tell the items of `field` apart, the most likely one first.
 QStringList likelyQualifiers(const mapping::Path &field, const FieldLookup &lookup)

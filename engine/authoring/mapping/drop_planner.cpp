@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/drop_planner.h"
 
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/steps.h"
@@ -516,10 +517,15 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
     choice.mixesRepetitions = !loop.empty() && !unboundLevels(source).empty()
         && !startsWith(source, std::get<Loop>(rowAt(choice.table, loop)->content).source);
     std::vector<Row> &rows = rowsIn(choice.table, loop);
+    const std::optional<MatchedItems> matched = matchedItems(assignment, m_table);
     std::optional<size_t> replaced;
     for (size_t at = 0; at < rows.size(); ++at) {
         const auto *other = std::get_if<Assignment>(&rows[at].content);
         if (!other || !rows[at].isEnabled)
+            continue;
+        // Rows with different conditions change different items.
+        const std::optional<MatchedItems> taken = matchedItems(*other, m_table);
+        if (taken && !(matched && taken->hasConditionOf(matched->source)))
             continue;
         choice.overwrites |= overlaps(assignment, *other, m_table.targetFormat());
         if (withoutFirstIndexes(other->target) == withoutFirstIndexes(assignment.target)

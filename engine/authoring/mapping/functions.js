@@ -316,6 +316,20 @@ Mapping.candidates = function(node, path) {
     return lists;
 };
 
+// The condition in a rule of choose(), below.
+Mapping.condition = {
+    // Returns how many keys of a source's path lead to the item that is tested.
+    itemLength: function(path, rule) {
+        for (var end = path.length, up = rule.up; up > 0;)
+            up -= typeof path[--end] === 'string' ? 1 : 0;
+        return end;
+    },
+    holds: function(item, rule) {
+        var format = Mapping.inbound;
+        return format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0;
+    }
+};
+
 // Returns those values of a source that its row takes, and warns unless it is clear which are
 // meant. The rule has:
 //   name     The source, for warnings.
@@ -353,11 +367,9 @@ Mapping.choose = function(node, path, rule) {
     var matches = [];
     //if matches
     if (rule.key) {
-        for (var end = path.length, up = rule.up; up > 0;)
-            up -= typeof path[--end] === 'string' ? 1 : 0;
+        var end = Mapping.condition.itemLength(path, rule);
         matches = format.findAll(node, path.slice(0, end)).filter(function(item) {
-            return item !== undefined
-                && (format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0);
+            return item !== undefined && Mapping.condition.holds(item, rule);
         }).map(function(item) { return Mapping.candidates(item, path.slice(end)); });
         if (matches.length === 0 && rule.take === 'match')
             Mapping.warn('missing-value', name + ' has no value that meets the condition.');
@@ -420,6 +432,26 @@ Mapping.pick = function(node, path, rule) {
     text = text.replace(/^\ufdd0+|\ufdd0+$/g, '');
     return text.indexOf('\ufdd0') < 0 ? text
         : text.replace(/\ufdd0/g, '\ufdd5').replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
+};
+
+// Calls `change` with each item of `list` in which the source at `path` meets its condition.
+Mapping.eachMatch = function(node, list, path, rule, change) {
+    var format = Mapping.inbound, row = Mapping.row;
+    var tested = path.slice(0, Mapping.condition.itemLength(path, rule));
+    var items = (format.filledItems || format.findAll)(node, list).filter(function(item) {
+        return item !== undefined && format.findAll(item, tested).some(function(part) {
+            return part === undefined ? rule.is === '' : Mapping.condition.holds(part, rule);
+        });
+    });
+
+    // This warns if there are only other values. In a loop, a later item may still match.
+    if (items.length === 0 && typeof list[list.length - 1] === 'string')
+        Mapping.choose(node, list.concat(path), rule);
+    items.forEach(function(item) {
+        Mapping.row = row;
+        change(item);
+    });
+    Mapping.row = '';
 };
 
 // Helpers for E4X elements.
@@ -1665,6 +1697,12 @@ Mapping.hl7 = function(structure) {
             format.setText(format.find(node, repetition, true), texts[n], repetition);
         }
         Mapping.row = '';
+    };
+    //end
+    //if matchedItems
+    format.filledItems = function(node, path) {
+        end = {}; // Steps without these functions may have added fields.
+        return format.findAll(node, path).filter(function(item) { return item !== undefined && !e4x.isBlank(item); });
     };
     //end
     //if loops

@@ -186,6 +186,7 @@ QStringList conditionsFor(const QString &code, const Table &table)
     for (const auto &[condition, call] :
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
           std::pair(u"matches"_s, u"{take: 'match"_s),
+          std::pair(u"matchedItems"_s, u"Mapping.eachMatch("_s),
           std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
         if (code.contains(call))
             conditions << condition;

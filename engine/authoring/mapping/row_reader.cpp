@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_reader.h"
 
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
@@ -52,7 +53,7 @@ Path asList(Path path)
 
 Path readReference(TextCursor &text, Side side, const Scope &scope)
 {
-    Path path;
+    Path path = text.skip(u"matchedItem") ? scope.matchedList : Path();
     const bool isNewItem = text.skip(u"outItem");
     const bool isItem = isNewItem || text.skip(u"inItem");
     if (const size_t level = text.word().toUInt(); isItem && level - 1 < scope.levels.size()) {
@@ -131,13 +132,23 @@ Conversion readConversion(TextCursor text)
     return {text.skip(u"Mapping.flag") ? Kind::Boolean : Kind::Trim};
 }
 
-Assignment readAssignment(const QString &script, const Scope &scope)
+Assignment readAssignment(const QString &script, Scope scope)
 {
     Assignment assignment;
+    bool statesItem = false;
     for (const QString &statement : script.split(u";\n"_s)) {
-        TextCursor text(statement);
+        TextCursor text(statement.trimmed());
         if (text.skip(u"Mapping.row = "))
             continue;
+        if (text.skip(u"});") || text.skip(u"//")) {
+            statesItem = true;
+            continue;
+        }
+        if (text.skip(u"Mapping.eachMatch(")) {
+            scope.matchedList = readReference(text, Side::Source, scope);
+            text = TextCursor(statement.section(u'\n', 1).trimmed());
+        }
+
         if (text.skip(u"var mappedValue = ")) {
             assignment.sources = {readSource(text, scope)};
         } else if (text.skip(u"mappedValue = Mapping.join(mappedValue, ")) {
@@ -165,6 +176,7 @@ Assignment readAssignment(const QString &script, const Scope &scope)
         if (!takesPick(source, assignment, scope.table))
             source.pick = Source::Pick::Unchosen;
     }
+    assignment.hasUnconfirmedTarget = !statesItem && mayMeanMatchedItem(assignment, scope.table);
     return assignment;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_writer.h"
 
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
@@ -145,6 +146,12 @@ Result<QString> reference(const Path &path, PathUse use, Side side, const Scope 
             keys << indexVariable;
         }
     }
+
+    const Path &list = scope.matchedList;
+    const bool isInMatch = !list.empty() && startsWith(path, list)
+        && boundLength(path) <= list.size() && !start.startsWith(u"outItem");
+    if (isInMatch)
+        return u"matchedItem, [%1]"_s.arg(pathKeys({path.begin() + std::ssize(list), path.end()}));
     return u"%1, [%2]"_s.arg(start, keys.join(u", "_s));
 }
 
@@ -199,12 +206,15 @@ Result<QString> pickRule(const Source &source, const Assignment &assignment, con
         if (pick == source.pick)
             members << u"take: '%1'"_s.arg(QLatin1String(word));
     }
-    if (source.pick == Source::Pick::Match || source.pick == Source::Pick::MatchOrNone) {
+    if (isQualified(source)) {
         ASSIGN_OR_RETURN(const QString qualifier, qualifierScript(source, scope));
         members << qualifier;
     }
 
-    const bool repeats = keepsRepetitionsApart(assignment.target, scope.format(Side::Target).kind);
+    Path target = assignment.target;
+    if (!scope.matchedList.empty())
+        target[scope.matchedList.size() - 1].index = PathPart::current;
+    const bool repeats = keepsRepetitionsApart(target, scope.format(Side::Target).kind);
     ValueType type = valueTypeOf(source.field, scope.table.inbound.kind);
     // A whole copy cannot turn repetitions into lines.
     if (assignment.copy == Assignment::Copy::Whole && !repeats && type != ValueType::Value
@@ -223,8 +233,17 @@ Result<QString> valueScript(const Source &source, const Assignment &assignment, 
 {
     if (!needsRule(source, assignment, scope))
         return sourceScript(source, scope, Reading::All);
+
+    // A source with a choice of its own still chooses among all items.
+    Scope reading = scope;
+    if (const auto matched = matchedItems(assignment, scope.table)) {
+        const bool sharesCondition = matched->hasConditionOf(source)
+            && matched->list.size() + source.qualifier.up <= source.field.size();
+        if (source.pick != Source::Pick::Unchosen && !sharesCondition)
+            reading.matchedList.clear();
+    }
     ASSIGN_OR_RETURN(const QString field,
-                     reference(source.field, PathUse::Field, Side::Source, scope));
+                     reference(source.field, PathUse::Field, Side::Source, reading));
     ASSIGN_OR_RETURN(const QString rule, pickRule(source, assignment, scope));
     return u"Mapping.pick(%1, %2)"_s.arg(field, rule);
 }
@@ -373,10 +392,38 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
     return QString(script + store);
 }
 
+Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems &matched,
+                                const Scope &scope)
+{
+    Scope inner = scope;
+    inner.matchedList = matched.list;
+    ASSIGN_OR_RETURN(QString body, assignmentScript(assignment, inner));
+    ASSIGN_OR_RETURN(const QString list,
+                     reference(matched.list, PathUse::Whole, Side::Source, scope));
+    ASSIGN_OR_RETURN(const QString rule, pickRule(matched.source, assignment, inner));
+
+    const Path &field = matched.source.field;
+    return u"Mapping.eachMatch(%1, [%2], %3, function (matchedItem) {\n    %4\n});"_s.arg(
+        list, pathKeys({field.begin() + std::ssize(matched.list), field.end()}), rule,
+        body.replace(u'\n', u"\n    "_s));
+}
+
+Result<QString> scriptForItems(const Assignment &assignment, const Scope &scope)
+{
+    if (const std::optional<MatchedItems> matched = matchedItems(assignment, scope.table))
+        return eachMatchScript(assignment, *matched, scope);
+
+    // The comment tells this row from one to which version 1.3 added the index without asking.
+    ASSIGN_OR_RETURN(QString script, assignmentScript(assignment, scope));
+    if (mayMeanMatchedItem(assignment, scope.table) && !assignment.hasUnconfirmedTarget)
+        script += u"\n// The target is in the first item, whichever item matches."_s;
+    return script;
+}
+
 Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &scope)
 {
     const QString target = targetText(assignment, scope.table);
-    const Result<QString> script = assignmentScript(assignment, scope);
+    const Result<QString> script = scriptForItems(assignment, scope);
     if (!script)
         return invalid(u"Cannot set %1: %2"_s.arg(target, script.error().message));
     switch (scope.style) {

@@ -30,6 +30,7 @@ struct Scope
     const Table &table;
     std::vector<Level> levels = {}; ///< Outermost first.
     Style style = Style::Functions;
+    Path matchedList = {}; ///< Set inside a row that runs for each matching item of this list.
 
     /// Returns the scope of the rows in `loop`.
     Scope inside(const Loop &loop, const QString &indexVariable = {}) const;

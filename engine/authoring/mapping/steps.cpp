@@ -240,6 +240,8 @@ void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const T
                  && std::ranges::count(assignment->sources, Source::Pick::Joined, &Source::pick)
                      > 0)
             text += "\nAs version 1.2 wrote it";
+        else if (assignment && assignment->hasUnconfirmedTarget)
+            text += "\nAs version 1.3 wrote it";
         if (PropertyTree *inner = step.find("properties/children")) {
             inner->children.erase(inner->children.begin()
                                   + qsizetype(scriptElementOrder(*inner).front()));

@@ -18,6 +18,7 @@ namespace millrace::authoring::mapping {
 struct PathPart
 {
     /// No index. A source then stands for all items that there are, and a target for the first.
+    /// For the exception, see matched_items.h.
     static constexpr int single = -1;
     static constexpr int current = -2; ///< The index of the item that a loop has reached.
 
@@ -126,6 +127,8 @@ struct Assignment
     Copy copy = Copy::Text;
     QString variable = {};
     QString map = {}; ///< Only for a variable: the name in scripts, such as "channelMap".
+    /// Version 1.3 wrote the row, which runs once although it may be meant for each matching item.
+    bool hasUnconfirmedTarget = false;
 
     bool operator==(const Assignment &) const = default;
 };

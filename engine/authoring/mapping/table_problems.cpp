@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/functions_step.h"
+#include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
@@ -114,6 +115,28 @@ void updateRows(std::vector<Row> &rows, const Table &table, const std::vector<Pa
     }
 }
 
+Assignment withConfirmedTarget(Assignment assignment, const Table &table, MeantItem meant)
+{
+    if (meant == MeantItem::Matching)
+        return withMatchedTarget(assignment, table);
+    assignment.target = explicitTarget(assignment, table);
+    assignment.hasUnconfirmedTarget = false;
+    return assignment;
+}
+
+std::optional<Diagnostic> targetProblemOf(const Row &row, const Table &table)
+{
+    const auto *assignment = std::get_if<Assignment>(&row.content);
+    if (!assignment || !assignment->hasUnconfirmedTarget || !row.isEnabled)
+        return std::nullopt;
+
+    // In a loop, for example, there is no first item to choose.
+    const Assignment first = withConfirmedTarget(*assignment, table, MeantItem::First);
+    return diagnostic(matchedItems(first, table) ? "ambiguous-target/unmatched"_code
+                                                 : "ambiguous-target/first"_code,
+                      {rowText(*assignment, table).section(u'\n', 0, 0)});
+}
+
 bool hasTableSteps(const PropertyTree *steps)
 {
     return steps && std::ranges::any_of(steps->children, [](const PropertyTree &step) {
@@ -163,6 +186,11 @@ public:
 
         checkColumns(table);
         checkRuleColumns(table);
+        visitGeneratedRows(table.rows, [&](const Row &row) {
+            if (const std::optional<Diagnostic> problem = targetProblemOf(row, table))
+                report(*problem);
+        });
+
         const std::vector<size_t> order = scriptElementOrder(*steps);
         for (const size_t at : order) {
             const PropertyTree &step = steps->children[at];
@@ -352,6 +380,22 @@ Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connecto
         std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
     });
     updateRows(table.rows, table, read);
+    return writeTable(transformer, table);
+}
+
+Result<void> confirmTarget(PropertyTree &transformer, const Diagnostic &problem, MeantItem meant)
+{
+    Table table = readTable(transformer);
+    bool isFound = false;
+    visitGeneratedRows(table.rows, [&](Row &row) {
+        if (targetProblemOf(row, table) == problem) {
+            row.content = withConfirmedTarget(std::get<Assignment>(row.content), table, meant);
+            isFound = true;
+        }
+    });
+
+    if (!isFound)
+        return Error{ErrorCode::NotFound, u"The row has been changed or removed"_s};
     return writeTable(transformer, table);
 }
 

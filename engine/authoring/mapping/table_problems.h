@@ -18,6 +18,13 @@ std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
 /// that it was meant. `connector` contains `transformer`. Fails like writeTable().
 Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector);
 
+/// The answers to the problem `ambiguous-target`.
+enum class MeantItem { Matching, First };
+
+/// Rewrites the rows that `problem` names, so that they change the `meant` item. Fails with
+/// NotFound if there are none, and otherwise like writeTable().
+Result<void> confirmTarget(PropertyTree &transformer, const Diagnostic &problem, MeantItem meant);
+
 /// Makes the source's `transformer` compare the header of each batch with `titles`, which may
 /// differ from its Column names. Fails if they are too few, look like data, or have those in
 /// another order.

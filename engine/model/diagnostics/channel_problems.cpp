@@ -647,6 +647,17 @@ std::vector<DiagnosticType> scriptWarningRows()
                    {"value",
                     "as in OIE, \"%1\" combines with the whole condition, which may then "
                     "always be true. Give each value a row, or put it in parentheses."}}},
+        {.code = "ambiguous-target",
+         .traits = ProblemTrait::ShownAtDeployment,
+         .meaning = "A mapping row from version 1.3 reads the item that meets its condition, but "
+                    "can overwrite another one.",
+         .remedy = "Click **Choose the item…** in Problems.",
+         .texts = {{"first",
+                    "the row %1 from version 1.3 writes to the first item, even if another one "
+                    "matches. Choose the item that it should change."},
+                   {"unmatched",
+                    "the row %1 from version 1.3 also overwrites its target in an item that does "
+                    "not match. Choose the item that it should change."}}},
         {.code = "outdated-table",
          .meaning = "The steps of a mapping table were written by an earlier version, or "
                     "for other settings.",

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes tables from random drags, edits, moves and deletions, and compares what the engine makes of
 // their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
-// place cannot go unnoticed. The oracles in dragged_mapping.h look for lost and combined values.
+// place cannot go unnoticed. The oracles in dragged_mapping.h look for lost and combined values,
+// and the one in in_place_mapping.h for changes outside the targets.
 //
 // MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed. With
 // MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
@@ -11,6 +12,7 @@
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "tests/engine/authoring/dragged_mapping.h"
+#include "tests/engine/authoring/in_place_mapping.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -21,6 +23,7 @@ namespace tst_generated_mappings {
 using namespace millrace;
 using namespace millrace::test;
 using namespace millrace::test::evaluation;
+using millrace::test::in_place::InPlaceMapping;
 
 // A table with the messages to try it on.
 class GeneratedMapping
@@ -433,6 +436,29 @@ QString lossOf(int seed)
     return {};
 }
 
+// Likewise, by the oracle that knows only which values may change in place.
+QString damageOf(int seed, InPlaceMapping::Version version)
+{
+    const InPlaceMapping mapping(seed, version);
+    const auto outcomes = TransformerRunner().outcomes(mapping.transformer, mapping.inputs);
+    QStringList problems;
+    QStringList complaints = TransformerRunner::portabilityWarnings(mapping.transformer);
+    QStringList outputs;
+    for (const TransformerRunner::Outcome &outcome : outcomes) {
+        if (!outcome.encoded.isEmpty())
+            problems << mapping.problemOf(outputs.size(), outcome.encoded);
+        complaints += outcome.complaints;
+        outputs << outcome.encoded;
+    }
+    if (readTable(mapping.transformer) != mapping.table)
+        problems << u"The steps are not read back"_s;
+    if (version == InPlaceMapping::Version::Current)
+        writeChannel(u"in_place"_s, seed, mapping.transformer, mapping.inputs, outputs);
+
+    problems.removeAll(QString());
+    return (problems + complaints).join(u'\n');
+}
+
 // Gives each row that can take them a choice and an Expression.
 void makeChoices(std::vector<Row> &rows, const Table &table, const QStringList &values,
                  QRandomGenerator &random)
@@ -488,6 +514,32 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(failures, 0);
+    }
+
+    void changesOnlyTargetsInPlace()
+    {
+        const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
+        const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
+        int failures = 0;
+        for (int seed = first; seed < first + (asked > 0 ? asked : 16); ++seed) {
+            if (const QString problem = damageOf(seed, InPlaceMapping::Version::Current);
+                !problem.isEmpty()) {
+                qWarning("Seed %d: %s", seed, qPrintable(problem));
+                ++failures;
+            }
+        }
+        QCOMPARE(failures, 0);
+    }
+
+    void catchesRowsOfVersion3()
+    {
+        const int count = std::max(qEnvironmentVariableIntValue("MILLRACE_MAPPINGS"), 4);
+        int caught = 0;
+        for (int seed = 0; seed < count; ++seed)
+            caught +=
+                damageOf(seed, InPlaceMapping::Version::Third).contains(u"Outside the targets");
+        qInfo("%d of %d tables change a value outside their targets", caught, count);
+        QVERIFY(caught > 0);
     }
 
     // The oracle for the output of these is OIE.

@@ -50,6 +50,14 @@ Assignment picking(Source::Pick pick, Assignment assignment)
     return assignment;
 }
 
+Assignment where(const char *key, const QString &value, Assignment assignment)
+{
+    Source &source = assignment.sources.front();
+    source.pick = Source::Pick::Match;
+    source.qualifier = qualifierFor(source.field, path(key), value);
+    return assignment;
+}
+
 Assignment constant(const QString &text, const char *to)
 {
     return {path(to), {{Source::Kind::Constant, {}, text}}};
@@ -281,6 +289,75 @@ private Q_SLOTS:
         QVERIFY(checkTables(inChannel()).empty());
         table = readTable(transformer);
         QVERIFY(outcome(input).startsWith(uR"({"id":"1"} ! id:)"));
+    }
+
+    void changesMatchingItemsInPlace()
+    {
+        start("HL7V2", "HL7V2");
+        const auto result = [this](Assignment row, const QString &input) {
+            if (row.copy == Assignment::Copy::Text)
+                row.conversions = {{Conversion::Kind::UpperCase}};
+            table.rows = {{row}};
+            return outcome(header + input).mid(header.size());
+        };
+        const char *id = "PID/PID.3/PID.3.1";
+        const auto into = [id](const char *target) {
+            return where("PID/PID.3/PID.3.2", u"MR"_s, copy(id, target));
+        };
+        const QString ids = u"PID|||a^SS~b^MR"_s;
+        QCOMPARE(result(into(id), ids + u"~c^MR"_s), u"PID|||a^SS~B^MR~C^MR"_s);
+        QCOMPARE(result(into(id), u"PID|||a^SS"_s),
+                 u"PID|||a^SS ! PID-3.1: PID-3.1 has no value that meets the condition."_s);
+        QCOMPARE(result(into("PID/PID.3"), ids), u"PID|||B"_s);
+        QCOMPARE(result(into("PID/PID.3[0]/PID.3.1"), ids), u"PID|||B^SS~b^MR"_s);
+        QVERIFY(checkTables(inChannel()).empty());
+        QCOMPARE(result(where(id, u"b"_s, copy(id, id)), ids), u"PID|||a^SS~B^MR"_s);
+
+        Assignment whole = where("OBR/OBX/OBX.1", u"2"_s, copy("OBR/OBX/OBX.3", "OBR/OBX/OBX.4"));
+        whole.copy = Assignment::Copy::Whole;
+        QCOMPARE(result(whole, u"OBR|1\rOBX|1||a\rOBR|2\rOBX|2||b^c"_s),
+                 u"OBR|1\rOBX|1||a\rOBR|2\rOBX|2||b^c|b^c"_s);
+    }
+
+    void asksWhichItemARowOfVersion3Means()
+    {
+        const QString input = header + u"PID|||a^SS~b^MR"_s;
+        for (const MeantItem meant : {MeantItem::Matching, MeantItem::First}) {
+            start("HL7V2", "HL7V2");
+            steps() = {
+                functionsOfVersion1("var Mapping = {};"),
+                script("Mapping.row = 'PID-3.1';\n"
+                       "var mappedValue = Mapping.pick(msg, ['PID', 'PID.3', 'PID.3.1'], "
+                       "{take: 'match', up: 1, key: ['PID.3.2'], is: 'MR', name: 'PID-3.1', "
+                       "type: 'value', repeats: true, levels: 1});\n"
+                       "mappedValue = mappedValue.toUpperCase();\n"
+                       "Mapping.outbound.write(msg, ['PID', 'PID.3', 'PID.3.1'], mappedValue);")};
+            need(updateTable(transformer, {}));
+            table = readTable(transformer);
+            const QString unchanged = header + u"PID|||B^SS~b^MR"_s;
+            QCOMPARE(outcome(input), unchanged);
+
+            const Diagnostic problem = checkTables(inChannel()).at(0).diagnostic;
+            QVERIFY(problem.is("ambiguous-target/first"_code));
+            need(confirmTarget(transformer, problem, meant));
+            QVERIFY(checkTables(inChannel()).empty()
+                    && !confirmTarget(transformer, problem, meant));
+            table = readTable(transformer);
+            QCOMPARE(outcome(input),
+                     meant == MeantItem::First ? unchanged
+                                               : QString(header + u"PID|||a^SS~B^MR"_s));
+        }
+
+        Assignment inLoop = where("OBX/OBX.1", u"2"_s, copy("OBX[*]/OBX.2", "OBX[*]/OBX.2"));
+        inLoop.hasUnconfirmedTarget = true;
+        table.rows = {{Loop{path("OBX[*]")}, {{inLoop}}}};
+        const QString results = header + u"OBX|1|a\rOBX|2|b"_s;
+        QVERIFY(outcome(results).contains(u"OBX|1|\r"));
+        const Diagnostic problem = checkTables(inChannel()).at(0).diagnostic;
+        QVERIFY(problem.is("ambiguous-target/unmatched"_code));
+        need(confirmTarget(transformer, problem, MeantItem::Matching));
+        table = readTable(transformer);
+        QCOMPARE(outcome(results), results);
     }
 
     void computesWithUnescapedText()
