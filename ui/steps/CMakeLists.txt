@@ -42,4 +42,5 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         table_editor.cpp
         template_choices.cpp
         template_commands.cpp
+        typed_values.cpp
 )

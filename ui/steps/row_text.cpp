@@ -7,6 +7,8 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "ui/document/step_text.h"
+#include "ui/steps/typed_values.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -70,10 +72,9 @@ QString conversionText(const mapping::Conversion &conversion)
 
 QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound)
 {
-    static const QRegularExpression plain(uR"(^[\w.-]+$)"_s);
     QStringList values;
     for (const QString &value : condition.values)
-        values << (value.contains(plain) ? value : quotedConstant(value));
+        values << shownValue(value);
     return shownSource(condition.subject, inbound)
         + (condition.test == mapping::Condition::Test::OneOf ? u" = "_s : u" != "_s)
         + values.join(u", "_s);
@@ -94,23 +95,6 @@ QStringList splitOutsideQuotes(const QString &text, QChar separator)
     for (QString &piece : pieces)
         piece = piece.trimmed();
     return pieces;
-}
-
-std::optional<QString> unquotedConstant(const QString &text)
-{
-    static const QRegularExpression quoted(uR"re(\A(?:"((?:[^"]|"")*)"|'([^']*)')\z)re"_s);
-    const QRegularExpressionMatch match = quoted.match(text);
-    if (!match.hasMatch())
-        return std::nullopt;
-    return QString(match.captured(1).replace(u"\"\""_s, u"\""_s) + match.captured(2));
-}
-
-std::optional<QString> variableIn(const QString &text)
-{
-    static const QRegularExpression variable(uR"(\A\$(?:\{([^{}]+)\}|\('([^']+)'\))\z)"_s);
-    const QRegularExpressionMatch match = variable.match(text);
-    return match.hasMatch() ? std::optional<QString>(match.captured(1) + match.captured(2))
-                            : std::nullopt;
 }
 
 // Returns the parts as they are typed. One without an index is PathPart::single.
@@ -365,6 +349,12 @@ FoundField findField(const QString &text, const FieldLookup &lookup)
     return typed.empty() ? FoundField() : findNamedField(typed, lookup, TypedFrom::Loop);
 }
 
+bool isInboundAccessor(const QString &text)
+{
+    static const QRegularExpression accessor(uR"(\A(XMLList\()*msg\[)"_s);
+    return text.contains(accessor);
+}
+
 // Returns nothing if `text` is neither a known field nor has the form of another source.
 std::optional<mapping::Source> findSource(const QString &text, const FieldLookup &lookup)
 {
@@ -372,6 +362,12 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
         return mapping::Source{SourceKind::Constant, {}, *constant};
     if (const std::optional<QString> name = variableIn(text))
         return mapping::Source{SourceKind::Variable, {}, *name};
+    // A rule shows a dragged field as JavaScript, which the user may copy from there.
+    if (lookup.format.kind == FormatKind::Hl7 && isInboundAccessor(text)) {
+        if (const FoundField found = findField(fieldLabel(text), lookup); found.isKnown)
+            return mapping::Source{SourceKind::Field, found.path};
+    }
+
     const bool isForced = text.startsWith(u"msg.");
     if (const FoundField found = findField(text.mid(isForced ? 4 : 0), lookup);
         found.isKnown || (isForced && !found.path.empty()))
@@ -383,13 +379,18 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
     return std::nullopt;
 }
 
+QRegularExpressionMatch matchPickedField(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<key>.+?) (?:is|==?) (?<value>.+?)(?<optional>,? if any)?)$)"_s);
+    return form.match(text);
+}
+
 // Reads a field with a choice among its values, such as "first of PID-3.1".
 std::optional<mapping::Source> findPickedField(const QString &text, const FieldLookup &lookup)
 {
     using Pick = mapping::Source::Pick;
-    static const QRegularExpression form(
-        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<key>.+?) (?:is|==?) (?<value>.+?)(?<optional>,? if any)?)$)"_s);
-    const QRegularExpressionMatch match = form.match(text);
+    const QRegularExpressionMatch match = matchPickedField(text);
     std::optional<mapping::Source> source = findSource(match.captured(2) + match.captured(3),
                                                        lookup);
     if (!source || source->kind != SourceKind::Field)
@@ -400,11 +401,11 @@ std::optional<mapping::Source> findPickedField(const QString &text, const FieldL
     }
 
     const Path key = findField(match.captured(u"key"), lookup).path;
-    const QString value = match.captured(u"value");
-    if (key.empty())
+    const Result<QString> value = readOneValue(match.captured(u"value"));
+    if (key.empty() || !value)
         return std::nullopt;
     source->pick = match.captured(u"optional").isEmpty() ? Pick::Match : Pick::MatchOrNone;
-    source->qualifier = qualifierFor(source->field, key, unquotedConstant(value).value_or(value));
+    source->qualifier = qualifierFor(source->field, key, *value);
     return source;
 }
 
@@ -449,6 +450,17 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         return isMisspelling(text, field.back().name)
             || (!first.isEmpty() && first == field.back().name);
     });
+}
+
+Error notASource(const QString &text)
+{
+    if (const Result<QString> value = readOneValue(matchPickedField(text).captured(u"value"));
+        !value)
+        return value.error();
+    if (isInboundAccessor(text))
+        return {ErrorCode::Invalid, RowText::tr("Type = before a JavaScript expression.")};
+    return {ErrorCode::Invalid,
+            RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.").arg(text)};
 }
 
 Error notAField(const QString &text)
@@ -643,9 +655,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
                 unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
             sources = {{SourceKind::Constant, {}, whole}};
         else if (!unknown.isEmpty())
-            return Error{ErrorCode::Invalid,
-                         RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.")
-                             .arg(unknown.front())};
+            return notASource(unknown.front());
     }
 
     // The same text between all others is a separator, which is left out next to an empty one.
@@ -677,8 +687,7 @@ Result<mapping::Condition> readCondition(const QString &text, const FieldLookup 
     mapping::Condition condition{*subject,
                                  match.captured(2) == u"!=" ? mapping::Condition::Test::NoneOf
                                                             : mapping::Condition::Test::OneOf};
-    for (const QString &value : splitOutsideQuotes(match.captured(3), u','))
-        condition.values << unquotedConstant(value).value_or(value);
+    ASSIGN_OR_RETURN(condition.values, readValues(match.captured(3)));
     return condition;
 }
 

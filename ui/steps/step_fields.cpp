@@ -4,6 +4,7 @@
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/script_elements.h"
+#include "ui/steps/typed_values.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -46,9 +47,10 @@ std::vector<StepField> conditionFields()
               {"CONTAINS", StepFieldsTr::tr("Contains")},
               {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
             {"values",
-             Input::Values,
+             Input::ComparedValues,
              StepFieldsTr::tr("Values"),
-             StepFieldsTr::tr("JavaScript expressions; quote strings, as in 'A01'. Any one must "
+             StepFieldsTr::tr("Texts such as A01, A04, a ${variable}, or = and a JavaScript "
+                              "expression. Any one must "
                               "match, or none for a negated condition."),
              {},
              "condition",
@@ -269,9 +271,26 @@ bool quote(QByteArray &value)
     return true;
 }
 
+// Reads the entries as if they had been typed, so that A01, A04 becomes two values.
+bool quoteComparedValues(PropertyTree &list, const QString &field, const std::set<int> &entries)
+{
+    std::vector<PropertyTree> values;
+    int number = 0;
+    for (const PropertyTree &entry : list.children) {
+        if (!entries.contains(++number) || !looksLikeText(entry.text)) {
+            values.push_back(entry);
+            continue;
+        }
+        for (const QString &value : ruleValues(QString::fromUtf8(entry.text), field))
+            values.push_back({entry.name, {}, value.toUtf8(), {}});
+    }
+    return std::exchange(list.children, values) != values;
+}
+
 bool isList(const StepField &field)
 {
-    return field.input == Input::Values || field.input == Input::Replacements;
+    return field.input == Input::Values || field.input == Input::ComparedValues
+        || field.input == Input::Replacements;
 }
 
 } // namespace
@@ -326,6 +345,7 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     case Input::LongExpression: return expressionProblem(value);
     case Input::Script: return scriptProblem(value);
     case Input::Values:
+    case Input::ComparedValues:
     case Input::Replacements: return listProblem(step.find(field.path));
     case Input::Line:
         if (field.path.endsWith("indexVariable")
@@ -343,6 +363,9 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
     PropertyTree *const value = step.find(field.path);
     if (!value)
         return false;
+    if (field.input == Input::ComparedValues)
+        return quoteComparedValues(*value, step.string("field"), entries);
+
     bool isChanged = entries.contains(0) && !isList(field) && quote(value->text);
     for (size_t row = 0; isList(field) && row < value->children.size(); ++row) {
         PropertyTree &entry = value->children[row];

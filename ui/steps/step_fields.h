@@ -27,6 +27,7 @@ struct StepField
         File,
         Destinations, ///< Metadata IDs in `<int>` elements.
         Values, ///< Expressions in `<string>` elements.
+        ComparedValues, ///< Likewise, but typed and shown as in typed_values.h.
         Replacements, ///< Pairs of expressions: a Java regular expression and its replacement.
     };
 

@@ -2,6 +2,7 @@
 #include "ui/steps/step_inputs.h"
 
 #include "engine/base/literals.h"
+#include "ui/steps/typed_values.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
@@ -89,6 +90,7 @@ StepInput *makeStepInput(const StepField &field, QWidget *parent)
     case StepField::Input::Flag: return new FlagInput(field, parent);
     case StepField::Input::Destinations: return new DestinationsInput(field, parent);
     case StepField::Input::Values:
+    case StepField::Input::ComparedValues:
     case StepField::Input::Replacements: return new RowsInput(field, parent);
     case StepField::Input::Line:
     case StepField::Input::File:
@@ -390,18 +392,44 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent)
             [this](QWidget *, QAbstractItemDelegate::EndEditHint hint) {
                 if (hint == QAbstractItemDelegate::SubmitModelCache) // Enter
                     editNextCell();
+                m_typedRows = 1;
             });
-    connect(m_table, &QTableWidget::itemChanged, this, [this] {
+    connect(m_table, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem *item) {
         if (m_isReading)
             return;
+        if (field().input == StepField::Input::ComparedValues)
+            m_typedRows = int(ruleValues(item->text(), m_testedField).size());
         tidy();
         Q_EMIT edited();
         Q_EMIT left(); // Each entry is its own undo step.
     });
 }
 
+// A value that the user has not edited keeps its exact JavaScript.
+RowsInput::Rows RowsInput::comparedValues() const
+{
+    Rows result;
+    for (int row = 0; row < m_table->rowCount(); ++row) {
+        const QTableWidgetItem *item = m_table->item(row, 0);
+        if (!item || item->text().trimmed().isEmpty())
+            continue;
+
+        const QVariant stored = item->data(Qt::UserRole);
+        const bool isUnedited = stored.isValid()
+            && item->text() == shownRuleValue(stored.toString());
+        const QStringList values = isUnedited ? QStringList(stored.toString())
+                                              : ruleValues(item->text(), m_testedField);
+        for (const QString &value : values)
+            result.push_back({value.toUtf8()});
+    }
+    return result;
+}
+
 RowsInput::Rows RowsInput::rows() const
 {
+    if (field().input == StepField::Input::ComparedValues)
+        return comparedValues();
+
     Rows result;
     for (int row = 0; row < m_table->rowCount(); ++row) {
         std::vector<QByteArray> cells;
@@ -424,10 +452,14 @@ void RowsInput::setRows(const Rows &rows)
             const QString text = row < int(rows.size())
                 ? QString::fromUtf8(rows[size_t(row)][size_t(column)])
                 : QString();
-            if (QTableWidgetItem *item = m_table->item(row, column))
-                item->setText(text);
-            else
-                m_table->setItem(row, column, new QTableWidgetItem(text));
+            if (!m_table->item(row, column))
+                m_table->setItem(row, column, new QTableWidgetItem);
+
+            const bool isCompared = field().input == StepField::Input::ComparedValues
+                && row < int(rows.size());
+            QTableWidgetItem *item = m_table->item(row, column);
+            item->setData(Qt::UserRole, isCompared ? QVariant(text) : QVariant());
+            item->setText(isCompared ? shownRuleValue(text) : text);
         }
     }
     m_isReading = false;
@@ -443,7 +475,7 @@ void RowsInput::tidy()
 void RowsInput::editNextCell()
 {
     const bool isRowDone = m_table->currentColumn() + 1 >= m_table->columnCount();
-    const int row = m_table->currentRow() + (isRowDone ? 1 : 0);
+    const int row = m_table->currentRow() + (isRowDone ? m_typedRows : 0);
     m_table->setCurrentCell(std::min(row, m_table->rowCount() - 1),
                             isRowDone ? 0 : m_table->currentColumn() + 1);
 }
@@ -468,6 +500,7 @@ bool RowsInput::isTyping() const
 
 void RowsInput::read(const PropertyTree &step, const ChannelConfig &)
 {
+    m_testedField = step.string("field");
     Rows wanted;
     if (const PropertyTree *list = step.find(field().path)) {
         for (const PropertyTree &entry : list->children) {

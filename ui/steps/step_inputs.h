@@ -173,13 +173,16 @@ protected:
 
 private:
     using Rows = std::vector<std::vector<QByteArray>>;
-    Rows rows() const; ///< Omits blank rows.
+    Rows rows() const; ///< As they are stored. Omits blank rows.
+    Rows comparedValues() const;
     void setRows(const Rows &rows);
     void tidy();
     void editNextCell();
     void fitHeight();
 
     QTableWidget *m_table;
+    QString m_testedField; ///< Of the rule whose values these are.
+    int m_typedRows = 1; ///< The number of rows that the last entry has become.
     bool m_isReading = false;
 };
 

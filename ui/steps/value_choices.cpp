@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
+#include "ui/steps/typed_values.h"
 #include "ui/widgets/error_line.h"
 
 #include <QCheckBox>
@@ -71,11 +72,13 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
     if (isQualified(source))
         key->setCurrentText(
             shownField(qualifierField(source), lookup.format, mapping::FirstItem::Named));
-    auto *value = new QLineEdit(source.qualifier.value, dialog);
+    auto *value = new QLineEdit(
+        isQualified(source) ? shownValue(source.qualifier.value) : QString(), dialog);
     value->setObjectName(u"qualifierValue"_s);
     auto *warns = new QCheckBox(ValueChoices::tr("Warn if there are only other values"), dialog);
     warns->setChecked(source.pick != ValuePick::MatchOrNone);
     auto *error = new ErrorLine(dialog);
+    error->setWordWrap(true);
     error->hide();
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
     buttons->button(QDialogButtonBox::Ok)->setObjectName(u"qualifierOk"_s);
@@ -90,14 +93,15 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [=] {
         const Result<mapping::Path> field = readField(key->currentText(), lookup);
-        if (!field) {
-            error->setText(field.error().message);
+        const Result<QString> compared = readOneValue(value->text());
+        if (!field || !compared) {
+            error->setText(field ? compared.error().message : field.error().message);
             error->show();
             return;
         }
         mapping::Source chosen = source;
         chosen.pick = warns->isChecked() ? ValuePick::Match : ValuePick::MatchOrNone;
-        chosen.qualifier = qualifierFor(source.field, *field, value->text().trimmed());
+        chosen.qualifier = qualifierFor(source.field, *field, *compared);
         dialog->accept();
         accept(chosen);
     });

@@ -2,8 +2,7 @@
 #pragma once
 
 /// \file
-/// Writes and reads the JavaScript literals in the steps of a table. Internal to this folder.
-/// Reentrant.
+/// Writes and reads the JavaScript literals in rules and in the steps of a table. Reentrant.
 
 #include <QStringList>
 

@@ -636,17 +636,28 @@ std::vector<DiagnosticType> scriptWarningRows()
         {.code = "operator-precedence",
          .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An operator in a rule's field or value combines with the whole "
-                    "condition.",
+                    "condition, or reduces several values to one.",
          .remedy = "Give each value a row.",
-         .texts = {{"and",
-                    "as in OIE, \"%1\" combines with the whole condition, which may then "
-                    "ignore a value. Give each value a row, or put it in parentheses."},
-                   {"field",
-                    "as in OIE, \"%1\" combines with the whole condition, which may then "
-                    "always be true. Put the field in parentheses."},
-                   {"value",
-                    "as in OIE, \"%1\" combines with the whole condition, which may then "
-                    "always be true. Give each value a row, or put it in parentheses."}}},
+         .texts =
+             {{"and",
+               "as in OIE, \"%1\" combines with the whole condition, which may then "
+               "ignore a value. Give each value a row."},
+              {"choice",
+               "as in OIE, \"?\" combines with the whole condition, which may then always be true. "
+               "Put the value in parentheses."},
+              {"field",
+               "as in OIE, \"%1\" combines with the whole condition, which may then "
+               "always be true. Put the field in parentheses."},
+              {"fields",
+               "as in OIE, only the last of these fields is tested. Give each field a rule."},
+              {"list",
+               "as in OIE, values with \"%1\" between them count as one value. Give each value a "
+               "row."},
+              {"pattern",
+               "as in OIE, a regular expression is compared as plain text. Give each value a row."},
+              {"value",
+               "as in OIE, \"%1\" combines with the whole condition, which may then "
+               "always be true. Give each value a row."}}},
         {.code = "ambiguous-target",
          .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A mapping row from version 1.3 reads the item that meets its condition, but "

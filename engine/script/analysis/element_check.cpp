@@ -96,6 +96,58 @@ std::optional<QString> looseOperator(const QByteArray &source, const char *alsoL
     return found;
 }
 
+// Returns the operator with which `source` lists alternatives that JavaScript reduces to one value,
+// as in `('A', 'B')`, `['A', 'B']` or `'A' || 'B'`. In `$('a') || 'B'`, the second is a default.
+std::optional<QString> listOperator(const QByteArray &source)
+{
+    const ScriptTokens tokens(source);
+    size_t first = 1;
+    size_t end = tokens.size();
+    while ((tokens.is(first, "(") || tokens.is(first, "[")) && tokens.skip(first) == end) {
+        ++first;
+        --end;
+    }
+
+    const bool startsWithConstant = tokens[first].kind == e4x::TokenKind::Number
+        || (tokens[first].isQuoted() && !tokens[first].content().isEmpty());
+    std::optional<QString> found;
+    for (size_t i = first; i < end; i = tokens.skip(i)) {
+        if (first == 1 && tokens[i].isOneOf("== != === !== < > <= >="))
+            return std::nullopt; // It extends the test.
+        const bool followsConstant = startsWithConstant && i == first + 1;
+        if (tokens.is(i, ",") || (followsConstant && tokens[i].isOneOf("|| && | &")))
+            found = QString::fromUtf8(tokens[i].text);
+    }
+    return found;
+}
+
+// Contains passes its value to indexOf(), so `'A', 3` starts the search at the fourth character.
+bool isTextWithPosition(const QByteArray &source)
+{
+    const ScriptTokens tokens(source);
+    return tokens.size() == 4 && tokens[1].isQuoted() && tokens.is(2, ",")
+        && tokens[3].kind == e4x::TokenKind::Number;
+}
+
+std::optional<Diagnostic> doubtAboutValue(const QByteArray &value, const QByteArray &condition)
+{
+    const bool compares = condition.contains("EQUAL");
+    if (const auto loose = compares ? looseOperator(value, "&&") : std::nullopt) {
+        if (*loose == u"?")
+            return diagnostic("operator-precedence/choice"_code);
+        return diagnostic(*loose == u"&&" ? "operator-precedence/and"_code
+                                          : "operator-precedence/value"_code,
+                          {*loose});
+    }
+    if (const auto separator = listOperator(value); separator && !isTextWithPosition(value))
+        return diagnostic("operator-precedence/list"_code, {*separator});
+
+    const ScriptTokens tokens(value);
+    if (tokens.size() == 2 && tokens[1].text.startsWith('/'))
+        return diagnostic("operator-precedence/pattern"_code);
+    return std::nullopt;
+}
+
 } // namespace
 
 std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
@@ -110,19 +162,18 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
     std::vector<DoubtfulField> fields;
     // Other conditions append a member, which binds tighter than a concatenation. In a field,
     // "&&" guards the test, as it is meant to.
-    if (const auto loose = looseOperator(element.properties.value("field"),
-                                         compares ? nullptr : "+"))
+    if (listOperator(element.properties.value("field")) == u","_s)
+        fields.push_back({"field", diagnostic("operator-precedence/fields"_code)});
+    else if (const auto loose = looseOperator(element.properties.value("field"),
+                                              compares ? nullptr : "+"))
         fields.push_back({"field", diagnostic("operator-precedence/field"_code, {*loose})});
     const PropertyTree *values = element.properties.child("values");
-    if (!compares || !values)
+    if (condition.contains("EXIST") || !values)
         return fields;
 
     for (const PropertyTree &value : values->children) {
-        if (const auto loose = looseOperator(value.text, "&&")) {
-            fields.push_back({"values",
-                              diagnostic(*loose == u"&&" ? "operator-precedence/and"_code
-                                                         : "operator-precedence/value"_code,
-                                         {*loose})});
+        if (const std::optional<Diagnostic> doubt = doubtAboutValue(value.text, condition)) {
+            fields.push_back({"values", *doubt});
             break;
         }
     }

@@ -38,7 +38,8 @@ struct DoubtfulField
 };
 
 /// Returns the fields of a Rule Builder or Destination Set Filter whose operators combine with the
-/// condition around them, because OIE inserts them without parentheses.
+/// condition around them, because OIE inserts them without parentheses, and those that list
+/// several values where only one counts.
 std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element);
 
 /// Returns true if the user wrote the element's script, and false if it is generated from a form.

@@ -137,7 +137,17 @@ private Q_SLOTS:
         row({"'ORU'", "EQUALS", "'ORU'"}, true, false);
         row({"'ORU'", "EQUALS", "'A||B'"}, false, false);
         row({"'SIU'", "EQUALS", "'ADT' || 'ORU'"}, true, true);
-        row({"'SIU'", "EQUALS", "('ADT' || 'ORU')"}, false, false);
+        row({"'SIU'", "EQUALS", "('ADT' || 'ORU')"}, false, true);
+        for (const char *list :
+             {"('A', 'B')", "(('A', 'B'))", "['A', 'B']", "'A' | 'B'", "('A' && 'B')", "/A|B/"})
+            row({"'A'", "EQUALS", list}, false, true);
+        for (const char *value :
+             {"(msg.absent || 'A')", "['A', 'B'][0]", "'AB'.slice(0, 1)", "(msg.o ? 'A' : 'B')"})
+            row({"'A'", "EQUALS", value}, true, false);
+        row({"'B'", "EQUALS", "msg.o ? 'A' : 'C'"}, true, true);
+        row({"('A', 'B')", "EQUALS", "'A'"}, false, true);
+        row({"'abc'", "CONTAINS", "'x', 'b'"}, false, true);
+        row({"'abc'", "CONTAINS", "'b', 1"}, true, false);
         row({"'ORU'", "EQUALS", "'ORU' && msg.o[0].c == 'a'"}, true, false);
         row({"'ORU'", "EQUALS", "'ORU' && msg.o[0].c == 'b'"}, false, false);
         row({"'ORU'", "NOT_EQUAL", "1 > 0 ? 'ORU' : 'ADT'"}, true, false);
@@ -146,7 +156,7 @@ private Q_SLOTS:
         row({"'a' + 'b'", "EQUALS", "'ab'"}, true, false);
         row({"'a' + 'b'", "CONTAINS", "'x'"}, true, true);
         row({"'a' || ''", "NOT_EXIST", ""}, true, true);
-        row({"'abc'", "CONTAINS", "'x' || 'b'"}, false, false);
+        row({"'abc'", "CONTAINS", "'x' || 'b'"}, false, true);
     }
     void conditionsAreInsertedAsInOie()
     {

@@ -13,7 +13,9 @@
 #include "ui/steps/drop_question.h"
 #include "ui/steps/format_tree.h"
 #include "ui/steps/row_text.h"
+#include "ui/steps/step_fields.h"
 #include "ui/steps/template_choices.h"
+#include "ui/steps/typed_values.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/error_line.h"
 
@@ -249,7 +251,12 @@ private Q_SLOTS:
         row("'R-'+#+$('site')", "\"R-\" + Count from 1 + ${site}");
         row("= 1 + 2", "=1 + 2");
         row("PID5.1", "\"PID5.1\" is not an inbound field. Put text in quotation marks.");
-        row("msg['PID']", "\"msg['PID']\" is not an inbound field. Put text in quotation marks.");
+        row("msg['PID']", "Type = before a JavaScript expression.");
+        row("msg['PID']['PID.8']['PID.8.1'].toString()", "PID-8.1");
+        row("XMLList(msg['PID']['PID.3'][1])['PID.3.1'].toString()", "PID-3[2].1");
+        row("PID-3.1 where PID-3.5 is MR, PI",
+            "This condition takes one value. Use a loop for several, or quotation marks for a text "
+            "with a comma.");
         row(" ", "The source is missing. To clear the target, type \"\".");
         row("PID-8 + sex", "\"sex\" is not an inbound field. Put text in quotation marks.");
     }
@@ -267,6 +274,40 @@ private Q_SLOTS:
         QCOMPARE(read ? sourcesText(assignment, lookup.format) : read.error().message, shown);
         mapping::Assignment again;
         QVERIFY(!read || (readSources(shown, lookup, again) && again == assignment));
+    }
+
+    void rulesAndRowsReadTheSameValues()
+    {
+        const QString field = u"msg.toString()"_s;
+        for (const auto &[typed, stored] :
+             {std::pair(u"A01, A04,"_s, u"'A01';'A04'"_s),
+              {u"'A01', \"A04\", 007, true"_s, u"'A01';'A04';'007';'true'"_s},
+              {u"'Doe, J', \"\", (none)"_s, u"'Doe, J';'';'(none)'"_s},
+              {u"O'Brien, D'Arcy, a\\T\\b"_s, uR"('O\'Brien';'D\'Arcy';'a\\T\\b')"_s}}) {
+            const QStringList expressions = ruleValues(typed, field);
+            QCOMPARE(expressions.join(u';'), stored);
+            const QStringList texts =
+                readCondition(u"PID-8 = "_s + typed, {{mapping::Format::Kind::Hl7}})->values;
+            QCOMPARE(texts.size(), expressions.size());
+            for (qsizetype at = 0; at < texts.size(); ++at) {
+                QCOMPARE(shownRuleValue(expressions[at]), shownValue(texts[at]));
+                QCOMPARE(ruleValues(shownValue(texts[at]), field), QStringList(expressions[at]));
+            }
+        }
+
+        for (const QString &code : {u"$('a')"_s, u"$g('a')"_s, u"f(1, 2)"_s, u"('A', 'B')"_s,
+                                    u"msg['a']"_s, u"'A' + b"_s}) {
+            QCOMPARE(ruleValues(code, field), QStringList(code));
+            QCOMPARE(ruleValues(shownRuleValue(code), field), QStringList(code));
+            QVERIFY(!readValues(code));
+        }
+        QCOMPARE(shownRuleValue(u"site"_s), u"=site"_s);
+        QCOMPARE(ruleValues(u"true"_s, u"msg['active']"_s), QStringList(u"true"_s));
+
+        PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
+        rule.set("values/string", "A01, A04");
+        QVERIFY(putInQuotes(stepFields(StepKind::RuleBuilder, StepPart::Filter).back(), rule, {1}));
+        QCOMPARE(rule.child("values")->children.back().text, "'A04'");
     }
 
     void readsAndShowsThePathsOfASearch()

@@ -412,7 +412,7 @@ private Q_SLOTS:
         auto *quotes = find<LinkButton>("step.values.quotes");
         values->setFocus();
         int rows = 1;
-        for (const char *text : {"'A04'", "ADT^A01"}) {
+        for (const char *text : {"'A04'", "=ADT^A01"}) {
             values->setCurrentCell(values->rowCount() - 1, 0);
             QTest::keyClick(values, Qt::Key_F2);
             QTest::keyClicks(values->findChildren<QLineEdit *>().last(), QLatin1String(text));
@@ -461,7 +461,7 @@ private Q_SLOTS:
             problem = find<ErrorLine>("step.values.problem");
             quotes = find<LinkButton>("step.values.quotes");
         };
-        enter(u"Dr. O'Brien"_s);
+        enter(u"=Dr. O'Brien"_s);
         QVERIFY(waitForIdle());
         QVERIFY(values->property("invalid").toBool() && problem->isVisible()
                 && quotes->isVisible());
@@ -523,12 +523,14 @@ private Q_SLOTS:
     {
         setSteps(sourceFilter,
                  {step(StepKind::RuleBuilder, StepPart::Filter,
-                       {{"field", "msg['MSH']['MSH.9'].toString()"}, {"condition", "EQUALS"}})});
+                       {{"field", "msg['MSH']['MSH.9'].toString()"},
+                        {"condition", "EQUALS"},
+                        {"values/string", "\"A02\" "}})});
         open(sourceFilter);
         auto *values = find<QTableWidget>("step.values");
         values->setFocus();
-        values->setCurrentCell(0, 0);
-        for (const char *value : {"A01", "A08"}) {
+        values->setCurrentCell(1, 0);
+        for (const char *value : {"A01, A04", "A08"}) {
             QTest::keyClick(values, value[0]);
             auto *editor = values->findChild<QLineEdit *>();
             QVERIFY(editor);
@@ -537,11 +539,14 @@ private Q_SLOTS:
             QVERIFY(waitForIdle());
             QVERIFY(values->hasFocus() && !values->findChild<QLineEdit *>());
         }
-        QCOMPARE(values->currentRow(), 2);
+        QCOMPARE(values->currentRow(), 4);
+        QCOMPARE(values->item(2, 0)->text(), u"A04"_s);
         const PropertyTree list = *element(sourceFilter, {0}).child("values");
-        QCOMPARE(list.children.size(), size_t(2));
-        QCOMPARE(list.children[0].text, QByteArray("A01"));
-        QCOMPARE(list.children[1].text, QByteArray("A08"));
+        QByteArrayList stored;
+        for (const PropertyTree &value : list.children)
+            stored << value.text;
+        QCOMPARE(stored.join('|'), "\"A02\" |'A01'|'A04'|'A08'");
+        shoot("values");
     }
 
     void rulesAreJoinedByAClick()
