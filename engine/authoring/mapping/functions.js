@@ -1702,6 +1702,9 @@ Mapping.hl7 = function(structure) {
     //if matchedItems
     format.filledItems = function(node, path) {
         end = {}; // Steps without these functions may have added fields.
+        // A row shows OBR/OBX as OBX, so it also means an OBX that belongs to no order.
+        while (path.length > 1 && path[1].length === 3 && path[1] !== 'NTE' && e4x.isRoot(node))
+            path = path.slice(1);
         return format.findAll(node, path).filter(function(item) { return item !== undefined && !e4x.isBlank(item); });
     };
     //end

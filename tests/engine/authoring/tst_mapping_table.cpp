@@ -317,6 +317,7 @@ private Q_SLOTS:
         whole.copy = Assignment::Copy::Whole;
         QCOMPARE(result(whole, u"OBR|1\rOBX|1||a\rOBR|2\rOBX|2||b^c"_s),
                  u"OBR|1\rOBX|1||a\rOBR|2\rOBX|2||b^c|b^c"_s);
+        QCOMPARE(result(whole, u"OBX|2||a\rOBR|1"_s), u"OBX|2||a|a\rOBR|1"_s);
     }
 
     void asksWhichItemARowOfVersion3Means()
