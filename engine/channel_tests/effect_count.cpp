@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/effect_count.h"
 
-#include "engine/channel_tests/history_tally.h"
 #include "engine/model/run_record.h"
 
 namespace millrace {
@@ -37,19 +36,27 @@ struct RouteChanges
 };
 
 RouteChanges routeChangesOf(const ChannelConfig &channel, const Message &before,
-                            const Message &after, RunEvidence evidence)
+                            const Message &after, const RunEvidence &evidence)
 {
     using enum MessageStatus;
     RouteChanges changes;
     // An error of the source has hidden those of the destinations.
-    changes.hasNewFailure = !hasStatusAt(before, sourceMetaDataId, Error)
-        && !std::ranges::includes(failingConnectorsOf(before), failingConnectorsOf(after));
+    const auto failsOnlyNow = [&, failed = failingConnectorsOf(before),
+                               failing = failingConnectorsOf(after)](MetaDataId id) {
+        return failing.contains(id) && !failed.contains(id)
+            && !hasStatusAt(before, sourceMetaDataId, Error);
+    };
+    const bool hasDoubt = evidence.isPostprocessorDoubtful || !evidence.doubtful.empty();
+    changes.hasNewFailure = failsOnlyNow(sourceMetaDataId)
+        && (!hasDoubt || hasStatusAt(after, sourceMetaDataId, Error));
 
     // A destination without a row may lie behind one that has failed in its chain.
     bool hasChainFailed = false;
+    bool isDoubtful = false;
     for (const ConnectorConfig &destination : channel.destinations) {
         const MetaDataId id = destination.metaDataId;
         hasChainFailed = hasChainFailed && destination.waitForPrevious;
+        isDoubtful = (isDoubtful && destination.waitForPrevious) || evidence.doubtful.contains(id);
         if (!destination.enabled)
             continue;
 
@@ -59,16 +66,16 @@ RouteChanges routeChangesOf(const ChannelConfig &channel, const Message &before,
         const bool wasHanded = isHandedTo(before, id);
         const bool isHanded = isHandedTo(after, id);
         // Without its blocked call, the destination would presumably have sent the message.
-        const bool wasMeant = wasHanded
-            || (evidence <= RunEvidence::SameBlockedCalls && isAcceptedBy(before, id));
-        if (wasMeant && !isHanded && !fails)
+        const bool wasMeant = wasHanded || (evidence.wasBlocked && isAcceptedBy(before, id));
+        if (wasMeant && !isHanded && !fails && !isDoubtful)
             changes.lost.insert(id);
         if (isHanded
             && (!wasHanded || (hasStatusAt(before, id, Error) && hasStatusAt(after, id, Sent))))
             changes.gained.insert(id);
 
         const bool staysQueued = hasStatusAt(before, id, Sent) && hasStatusAt(after, id, Queued);
-        changes.hasNewFailure |= (wasHanded && !isHanded && fails) || staysQueued;
+        changes.hasNewFailure |= !isDoubtful
+            && (failsOnlyNow(id) || (wasHanded && !isHanded && fails) || staysQueued);
         hasChainFailed |= fails && !isHanded;
     }
     return changes;
@@ -88,14 +95,29 @@ QStringList changedFieldsIn(const std::vector<TestDifference> &differences)
     return fields + others;
 }
 
-std::set<MetaDataId> blockedConnectorsOf(const ChannelRun &run)
+bool isRefusedCall(const BlockedCall &call)
 {
-    std::set<MetaDataId> ids;
-    for (const BlockedCall &call : run.trace.blocked) {
-        if (call.needsPermission() && call.reason != BlockedCall::Reason::Assumed)
-            ids.insert(call.position.connector);
-    }
-    return ids;
+    return call.needsPermission() && call.reason != BlockedCall::Reason::Assumed;
+}
+
+bool isCallOfPostprocessor(const BlockedCall &call)
+{
+    const CodeContext context = call.position.location.context;
+    return context == CodeContext::Postprocessor || context == CodeContext::GlobalPostprocessor;
+}
+
+// Returns the calls of `run` at places where `other` has none of their kind.
+std::vector<BlockedCall> blockedOnlyIn(const ChannelRun &run, const ChannelRun &other)
+{
+    const auto placeOf = [](const BlockedCall &call) {
+        return std::tuple(call.position.connector, isCallOfPostprocessor(call), call.reason);
+    };
+    std::vector<BlockedCall> calls = run.trace.blocked;
+    std::erase_if(calls, [&](const BlockedCall &call) {
+        return call.reason == BlockedCall::Reason::Assumed
+            || std::ranges::count(other.trace.blocked, placeOf(call), placeOf) > 0;
+    });
+    return calls;
 }
 
 } // namespace
@@ -119,30 +141,56 @@ bool missesNewKey(const RunNotes &before, const RunNotes &after)
 
 RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after)
 {
-    const std::set<MetaDataId> wasBlocked = blockedConnectorsOf(before);
-    const std::set<MetaDataId> isBlocked = blockedConnectorsOf(after);
-    if (!std::ranges::includes(wasBlocked, isBlocked))
-        return RunEvidence::None;
-    if (wasBlocked != isBlocked)
-        return RunEvidence::OnlyFiltering;
-    if (!isBlocked.empty())
-        return RunEvidence::SameBlockedCalls;
+    RunEvidence evidence;
+    const std::vector<BlockedCall> added = blockedOnlyIn(after, before);
+    for (const BlockedCall &call : added) {
+        if (isCallOfPostprocessor(call))
+            evidence.isPostprocessorDoubtful = true;
+        else
+            evidence.doubtful.insert(call.position.connector);
+    }
 
-    const auto countDoubts = [](const ChannelRun &run) {
-        return std::ranges::count(run.trace.blocked, false, &BlockedCall::needsPermission);
-    };
-    return countDoubts(after) > countDoubts(before) ? RunEvidence::WithoutFailures
-                                                    : RunEvidence::Complete;
+    evidence.wasBlocked = std::ranges::any_of(before.trace.blocked, isRefusedCall);
+    evidence.hasOtherBlockedCalls = std::ranges::any_of(added, isRefusedCall)
+        || std::ranges::any_of(blockedOnlyIn(before, after), isRefusedCall);
+    evidence.isPartial = evidence.wasBlocked;
+    return evidence;
+}
+
+RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &before,
+                             const ReplayedMessage &after)
+{
+    RunEvidence evidence;
+    const bool missesReply = after.notes.lacksReply && !before.notes.lacksReply;
+    for (const ConnectorMessage &row : after.message.connectorMessages) {
+        const ConnectorMessage *real = connectorAt(stored, row.metaDataId);
+        if (missesReply && !row.isSource() && row.sendAttempts > 0 && !(real && real->response))
+            evidence.doubtful.insert(row.metaDataId);
+    }
+
+    // For example, a filter of duplicates finds each stored message in the copy of the global map.
+    const bool endsAtSource = !hasStatusAt(before.message, sourceMetaDataId,
+                                           MessageStatus::Transformed);
+    evidence.isPartial = std::ranges::any_of(
+        stored.connectorMessages, [&](const ConnectorMessage &row) {
+            const MetaDataId id = row.metaDataId;
+            const bool endsEarly = endsAtSource
+                || (connectorAt(before.message, id) && !isHandedTo(before.message, id));
+            const bool failsOnlyHere = row.status == MessageStatus::Sent
+                && hasStatusAt(before.message, id, MessageStatus::Error);
+            return !row.isSource() && isHandedTo(stored, id) && (endsEarly || failsOnlyHere);
+        });
+    return evidence;
 }
 
 void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message &before,
                  const Message &after, const std::vector<TestDifference> &differences,
-                 RunEvidence evidence)
+                 const RunEvidence &evidence)
 {
-    if (evidence == RunEvidence::None)
+    if (evidence.doubtful.contains(sourceMetaDataId))
         return;
     const RouteChanges routes = routeChangesOf(channel, before, after, evidence);
-    if (routes.hasNewFailure && evidence != RunEvidence::WithoutFailures) {
+    if (routes.hasNewFailure) {
         ++effect.nowFailing;
         return;
     }
@@ -151,7 +199,7 @@ void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message
         effect.losing.insert(routes.lost.begin(), routes.lost.end());
         return;
     }
-    if (evidence == RunEvidence::OnlyFiltering)
+    if (evidence.hasOtherBlockedCalls)
         return;
 
     QStringList fields = changedFieldsIn(differences);
@@ -161,11 +209,12 @@ void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message
         fields.removeIf([](const QString &name) {
             return name.endsWith(u"/status") || name.endsWith(u"/error");
         });
-    } else if (routes.hasNewFailure) {
+    } else if (!evidence.doubtful.empty()
+               && failingConnectorsOf(before) != failingConnectorsOf(after)) {
         return;
     } else if (!fields.isEmpty()) {
         ++effect.changed;
-    } else if (evidence != RunEvidence::SameBlockedCalls) {
+    } else if (!evidence.isPartial) {
         ++effect.same;
     }
 

@@ -5,17 +5,20 @@
 /// Decides what an edit does to a message, for samples, tests and stored messages alike. The
 /// functions are thread-safe and cannot fail.
 
-#include "engine/channel_tests/channel_runner.h"
+#include "engine/channel_tests/history_tally.h"
 
 namespace millrace {
 
 /// What two runs of a message can show, since a blocked call or a missing reply has effects too.
-enum class RunEvidence {
-    None, ///< The edited version has a blocked call that may decide everything.
-    OnlyFiltering, ///< The two versions have ended at different blocked calls.
-    SameBlockedCalls, ///< What differs counts, but the rest of the message is unknown.
-    WithoutFailures, ///< A new failure may be due to a missing reply.
-    Complete,
+struct RunEvidence
+{
+    /// Where only the edited version has a blocked call or lacks a reply. No failure or loss counts
+    /// there, or later in the same chain. The source stands for all connectors.
+    std::set<MetaDataId> doubtful = {};
+    bool isPostprocessorDoubtful = false;
+    bool wasBlocked = false; ///< Whether the version before the edit has a blocked call.
+    bool hasOtherBlockedCalls = false; ///< If so, the results differ for that reason alone.
+    bool isPartial = false; ///< If so, equal results do not show that the message stays the same.
 };
 
 /// Returns whether the edited version has missed a global key that the one before it has not. A
@@ -24,12 +27,15 @@ bool missesNewKey(const RunNotes &before, const RunNotes &after);
 
 /// Returns what the blocked calls of two runs leave to compare.
 RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after);
+/// Likewise for two replays of `stored` without blocked calls.
+RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &before,
+                             const ReplayedMessage &after);
 
 /// Counts a message in `effect`, given what has become of it `before` an edit and `after` it, in
 /// `channel`. One of the two is empty if a batch now has more or fewer messages.
 void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message &before,
                  const Message &after, const std::vector<TestDifference> &differences,
-                 RunEvidence evidence);
+                 const RunEvidence &evidence);
 
 /// Returns the connectors with the status ERROR, and the source if the postprocessor has failed.
 std::set<MetaDataId> failingConnectorsOf(const Message &message);

@@ -297,7 +297,7 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     } else if (!(before && m_isDeploymentBlocked && missesNewKey(before->notes, rerun.notes))) {
         countEffect(m_report.effect, m_channel, before ? before->message : message, rerun.message,
                     before ? ofEdit : differences.list,
-                    missesReply ? RunEvidence::WithoutFailures : RunEvidence::Complete);
+                    evidenceOfReplay(message, before ? *before : stored, rerun));
     }
     if (missesReply
         && !std::ranges::includes(failingConnectorsOf(message), failingConnectorsOf(rerun.message)))

@@ -108,5 +108,31 @@ def a_blocked_call_hides_no_filtered_message(box):
         expect(counts([session.call("tests.checkHistory", {"setup": after})]), ["nowFiltered"])
 
 
+@check
+def a_new_blocked_call_hides_no_earlier_loss(box):
+    box.serve()
+    with Session(box.data) as session:
+        before = version(box, session)
+        after = version(
+            box,
+            session,
+            step="if (msg == 'b') destinationSet.removeAll();",
+            settings={"postprocessingScript": "FileUtil.read('/nowhere');"},
+        )
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "nowFiltered"])
+
+
+@check
+def a_message_whose_replay_ends_early_is_not_the_same(box):
+    step = "if ($g(msg + '')) throw 'duplicate'; $g(msg + '', 1);"
+    box.serve(box.channel("lab", step=step))
+    box.send_all("lab", ["a"])
+    box.run("undeploy", "--channel", "lab")
+    with Session(box.data) as session:
+        after = version(box, session, step=step + "misspelled();")
+        version(box, session, step=step)
+        expect(counts([session.call("tests.checkHistory", {"setup": after})]), [""])
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
