@@ -60,6 +60,17 @@ Message contentsOfRun(const SampleInput &sample, const SampleRun &run)
     return all;
 }
 
+// After a new result has been accepted, the deployed version fails the test too, in another way.
+bool hasNewDifference(const TestOutcome &before, const TestOutcome &after)
+{
+    const auto keyOf = [](const TestDifference &each) {
+        return std::pair(each.path(), each.actual);
+    };
+    return std::ranges::any_of(after.differences, [&](const TestDifference &each) {
+        return !each.isIgnored && std::ranges::count(before.differences, keyOf(each), keyOf) == 0;
+    });
+}
+
 RandomValues randomValuesOf(const ChannelConfig &channel, ChannelRun first, ChannelRun second)
 {
     RandomValueFinder finder(channel);
@@ -128,6 +139,9 @@ private:
         if (std::ranges::any_of(outcome.verdict, &SampleProblem::isFailure))
             outcome.newFailure = authoring::newFailure(
                 verdictOfRun(m_formerSetup.channel, sample, before), outcome.verdict);
+        if (!outcome.newFailure && before.test && after.test
+            && hasNewDifference(*before.test, *after.test))
+            outcome.newFailure = outcome.verdict.front();
 
         const auto wasProcessed = [](const SampleRun &run) { return run.message.span.to > 0; };
         if (!wasProcessed(before) || !wasProcessed(after))

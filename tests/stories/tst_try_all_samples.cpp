@@ -291,6 +291,10 @@ private Q_SLOTS:
         VERIFY_CONTAINS(deploy(), u"not as expected"_s);
         QVERIFY(m_user->clickLink(u"Show the failure"_s) && waitForIdle());
         acceptResult();
+
+        setScript("msg['PID']['PID.8']['PID.8.1'] = 'Damaged';");
+        VERIFY_CONTAINS(deploy(), u"not as expected"_s);
+        setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
         QCOMPARE(deploy(), QString());
         QVERIFY(isDeployed());
     }
