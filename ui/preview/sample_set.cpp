@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/channel_code.h"
+#include "engine/model/test_equality.h"
 #include "ui/core/script_target.h"
 #include "ui/document/channel_document.h"
 #include "ui/preview/preview_session.h"
@@ -82,12 +83,7 @@ Timestamp dateOfDeployment(const ChannelSnapshot &channel)
 // The notification about a changed test can arrive after the test itself.
 bool isSameSampleVersion(const PreviewSample &a, const PreviewSample &b)
 {
-    const auto partsOf = [](const ChannelTest &test) {
-        return std::tie(test.expected, test.ignored, test.maps, test.replies, test.calls,
-                        test.clock, test.damage);
-    };
-    return a.isSameAs(b) && a.content == b.content
-        && (!a.test || partsOf(*a.test) == partsOf(*b.test));
+    return a.isSameAs(b) && a.content == b.content && (!a.test || checksTheSame(*a.test, *b.test));
 }
 
 bool needsSampleRun(const SampleEntry &entry)
@@ -158,7 +154,11 @@ SampleSet::SampleSet(PreviewSession &session)
             [this](const std::vector<ChannelSnapshot> &channels) {
                 const auto own = std::ranges::find(channels, m_session.channelId(),
                                                    &ChannelSnapshot::id);
-                if (own == channels.end() || dateOfDeployment(*own) == m_deployedDate)
+                if (own == channels.end())
+                    return;
+                const bool isNowChanged = own->isChangedSinceDeployed()
+                    && m_stored.state() == StoredMessageCheck::State::Unchanged;
+                if (dateOfDeployment(*own) == m_deployedDate && !isNowChanged)
                     return;
                 m_deployedDate = dateOfDeployment(*own);
                 discardResults();
@@ -251,8 +251,7 @@ void SampleSet::endDeployment()
 bool SampleSet::isComplete() const
 {
     using State = StoredMessageCheck::State;
-    const bool hasStoredResult = storedCount() == 0 || m_stored.state() == State::Done
-        || m_stored.state() == State::Unchanged;
+    const bool hasStoredResult = storedCount() == 0 || m_stored.state() == State::Done;
     return m_isLoaded && m_deploymentResult && hasStoredResult
         && std::ranges::none_of(m_entries, needsSampleRun);
 }
@@ -339,13 +338,21 @@ void SampleSet::load()
     const Timestamp date = dateOfDeployment(snapshotOfSession(m_session));
     const auto use = [this, date](const Result<PreviewSetup> &deployed,
                                   const LoadedSamples &loaded) {
+        // On a busy channel, opening the list must not discard the result that the user came for.
+        using State = StoredMessageCheck::State;
+        const bool hasResult = m_stored.state() == State::Running
+            || m_stored.state() == State::Done;
+        const bool followsMessages = !hasResult || m_deployments > 0
+            || loaded.latestMessages.empty();
+
         // New messages may also have changed the global maps, of which the samples get a copy.
-        if (date != m_deployedDate || loaded.latestMessages != m_latestMessages
+        if (date != m_deployedDate || (followsMessages && loaded.latestMessages != m_latestMessages)
             || (date > 0 && deployed) != m_deployed.has_value())
             discardResults();
         m_deployedDate = date;
         m_deployed = date > 0 && deployed ? std::optional(*deployed) : std::nullopt;
-        m_latestMessages = loaded.latestMessages;
+        if (followsMessages)
+            m_latestMessages = loaded.latestMessages;
         m_loadError = date > 0 && !deployed ? deployed.error().message : loaded.error;
         take(loaded.entries);
     };
@@ -425,7 +432,7 @@ void SampleSet::checkStoredMessages()
 
     if (isUnsaved && m_deployments == 0)
         m_stored.reset(State::Unsaved);
-    else if (!snapshotOfSession(m_session).isChangedSinceDeployed())
+    else if (m_deployments == 0 && !snapshotOfSession(m_session).isChangedSinceDeployed())
         m_stored.reset(State::Unchanged);
     else
         m_stored.start(m_setup);

@@ -2,6 +2,7 @@
 #include "ui/testing/saved_tests_view.h"
 
 #include "engine/base/when_ready.h"
+#include "engine/model/test_equality.h"
 #include "ui/core/channel_list.h"
 #include "ui/testing/test_dialog.h"
 #include "ui/testing/test_result_view.h"
@@ -29,17 +30,6 @@ enum TestItemRole { TestChannelRole = Qt::UserRole, TestFolderRole };
 int failureCount(const TestOutcome &outcome)
 {
     return int(std::ranges::count(outcome.differences, false, &TestDifference::isIgnored));
-}
-
-// Returns whether the tests differ only in their names.
-bool checksTheSame(const ChannelTest &a, const ChannelTest &b)
-{
-    return a.input == b.input && a.replies == b.replies && a.maps == b.maps
-        && a.ignored == b.ignored && a.expected == b.expected && a.damage == b.damage
-        && a.calls == b.calls && a.clock == b.clock
-        && mapToStored(a.sourceMap) == mapToStored(b.sourceMap)
-        && mapToStored(a.globalMap) == mapToStored(b.globalMap)
-        && mapToStored(a.globalChannelMap) == mapToStored(b.globalChannelMap);
 }
 
 } // namespace
