@@ -48,7 +48,8 @@ public:
         m_patience.start(std::chrono::milliseconds(1200));
         connect(&m_patience, &QTimer::timeout, this, [this] {
             present(MessageBar::Kind::Info, progressText(), {},
-                    {{tr("Skip"), answer(m_deploy)}, {tr("Cancel"), answer({})}});
+                    {{tr("Cancel"), answer({})}, {tr("Skip"), skip()}});
+            followList();
         });
         connect(bar, &MessageBar::dismissed, this, [this] {
             if (!m_shownText.isEmpty())
@@ -141,7 +142,7 @@ private:
     {
         if (!m_list)
             return;
-        if (m_list->isComplete()) {
+        if (m_list->isComplete() || (!m_patience.isActive() && hasKnownHarm())) {
             readList();
             return checkNextChannel();
         }
@@ -149,6 +150,17 @@ private:
             m_bar->setLead(progressText());
             m_shownText = m_bar->text();
         }
+    }
+
+    // Skip must not be offered in place of what the samples have already shown.
+    bool hasKnownHarm() const
+    {
+        const std::optional<SampleResult> &deployment = m_list->deploymentResult();
+        if (!deployment || m_list->storedMessages().state() != StoredMessageCheck::State::Running)
+            return false;
+        return deployment->newFailure
+            || std::ranges::any_of(m_list->entries(),
+                                   std::bind_front(&DeployCheck::isAskedAbout, this));
     }
 
     QString progressText() const
@@ -194,7 +206,7 @@ private:
 
     bool isAskedAbout(const SampleEntry &entry) const
     {
-        if (!entry.result || !entry.result->isHarmful())
+        if (!entry.isCurrent || !entry.result->isHarmful())
             return false;
 
         // A stand-in need not resemble the traffic. It counts only if the user could see it fail.
@@ -263,6 +275,18 @@ private:
         m_bar->setFocus(Qt::OtherFocusReason);
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
+    }
+
+    // What another channel has already shown is still asked about.
+    std::function<void()> skip()
+    {
+        return [self = QPointer(this), deploy = answer(m_deploy)] {
+            if (!self || self->m_failures.isEmpty())
+                return deploy();
+            self->releaseList();
+            self->m_hasEnded = true;
+            self->conclude();
+        };
     }
 
     std::function<void()> answer(const std::function<void()> &action)
