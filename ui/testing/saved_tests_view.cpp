@@ -385,26 +385,39 @@ void SavedTestsView::runNext()
     if (m_queue.empty())
         return;
 
-    const Key key = m_queue.front();
-    PreviewSetup setup = m_lookup(key.first);
-    setup.allowed = m_allowed;
-    dropOutdatedOutcomes(key.first, setup);
-    const ChannelTest test = m_entries[key].test;
-    m_test = m_service.runTest(setup, test);
-    whenReady(
-        this, m_test,
-        m_running.current().guard([this, key, setup, test](const Result<TestOutcome> &outcome) {
+    const ChannelId channel = m_queue.front().first;
+    SampleRequest request{m_lookup(channel)};
+    request.setup.allowed = m_allowed;
+    dropOutdatedOutcomes(channel, request.setup);
+
+    qsizetype bytes = 0;
+    for (const Key &key : m_queue) {
+        if (key.first != channel || bytes >= SampleRequest::advisedBytes)
+            break;
+        request.samples.push_back({SampleInput::Kind::Test, m_entries[key].test});
+        bytes += m_entries[key].test.input.size();
+    }
+
+    const auto take = [this, request](const Result<std::vector<SampleOutcome>> &outcomes) {
+        for (size_t at = 0; at < request.samples.size(); ++at) {
+            const Key key = m_queue.front();
             m_queue.pop_front();
             const auto found = m_entries.find(key);
-            if (found != m_entries.end() && checksTheSame(found->second.test, test)
-                && hasSameCode(m_tested[key.first], setup)) {
-                found->second.outcome = outcome ? *outcome : TestOutcome{{outcome.error().message}};
-                showEntry(found->second);
-                if (key == currentKey())
-                    showCurrent();
-            }
-            runNext();
-        }));
+            if (found == m_entries.end()
+                || !checksTheSame(found->second.test, *request.samples[at].test)
+                || !hasSameCode(m_tested[key.first], request.setup))
+                continue;
+
+            found->second.outcome = outcomes ? *outcomes->at(at).test
+                                             : TestOutcome{{outcomes.error().message}};
+            showEntry(found->second);
+            if (key == currentKey())
+                showCurrent();
+        }
+        runNext();
+    };
+    m_test = m_service.runSamples(request);
+    whenReady(this, m_test, m_running.current().guard(take));
 }
 
 TestDialog *SavedTestsView::edit(const ChannelId &channel, const ChannelTest &test)

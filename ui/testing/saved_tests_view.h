@@ -93,7 +93,7 @@ private:
     LatestRequest m_running;
     std::deque<Key> m_queue; ///< The first one is running.
     SideEffects m_allowed; ///< For the tests in m_queue.
-    QFuture<Result<TestOutcome>> m_test;
+    QFuture<Result<std::vector<SampleOutcome>>> m_test;
     QTreeWidget *m_list;
     TestResultView *m_result;
     MessageBar *m_bar;

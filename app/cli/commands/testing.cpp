@@ -92,6 +92,23 @@ bool canBeAccepted(const TestOutcome &outcome)
            });
 }
 
+// Appends the outcomes of as many of the remaining tests as fit into one request.
+Result<void> runNextTests(TestService &service, const SampleRequest &all,
+                          std::vector<TestOutcome> &results)
+{
+    SampleRequest request{all.setup};
+    qsizetype bytes = 0;
+    for (size_t at = results.size(); at < all.samples.size() && bytes < SampleRequest::advisedBytes;
+         ++at)
+        bytes += request.samples.emplace_back(all.samples[at]).test->input.size();
+
+    ASSIGN_OR_RETURN(const std::vector<SampleOutcome> outcomes,
+                     service.runSamples(request).result());
+    for (const SampleOutcome &outcome : outcomes)
+        results.push_back(*outcome.test);
+    return {};
+}
+
 // Adds the tests whose results were accepted to `updates`.
 Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWorkspace &workspace,
                                          const PreviewSetup &setup,
@@ -113,15 +130,14 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
         }
         request.samples.push_back({SampleInput::Kind::Test, test});
     }
-    if (tests.empty())
-        return outcomes;
-    ASSIGN_OR_RETURN(const std::vector<SampleOutcome> results,
-                     service.runSamples(request).result());
 
+    std::vector<TestOutcome> results;
     for (size_t at = 0; at < tests.size(); ++at) {
+        if (at == results.size())
+            RETURN_IF_ERROR(runNextTests(service, request, results));
         const ChannelTest &test = *request.samples[at].test;
         const QByteArray &earlierCalls = tests[at].calls;
-        TestOutcome outcome = *results[at].test;
+        TestOutcome outcome = std::move(results[at]);
         // A peer that is down must not cost the test its answers.
         if (test.calls != earlierCalls && outcome.passed())
             updates.push_back({setup.channel.id, test});
