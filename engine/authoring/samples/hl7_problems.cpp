@@ -137,10 +137,16 @@ Diagnostics hl7OutputProblems(const TransformerConfig &transformer, const Connec
 {
     if (!message.encoded || transformer.outbound.name != u"HL7V2")
         return {};
-    Diagnostics problems = problemsOfHl7(message.encoded->data);
+
+    // What is wrong with the input already is not the channel's doing.
     const std::optional<Content> &input = message.processedRaw ? message.processedRaw : message.raw;
-    if (!problems.isEmpty() && transformer.outboundTemplate.trimmed().isEmpty()) {
-        for (const Diagnostic &earlier : input ? problemsOfHl7(input->data) : Diagnostics(problems))
+    const bool editsInput = transformer.outboundTemplate.trimmed().isEmpty();
+    if (editsInput && (!input || input->data == message.encoded->data))
+        return {};
+
+    Diagnostics problems = problemsOfHl7(message.encoded->data);
+    if (!problems.isEmpty() && editsInput) {
+        for (const Diagnostic &earlier : problemsOfHl7(input->data))
             problems.removeAll(earlier);
     }
     return problems;
