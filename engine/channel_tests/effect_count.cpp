@@ -142,7 +142,20 @@ bool missesNewKey(const RunNotes &before, const RunNotes &after)
 RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after)
 {
     RunEvidence evidence;
-    const std::vector<BlockedCall> added = blockedOnlyIn(after, before);
+    std::vector<BlockedCall> added = blockedOnlyIn(after, before);
+
+    // The call may be the same, and its exception no longer be caught.
+    const auto failsAt = [](const ChannelRun &run, const BlockedCall &call) {
+        return std::ranges::any_of(run.trace.errors, [&call](const PreviewScriptError &error) {
+            return error.position.connector == call.position.connector
+                && error.position.location.context == call.position.location.context;
+        });
+    };
+    for (const BlockedCall &call : after.trace.blocked) {
+        if (isRefusedCall(call) && failsAt(after, call) && !failsAt(before, call))
+            added.push_back(call);
+    }
+
     for (const BlockedCall &call : added) {
         if (isCallOfPostprocessor(call))
             evidence.isPostprocessorDoubtful = true;

@@ -260,6 +260,9 @@ private Q_SLOTS:
              {"1 now failing", "1 now filtered", "1 now sent", "1 changed", "1 same"})
             VERIFY_CONTAINS(resultsIn(session().samples()), QString::fromUtf8(count));
 
+        QVERIFY(m_user->click("sampleStatus") && chooseRow(u"The 5 newest messages"_s));
+        QVERIFY(m_user->find("tool.tests.checkHistory"));
+
         setScript(losing);
         VERIFY_CONTAINS(deploy(), u"fewer messages"_s);
         m_user->keepScreen("samples-fewer");
