@@ -403,7 +403,21 @@ private Q_SLOTS:
         VERIFY_CONTAINS(deploy(), u"Checked"_s);
         setScript("throw 'Half written';");
         document().save();
-        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && !isDeployed());
+        QVERIFY(!isDeployed() && !m_user->find("question"));
+
+        // The click comes before the notification.
+        VERIFY_CONTAINS(deploy(), u"Half written"_s);
+        setScript("throw 'Unchecked';");
+        QVERIFY(
+            engine().channels().saveChannel(document().channel(), Unconditional()).result().ok());
+        for (auto *link : m_user->window()->findChildren<QAbstractButton *>()) {
+            if (link->isVisible() && link->text() == u"Deploy anyway") {
+                link->click();
+                break;
+            }
+        }
+        QVERIFY(!isDeployed());
+        VERIFY_CONTAINS(m_user->see<MessageBar>("question")->text(), u"changed meanwhile"_s);
     }
 
     void oldFailuresAndBlockedCallsHideNoNewFailure()

@@ -319,9 +319,19 @@ void SampleSet::proceed()
     const bool isAwaited = m_isListed || isDeploying;
     const bool followsEdits = m_session.previews().isOn(Previews::Option::AutoRun)
         || m_session.isFresh();
-    if (mustWait || !(isAwaited || followsEdits) || (!isDeploying && m_session.needsConsent()))
+    if (mustWait || !(isAwaited || followsEdits))
         return;
     followCode();
+
+    // No run will replace the results of the version before the import.
+    if (!isDeploying && m_session.needsConsent()) {
+        for (SampleEntry &entry : m_entries) {
+            if (!entry.isCurrent)
+                entry.result.reset();
+        }
+        Q_EMIT changed();
+        return;
+    }
 
     // A set of only the shown sample has nothing to add to the preview.
     const bool hasOthers = !std::ranges::all_of(m_entries, &SampleEntry::isTemporary);

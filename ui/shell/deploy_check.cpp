@@ -275,6 +275,15 @@ private:
         m_bar->setFocus(Qt::OtherFocusReason);
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
+
+        const auto endIfOutdated = [this] {
+            if (!m_isUnchanged())
+                end();
+        };
+        const Previews::Services &services = m_previews.services();
+        connect(&services.channels, &ChannelService::channelsChanged, this, endIfOutdated);
+        connect(&services.configuration, &ConfigurationService::workspaceChanged, this,
+                endIfOutdated);
     }
 
     // What another channel has already shown is still asked about.
