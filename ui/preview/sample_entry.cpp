@@ -94,6 +94,16 @@ QString sampleEffectText(const SampleResult &result, const ChannelConfig &channe
     return parts.join(u" · "_s);
 }
 
+// Turns "d2/settings/remotePort" into "D2 remotePort", and "source/channelMap/id/line 2" into "id".
+QString changedFieldName(const QString &field)
+{
+    static const QRegularExpression part(uR"(^(?:source|(d\d+))/(?:settings/|\w+Map/)?([^/]+))"_s);
+    const QRegularExpressionMatch match = part.match(field);
+    if (!match.hasMatch())
+        return shownPartName(field);
+    return u"%1 %2"_s.arg(match.captured(1).toUpper(), shownPartName(match.captured(2))).trimmed();
+}
+
 QString firstFewOf(QStringList names)
 {
     constexpr qsizetype maxNames = 4;
@@ -107,7 +117,8 @@ QString firstFewOf(QStringList names)
 QString changedFieldsText(const EditEffect &effect)
 {
     QStringList names;
-    std::ranges::transform(effect.fields, std::back_inserter(names), shownPartName);
+    std::ranges::transform(effect.fields, std::back_inserter(names), changedFieldName);
+    names.removeDuplicates();
     return firstFewOf(names);
 }
 
