@@ -11,6 +11,7 @@
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QCryptographicHash>
 #include <QtConcurrentRun>
@@ -117,13 +118,33 @@ void skipSourceOfRequest(SampleRequest &request, PreviewInput &input, MetaDataId
     input.message = skipping.inputs.front();
 }
 
-std::vector<SampleResult> withPatientMasks(const std::vector<SampleOutcome> &outcomes)
+// A mask takes longer to make than its sample takes to run. Without one, Mask hides the whole text.
+std::vector<SampleResult> withoutPatientMasks(const std::vector<SampleOutcome> &outcomes)
 {
     std::vector<SampleResult> results;
-    for (const SampleOutcome &outcome : outcomes) {
-        results.push_back({outcome, std::make_shared<const PatientMask>(outcome.quoted)});
-        results.back().quoted = {};
+    for (const SampleOutcome &outcome : outcomes)
+        results.emplace_back(SampleResult{outcome}).quoted = {};
+    return results;
+}
+
+Message withoutRepeatedContents(Message message)
+{
+    std::set<QByteArray> seen;
+    for (ConnectorMessage &row : message.connectorMessages) {
+        for (auto *content : {&row.raw, &row.processedRaw, &row.transformed, &row.encoded}) {
+            if (*content && !seen.insert((*content)->data).second)
+                content->reset();
+        }
     }
+    return message;
+}
+
+std::vector<SampleResult> withPatientMasks(const std::vector<SampleOutcome> &outcomes)
+{
+    std::vector<SampleResult> results = withoutPatientMasks(outcomes);
+    for (size_t at = 0; at < results.size(); ++at)
+        results[at].mask = std::make_shared<const PatientMask>(
+            withoutRepeatedContents(outcomes[at].quoted));
     return results;
 }
 
@@ -138,6 +159,10 @@ SampleSet::SampleSet(PreviewSession &session)
     connect(&session, &PreviewSession::stateChanged, this, &SampleSet::schedule);
     connect(&session.previews(), &Previews::optionsChanged, this, &SampleSet::reload);
     connect(&m_stored, &StoredMessageCheck::changed, this, &SampleSet::changed);
+    onMaskChanged(this, [this] {
+        if (isMaskOn()) // The results have no masks yet.
+            invalidate();
+    });
 
     // That is also how changed tests are announced.
     const Previews::Services &services = session.previews().services();
@@ -415,6 +440,8 @@ void SampleSet::run(const SampleRequest &request, const std::function<void(const
     });
     const auto receive = [this, finish, count = request.samples.size()](
                              const Result<std::vector<SampleOutcome>> &outcomes) {
+        if (outcomes && !isMaskOn())
+            return finish(withoutPatientMasks(*outcomes));
         if (outcomes)
             return whenReady(this, QtConcurrent::run(withPatientMasks, *outcomes), finish);
         SampleResult unanswered;
