@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/effect_count.h"
 
+#include "engine/channel_tests/message_results.h"
 #include "engine/model/run_record.h"
 
 namespace millrace {
@@ -89,10 +90,28 @@ QStringList changedFieldsIn(const std::vector<TestDifference> &differences)
     for (const TestDifference &difference : differences) {
         const bool isMessage = difference.part.endsWith(u"/encoded")
             || difference.part.endsWith(u"/sent");
-        if (!difference.isIgnored)
+        // A filter and the destination set are two ways to send nothing.
+        const QString filtered = statusName(MessageStatus::Filtered);
+        const bool staysUnsent = difference.part.endsWith(u"/status")
+            && difference.expected.value_or(filtered) == difference.actual.value_or(filtered);
+        if (!difference.isIgnored && !staysUnsent)
             (isMessage ? fields : others) << groupName(difference);
     }
     return fields + others;
+}
+
+QStringList partsWithNewWarnings(const Message &before, const Message &after)
+{
+    QStringList parts;
+    for (const ConnectorMessage &row : after.connectorMessages) {
+        const ConnectorMessage *was = connectorAt(before, row.metaDataId);
+        const auto isNew = [was](const Diagnostic &warning) {
+            return std::ranges::count(was->warnings, warning.code, &Diagnostic::code) == 0;
+        };
+        if (was && std::ranges::any_of(row.warnings, isNew))
+            parts << connectorPart(row.metaDataId) + u"/warnings"_s;
+    }
+    return parts;
 }
 
 bool isRefusedCall(const BlockedCall &call)
@@ -215,7 +234,7 @@ void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message
     if (evidence.hasOtherBlockedCalls)
         return;
 
-    QStringList fields = changedFieldsIn(differences);
+    QStringList fields = changedFieldsIn(differences) + partsWithNewWarnings(before, after);
     if (!routes.gained.empty()) {
         ++effect.nowSent;
         effect.gaining.insert(routes.gained.begin(), routes.gained.end());

@@ -134,5 +134,15 @@ def a_message_whose_replay_ends_early_is_not_the_same(box):
         expect(counts([session.call("tests.checkHistory", {"setup": after})]), [""])
 
 
+@check
+def a_new_warning_is_a_change(box):
+    box.serve()
+    with Session(box.data) as session:
+        before = version(box, session)
+        after = version(box, session, step="msg = msg + '|' + undefined;")
+        (outcome,) = run(session, after, [b"a"], before)
+    assert any(name.endswith("/warnings") for name in outcome["effect"]["fields"]), outcome
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))
