@@ -87,6 +87,12 @@ bool isSameSampleVersion(const PreviewSample &a, const PreviewSample &b)
     return a.isSameAs(b) && a.content == b.content && (!a.test || checksTheSame(*a.test, *b.test));
 }
 
+// Making masks cannot be interrupted, so an edit must find little of that work under way.
+qsizetype sampleBytesPerRequest()
+{
+    return isMaskOn() ? 4096 : SampleRequest::advisedBytes;
+}
+
 bool needsSampleRun(const SampleEntry &entry)
 {
     return !entry.isCurrent && entry.loadError.isEmpty();
@@ -402,7 +408,7 @@ void SampleSet::runEntries()
     SampleRequest request{m_setup, {SampleInput()}, m_deployed};
     std::vector<size_t> rows;
     qsizetype bytes = 0;
-    for (size_t row = 0; row < m_entries.size() && bytes < SampleRequest::advisedBytes; ++row) {
+    for (size_t row = 0; row < m_entries.size() && bytes < sampleBytesPerRequest(); ++row) {
         if (!needsSampleRun(m_entries[row]))
             continue;
         const PreviewSample sample = m_entries[row].isTemporary ? shownEntry().sample
@@ -563,7 +569,7 @@ void SampleSet::runVariations()
     // The first run is that of the unchanged message, in the same surroundings.
     if (!m_variations->tally)
         add({});
-    const auto count = size_t(1 + SampleRequest::advisedBytes / input->message.content.size());
+    const auto count = size_t(1 + sampleBytesPerRequest() / input->message.content.size());
     for (size_t at = m_variations->done; at < m_variations->all.size() && samples.size() < count;
          ++at)
         add(m_variations->all[at]);
