@@ -83,6 +83,7 @@ void PreviewSession::watch(ChannelDocument &document)
             m_channelId);
         if (m_trusted && saved) // The user's own edits need no consent.
             m_trusted = saved->document;
+        m_samples.schedule();
     });
     // Closing the document discards its unsaved edits.
     connect(&document, &QObject::destroyed, this, &PreviewSession::compareChannel,

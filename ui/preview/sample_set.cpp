@@ -55,6 +55,14 @@ PreviewSetup setupForSamples(const PreviewSession &session)
 {
     PreviewSetup setup = session.previews().editedSetup(session.channelId());
     setup.replies = session.usualReplies();
+
+    // Saving changes the revision, which the document does not follow.
+    const std::shared_ptr<ChannelDocument> document = session.previews().document(
+        session.channelId());
+    if (document && !document->isModified()) {
+        if (const auto saved = session.previews().services().channels.channelConfig(document->id()))
+            setup.channel = *saved;
+    }
     return setup;
 }
 
@@ -466,13 +474,7 @@ void SampleSet::checkStoredMessages()
     if (storedCount() == 0 || m_stored.state() == State::Running || m_stored.state() == State::Done)
         return;
 
-    // A document that has just been saved can differ from the stored one in its revision.
-    const std::shared_ptr<ChannelDocument> document = m_session.previews().document(
-        m_session.channelId());
-    PreviewSetup saved = savedSetupForSamples(m_session);
-    saved.channel = m_setup.channel;
-    const bool isUnsaved = (document && document->isModified()) || !hasSameCode(saved, m_setup);
-
+    const bool isUnsaved = !hasSameCode(savedSetupForSamples(m_session), m_setup);
     if (isUnsaved && m_deployments == 0)
         m_stored.reset(State::Unsaved);
     else if (m_deployments == 0 && !snapshotOfSession(m_session).isChangedSinceDeployed())
