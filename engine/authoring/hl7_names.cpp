@@ -36,15 +36,27 @@ struct Hl7NamesTr
 struct NamesVersion
 {
     QVersionNumber number;
-    QHash<QByteArray, qsizetype> parts; // From "SPID" or "TXPN" to its first part.
+    QHash<QByteArray, qsizetype> parts; // From "SPID" or "TXPN" to its definition.
     QHash<QByteArray, QString> titles;
 };
 
 struct NamesTable
 {
-    QByteArray text;
+    std::vector<QList<Hl7Element>> definitions; // The parts of each, by their number.
     std::vector<NamesVersion> versions; // ascending
 };
+
+void addDefinedPart(QList<Hl7Element> &parts, const QList<QByteArray> &cells)
+{
+    const qsizetype number = cells[0].toInt();
+    parts.resize(std::max(parts.size(), number + 1));
+    parts[number] = {QString::fromLatin1(cells[4]),
+                     QString::fromLatin1(cells[1]),
+                     {},
+                     cells[3].toInt(),
+                     cells[2].isEmpty() ? Hl7Element::Use::Optional : Hl7Element::Use(cells[2][0]),
+                     cells.size() > 5};
+}
 
 NamesTable readNamesTable()
 {
@@ -53,21 +65,24 @@ NamesTable readNamesTable()
     QFile file(u":/hl7/names.txt"_s);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("the names of HL7 are not in the program");
-    table.text = file.readAll();
-    for (qsizetype at = 0; at < table.text.size();) {
-        const qsizetype end = table.text.indexOf('\n', at);
-        const char kind = table.text[at];
+    const QByteArray text = file.readAll();
+    for (qsizetype at = 0; at < text.size();) {
+        const qsizetype end = text.indexOf('\n', at);
+        const char kind = text[at];
         if (kind == 'V' || kind == 'S' || kind == 'T') {
-            const QList<QByteArray> cells = table.text.mid(at, end - at).split('\t');
+            const QList<QByteArray> cells = text.mid(at, end - at).split('\t');
             if (kind == 'V') {
                 table.versions.push_back(table.versions.empty() ? NamesVersion()
                                                                 : table.versions.back());
                 table.versions.back().number = QVersionNumber::fromString(QLatin1String(cells[1]));
             } else {
                 const QByteArray key = kind + cells[1];
-                table.versions.back().parts.insert(key, end + 1);
+                table.versions.back().parts.insert(key, std::ssize(table.definitions));
+                table.definitions.emplace_back();
                 table.versions.back().titles.insert(key, QString::fromLatin1(cells[2]));
             }
+        } else if (kind >= '0' && kind <= '9') {
+            addDefinedPart(table.definitions.back(), text.mid(at, end - at).split('\t'));
         }
         at = end + 1;
     }
@@ -87,27 +102,10 @@ const NamesVersion &versionAt(qsizetype index)
 
 Hl7Element definedPart(const NamesVersion &version, const QByteArray &key, int number)
 {
-    const QByteArray &text = namesTable().text;
-    const auto first = version.parts.constFind(key);
-    if (first == version.parts.constEnd())
+    const auto index = version.parts.constFind(key);
+    if (index == version.parts.constEnd())
         return {};
-
-    const QByteArray wanted = QByteArray::number(number) + '\t';
-    for (qsizetype at = *first; at < text.size() && text[at] >= '0' && text[at] <= '9';) {
-        const qsizetype end = text.indexOf('\n', at);
-        const QByteArrayView line(text.constData() + at, end - at);
-        if (line.startsWith(wanted)) {
-            const QList<QByteArray> cells = line.toByteArray().split('\t');
-            return {QString::fromLatin1(cells[4]),
-                    QString::fromLatin1(cells[1]),
-                    {},
-                    cells[3].toInt(),
-                    cells[2].isEmpty() ? Hl7Element::Use::Optional : Hl7Element::Use(cells[2][0]),
-                    cells.size() > 5};
-        }
-        at = end + 1;
-    }
-    return {};
+    return namesTable().definitions[size_t(*index)].value(number);
 }
 
 // Returns component `number` of `whole`, or `whole` itself if its type is primitive.

@@ -15,7 +15,8 @@ namespace {
 
 bool isAmongHl7Names(const QString &name, QStringView names)
 {
-    return names.split(u' ').contains(name);
+    // Splitting is slow, and most names do not occur at all.
+    return !name.isEmpty() && names.contains(name) && names.split(u' ').contains(name);
 }
 
 // Gives a type to the fields whose own, such as ST, does not show what they hold.
