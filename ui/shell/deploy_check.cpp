@@ -49,7 +49,6 @@ public:
         connect(&m_patience, &QTimer::timeout, this, [this] {
             present(MessageBar::Kind::Info, progressText(), {},
                     {{tr("Cancel"), answer({})}, {tr("Skip"), skip()}});
-            followList();
         });
         connect(bar, &MessageBar::dismissed, this, [this] {
             if (!m_shownText.isEmpty())
@@ -142,7 +141,7 @@ private:
     {
         if (!m_list)
             return;
-        if (m_list->isComplete() || (!m_patience.isActive() && hasKnownHarm())) {
+        if (m_list->isComplete()) {
             readList();
             return checkNextChannel();
         }
@@ -150,17 +149,6 @@ private:
             m_bar->setLead(progressText());
             m_shownText = m_bar->text();
         }
-    }
-
-    // Skip must not be offered in place of what the samples have already shown.
-    bool hasKnownHarm() const
-    {
-        const std::optional<SampleResult> &deployment = m_list->deploymentResult();
-        if (!deployment || m_list->storedMessages().state() != StoredMessageCheck::State::Running)
-            return false;
-        return deployment->newFailure
-            || std::ranges::any_of(m_list->entries(),
-                                   std::bind_front(&DeployCheck::isAskedAbout, this));
     }
 
     QString progressText() const
@@ -286,10 +274,12 @@ private:
                 endIfOutdated);
     }
 
-    // What another channel has already shown is still asked about.
+    // What has already been found is still asked about.
     std::function<void()> skip()
     {
         return [self = QPointer(this), deploy = answer(m_deploy)] {
+            if (self && self->m_list && self->m_list->deploymentResult())
+                self->readList();
             if (!self || self->m_failures.isEmpty())
                 return deploy();
             self->releaseList();
