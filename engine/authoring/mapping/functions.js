@@ -434,6 +434,14 @@ Mapping.pick = function(node, path, rule) {
         : text.replace(/\ufdd0/g, '\ufdd5').replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
 };
 
+// What a row will write to its matching items. It first reads the sources of them all.
+Mapping.pendingWrites = [];
+
+// Adds to those.
+Mapping.writeLater = function(node, path, value) {
+    Mapping.pendingWrites.push({node: node, path: path, value: value});
+};
+
 // Calls `change` with each item of `list` in which the source at `path` meets its condition.
 Mapping.eachMatch = function(node, list, path, rule, change) {
     var format = Mapping.inbound, row = Mapping.row;
@@ -447,9 +455,14 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     // This warns if there are only other values. In a loop, a later item may still match.
     if (items.length === 0 && typeof list[list.length - 1] === 'string')
         Mapping.choose(node, list.concat(path), rule);
+    Mapping.pendingWrites = [];
     items.forEach(function(item) {
         Mapping.row = row;
         change(item);
+    });
+    Mapping.pendingWrites.forEach(function(pending) {
+        Mapping.row = row;
+        format.write(pending.node, pending.path, pending.value);
     });
     Mapping.row = '';
 };

@@ -158,7 +158,8 @@ Assignment readAssignment(const QString &script, Scope scope)
             assignment.sources.push_back(readSource(text, scope));
         } else if (text.skip(u"mappedValue = ")) {
             assignment.conversions.push_back(readConversion(text));
-        } else if (text.skip(u"Mapping.outbound.write(") || text.skip(u"Mapping.outbound.set(")) {
+        } else if (text.skip(u"Mapping.outbound.write(") || text.skip(u"Mapping.outbound.set(")
+                   || text.skip(u"Mapping.writeLater(")) {
             assignment.target = readReference(text, Side::Target, scope);
         } else if (text.skip(u"Mapping.outbound.paste(")) {
             assignment.copy = Assignment::Copy::Whole;

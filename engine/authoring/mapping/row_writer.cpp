@@ -340,6 +340,8 @@ Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
     if (assignment.variable.isEmpty()) {
         ASSIGN_OR_RETURN(const QString field,
                          targetReference(assignment.target, PathUse::Field, scope));
+        if (!scope.matchedList.empty())
+            return u"Mapping.writeLater(%1, mappedValue);"_s.arg(field);
         return u"Mapping.outbound.%1(%2, mappedValue);"_s.arg(isVersion1 ? u"set"_s : u"write"_s,
                                                               field);
     }

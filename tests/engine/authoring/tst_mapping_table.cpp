@@ -313,6 +313,10 @@ private Q_SLOTS:
         QVERIFY(checkTables(inChannel()).empty());
         QCOMPARE(result(where(id, u"b"_s, copy(id, id)), ids), u"PID|||a^SS~B^MR"_s);
 
+        Assignment joined = into(id);
+        joined.sources.push_back({Source::Kind::Field, path(id), {}, Source::Pick::First});
+        QCOMPARE(result(joined, u"PID|||1^MR~2^MR"_s), u"PID|||11^MR~21^MR"_s);
+
         Assignment whole = where("OBR/OBX/OBX.1", u"2"_s, copy("OBR/OBX/OBX.3", "OBR/OBX/OBX.4"));
         whole.copy = Assignment::Copy::Whole;
         QCOMPARE(result(whole, u"OBR|1\rOBX|1||a\rOBR|2\rOBX|2||b^c"_s),
