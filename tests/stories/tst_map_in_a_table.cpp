@@ -326,6 +326,12 @@ private Q_SLOTS:
         QCOMPARE(output(input), "{'id':[{'k':'A','v':'1'},{'k':'B','v':'02'}]}");
         QVERIFY(user->open(u"$.id.v"_s, SourceColumn) && user->enter(u"\"x\"\n"_s));
         QCOMPARE(user->tableRows().value(0), u"$.id[0].v|\"x\"||x"_s);
+
+        QVERIFY(user->open(u"$.id[0].v"_s, SourceColumn)
+                && user->enter(u"id.v where id.k is B\n"_s));
+        QCOMPARE(user->question().value(0), u"$.id.v ← $.id.v where $.id.k is B"_s);
+        QVERIFY(user->answer(u"$.id[0].v ← $.id.v where $.id.k is B"_s));
+        QCOMPARE(output(input), "{'id':[{'k':'A','v':'2'},{'k':'B','v':'2'}]}");
     }
 
     void twoIdentifiersStayApart()

@@ -140,6 +140,21 @@ void followCondition(Assignment &assignment, const Assignment &before, const map
     }
 }
 
+// A row does not record whether the index of its target was typed. So if followCondition() has
+// removed one from the row at `path`, this returns the table without and with it, for a question.
+std::vector<mapping::DropChoice> targetChoices(const mapping::Table &table,
+                                               const mapping::RowPath &path,
+                                               const Assignment &before)
+{
+    std::vector<mapping::DropChoice> choices(2, {table, path});
+    auto &kept = std::get<Assignment>(rowAt(choices.back().table, path)->content);
+    const bool hasGainedMatches = matchedItems(kept, table) && !matchedItems(before, table);
+    kept.target = before.target;
+    if (!hasGainedMatches || !hasParticularItem(kept.target) || matchedItems(kept, table))
+        return {};
+    return choices;
+}
+
 // Adapts the target of the row at `path` to its new sources.
 void keepRepetitions(Assignment &assignment, const mapping::Table &table,
                      const mapping::RowPath &path)
@@ -499,8 +514,17 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
 
     if (assignment.sources.size() > 1)
         keepRepetitions(assignment, table, {0});
-    targetMatches(assignment, table);
-    return offer(planTyped(assignment, text), Origin::Typing);
+    Assignment matching = assignment;
+    targetMatches(matching, table);
+    ASSIGN_OR_RETURN(Choices choices, planTyped(matching, text));
+
+    // A later item of the sample may stand for its position, or for the one that matches.
+    if (matching != assignment && !mayMeanMatchedItem(assignment, table)) {
+        ASSIGN_OR_RETURN(const Choices byPosition, planRow(table, assignment));
+        if (byPosition.front().table != choices.front().table)
+            choices = {choices.front(), byPosition.front()};
+    }
+    return offer(choices, Origin::Typing);
 }
 
 Result<void> TableEditor::addTarget(const QString &text)
@@ -582,6 +606,8 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
             keepCopiedItem(*assignment, item->back().index, table.inbound.kind);
         followCondition(*assignment, before, table, targetLookup(loops));
+        if (const Choices choices = targetChoices(table, row, before); !choices.empty())
+            return offer(choices, Origin::Typing);
     } else {
         followTypedTarget(*assignment, text, table);
     }
@@ -654,6 +680,8 @@ void TableEditor::editConversions(const QPoint &position)
             edited && edited->content == mapping::Row::Content(before)) {
             followCondition(changed, before, now, targetLookup(loopsAround(now, row)));
             edited->content = changed;
+            if (const Choices choices = targetChoices(now, row, before); !choices.empty())
+                return report(offer(choices, Origin::Typing));
             m_steps.setTable(tr("Change a conversion"), now, row);
         } else {
             report(Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")});
