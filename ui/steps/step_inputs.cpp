@@ -415,7 +415,7 @@ RowsInput::Rows RowsInput::comparedValues() const
             continue;
 
         const QVariant stored = item->data(Qt::UserRole);
-        const bool isUnedited = stored.isValid()
+        const bool isUnedited = !stored.toString().trimmed().isEmpty()
             && item->text() == shownRuleValue(stored.toString());
         const QStringList values = isUnedited ? QStringList(stored.toString())
                                               : ruleValues(item->text(), m_testedField);

@@ -8,8 +8,6 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include <algorithm>
-
 namespace millrace::ui {
 
 namespace {
@@ -19,11 +17,12 @@ struct TypedValues
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::TypedValues)
 };
 
-// A quotation mark counts only at the start of a value, so O'Brien needs none. A stray comma adds
-// no empty value, which every field would contain.
+// Commas in quotation marks and brackets do not count, but the apostrophe in O'Brien is no such
+// mark. A stray comma adds no empty value, which every field would contain.
 QStringList splitAtCommas(const QString &typed)
 {
-    static const QRegularExpression value(uR"re((?=[^,\s])(?:"(?:[^"]|"")*"|'[^']*')?[^,\n]*)re"_s);
+    static const QRegularExpression value(
+        uR"re((?=[^,\s])(?:((?<![\p{L}\d])(?:"[^"]*"|'[^']*')|[(\[](?:(?1)|[^()\[\]])*+[)\]])|[^,\n])+)re"_s);
     QStringList values;
     for (auto matches = value.globalMatch(typed); matches.hasNext();)
         values << matches.next().captured().trimmed();
@@ -34,7 +33,7 @@ QStringList splitAtCommas(const QString &typed)
 bool isMeantAsScript(const QString &value)
 {
     static const QRegularExpression script(
-        uR"re(^[='"]|^(msg|tmp)[\[.]|\$\w*[({]|^[\w.]*[a-z]\w*\(|^new \w.*\(|\|\||&&|\+\s*['"]|^[(\[]\s*(['"]|[^)\]]*$))re"_s);
+        uR"re(^[='"]|^(msg|tmp)[\[.]|\$\w*[({]|^([a-z_]\w*|[\w.]+\.[a-z]\w*|String|Number|XMLList)\(|^new \w.*\(|\|\||&&|\+\s*['"]|^[(\[].*['",])re"_s);
     return !unquotedConstant(value) && !variableIn(value) && value.contains(script);
 }
 
@@ -101,17 +100,16 @@ QStringList ruleValues(const QString &typed, const QString &field)
     const QString whole = typed.trimmed();
     if (whole.startsWith(u'=') && whole.size() > 1)
         return {whole.mid(1).trimmed()};
-    const QStringList values = splitAtCommas(whole);
-    if (std::ranges::any_of(values, isMeantAsScript))
-        return {whole};
 
     // In JavaScript, 5 equals '5', but true does not equal 'true'.
     const bool testsText = field.trimmed().endsWith(u".toString()") || field.startsWith(u"String(");
     QStringList expressions;
-    for (const QString &value : values) {
+    for (const QString &value : splitAtCommas(whole)) {
         if (const std::optional<QString> name = variableIn(value))
             expressions << u"$(%1)"_s.arg(literal(*name));
-        else if (isJsonKeyword(value) && !testsText)
+        else if (value.startsWith(u'=') && value.size() > 1)
+            expressions << value.mid(1).trimmed();
+        else if (isMeantAsScript(value) || (isJsonKeyword(value) && !testsText))
             expressions << value;
         else
             expressions << literal(unquotedConstant(value).value_or(value));

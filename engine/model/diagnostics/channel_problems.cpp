@@ -637,7 +637,8 @@ std::vector<DiagnosticType> scriptWarningRows()
          .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An operator in a rule's field or value combines with the whole "
                     "condition, or reduces several values to one.",
-         .remedy = "Give each value a row.",
+         .remedy = "Give each value a row and each field a rule. Put an expression that computes "
+                   "one value in parentheses.",
          .texts =
              {{"and",
                "as in OIE, \"%1\" combines with the whole condition, which may then "

@@ -301,6 +301,8 @@ private Q_SLOTS:
             QCOMPARE(ruleValues(shownRuleValue(code), field), QStringList(code));
             QVERIFY(!readValues(code));
         }
+        QCOMPARE(ruleValues(u"Lp(a), =site, f('a', ')'), 'b' + ','"_s, field).join(u';'),
+                 u"'Lp(a)';site;f('a', ')');'b' + ','"_s);
         QCOMPARE(shownRuleValue(u"site"_s), u"=site"_s);
         QCOMPARE(ruleValues(u"true"_s, u"msg['active']"_s), QStringList(u"true"_s));
 
