@@ -139,10 +139,10 @@ private Q_SLOTS:
         row({"'SIU'", "EQUALS", "'ADT' || 'ORU'"}, true, true);
         row({"'SIU'", "EQUALS", "('ADT' || 'ORU')"}, false, true);
         for (const char *list :
-             {"('A', 'B')", "(('A', 'B'))", "['A', 'B']", "'A' | 'B'", "('A' && 'B')", "/A|B/"})
+             {"('A', 'B')", "(('A', 'B'))", "['A', 'B']", "'B' | 'A'", "('A' && 'B')", "/A|B/"})
             row({"'A'", "EQUALS", list}, false, true);
         for (const char *value :
-             {"(msg.absent || 'A')", "['A', 'B'][0]", "'AB'.slice(0, 1)", "(msg.o ? 'A' : 'B')"})
+             {"($('absent') || 'A')", "['A', 'B'][0]", "'AB'.slice(0, 1)", "(msg.o ? 'A' : 'B')"})
             row({"'A'", "EQUALS", value}, true, false);
         row({"'B'", "EQUALS", "msg.o ? 'A' : 'C'"}, true, true);
         row({"('A', 'B')", "EQUALS", "'A'"}, false, true);
