@@ -416,8 +416,34 @@ Mapping.choose = function(node, path, rule) {
     return taken;
 };
 
+// Returns where to read a source that is beside the item of a `match`. For example, NK1-2 is read in
+// the segment that has the matching NK1-5. Returns undefined for any other source.
+Mapping.besideMatch = function(match, node, path) {
+    for (var list = match.list, shared = 0; shared < list.length && list[shared] === path[shared];)
+        shared++;
+    if (node !== match.node || shared === 0 || typeof list[shared] !== 'string' || typeof path[shared] === 'number')
+        return undefined;
+
+    var format = Mapping.inbound, item = match.item;
+    for (var at = list.length - 1; at >= shared; at--) {
+        // A segment is not a child of its group, but a path can lead from it to the group's first.
+        if (format.bySegment && list[at].length === 3)
+            return typeof path[shared - 1] === 'string' ? {node: item, path: path.slice(shared - 1)} : undefined;
+        if (typeof list[at] === 'string')
+            item = format.ownerOf ? format.ownerOf(item) : item.parent();
+    }
+    return {node: item, path: path.slice(shared)};
+};
+
 // Returns the value of a source by such a rule. Most fields have just one, which needs no choice.
 Mapping.pick = function(node, path, rule) {
+    //if matchedItems
+    var beside = Mapping.currentMatch && !rule.key && Mapping.besideMatch(Mapping.currentMatch, node, path);
+    if (beside) {
+        node = beside.node;
+        path = beside.path;
+    }
+    //end
     var format = Mapping.inbound, text = rule.key ? undefined : format.onlyText(node, path);
     if (text !== undefined) {
         if (format.noted)
@@ -458,8 +484,10 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     Mapping.pendingWrites = [];
     items.forEach(function(item) {
         Mapping.row = row;
+        Mapping.currentMatch = {node: node, list: list, item: item};
         change(item);
     });
+    Mapping.currentMatch = undefined;
     Mapping.pendingWrites.forEach(function(pending) {
         Mapping.row = row;
         format.write(pending.node, pending.path, pending.value);
@@ -1076,6 +1104,13 @@ Mapping.json = function() {
         set: set,
         texts: texts,
         findAll: findAll,
+    //if matchedItems
+        ownerOf: function(item) {
+            while (typeof item.key === 'number')
+                item = item.outer;
+            return item.outer;
+        },
+    //end
         wholeText: textOf,
         checkRecords: checkRecords,
         hasParts: function(item) { return isObject(valueOf(item)) || Array.isArray(valueOf(item)); },

@@ -324,6 +324,28 @@ private Q_SLOTS:
         QCOMPARE(result(whole, u"OBX|2||a\rOBR|1"_s), u"OBX|2||a|a\rOBR|1"_s);
     }
 
+    void readsOtherSourcesBesideTheMatchingItem()
+    {
+        const auto result = [this](const char *type, const char *field, const char *other,
+                                   const QString &input) {
+            start(type, type);
+            Assignment row = where(field, u"x"_s, copy(field, field));
+            row.sources.push_back({Source::Kind::Field, path(other)});
+            table.rows = {{row}};
+            return outcome(input).remove(header);
+        };
+        QCOMPARE(
+            result("HL7V2", "NK1/NK1.2/NK1.2.1", "NK1/NK1.1", header + u"NK1|1|a\rNK1|2|b~x"_s),
+            u"NK1|1|a\rNK1|2|b~x2"_s);
+        QCOMPARE(
+            result("HL7V2", "OBR/OBX/OBX.1", "OBR/OBR.1", header + u"OBR|1\rOBX|a\rOBR|2\rOBX|x"_s),
+            u"OBR|1\rOBX|a\rOBR|2\rOBX|x2"_s);
+        QCOMPARE(result("JSON", "a/b/c", "a/n", uR"({"a":[{"n":1},{"n":2,"b":[{"c":"x"}]}]})"_s),
+                 uR"({"a":[{"n":1},{"n":2,"b":[{"c":"x2"}]}]})"_s);
+        QVERIFY(result("XML", "a/b", "a/n", u"<p><a><n>1</n></a><a><n>2</n><b>x</b></a></p>"_s)
+                    .contains(u"<b>x2</b>"));
+    }
+
     void asksWhichItemARowOfVersion3Means()
     {
         const QString input = header + u"PID|||a^SS~b^MR"_s;
