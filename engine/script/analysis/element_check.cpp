@@ -121,6 +121,13 @@ std::optional<QString> listOperator(const QByteArray &source)
     return found;
 }
 
+// An array is a proper field, in which Contains finds an item.
+bool listsFields(const QByteArray &source)
+{
+    const bool isArray = QByteArray(source).replace('(', ' ').trimmed().startsWith('[');
+    return !isArray && listOperator(source) == u","_s;
+}
+
 // Contains passes its value to indexOf(), so `'A', 3` starts the search at the fourth character.
 bool isTextWithPosition(const QByteArray &source)
 {
@@ -162,7 +169,7 @@ std::vector<DoubtfulField> doubtfulFields(const ScriptElement &element)
     std::vector<DoubtfulField> fields;
     // Other conditions append a member, which binds tighter than a concatenation. In a field,
     // "&&" guards the test, as it is meant to.
-    if (listOperator(element.properties.value("field")) == u","_s)
+    if (listsFields(element.properties.value("field")))
         fields.push_back({"field", diagnostic("operator-precedence/fields"_code)});
     else if (const auto loose = looseOperator(element.properties.value("field"),
                                               compares ? nullptr : "+"))

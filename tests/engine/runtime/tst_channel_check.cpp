@@ -817,7 +817,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                        QDir::Files, QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
         QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
-    QStringList alarms, literalWords, missingKeys;
+    QStringList alarms, literalWords, missingKeys, comparedPatterns;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
@@ -842,6 +842,10 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                 missingKeys << problem.text().section(u'"', 1, 1);
                 continue;
             }
+            if (problem.is("operator-precedence/pattern"_code)) {
+                comparedPatterns << problem.where.section(u'"', 1, 1);
+                continue;
+            }
             static const QByteArrayList tolerated{"custom-xslt-factory", "missing-folder",
                                                   "unusable-folder"};
             static const QByteArrayList aboutNames{
@@ -860,6 +864,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         }
     }
     QVERIFY(count > 20);
+    QCOMPARE(comparedPatterns, QStringList(u"rb_equals_regex_text"_s)); // It never matches.
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
     QCOMPARE(missingKeys, QStringList{u"nokey"_s}); // script_maps reads it on purpose.
     literalWords.sort(); // OIE sent these as text in template_vars.
