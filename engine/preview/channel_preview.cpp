@@ -77,6 +77,25 @@ QString limitTime(ScriptLimits &limits, std::chrono::milliseconds timeout, SideE
         QString::number(double(timeout.count()) / 1000), question);
 }
 
+// Whoever allows a side effect, as for a lookup, does not expect a Database Writer to write. So a
+// connector that only has the option of a script then gets a reply in place of running it.
+std::map<MetaDataId, SimulatedReply> repliesFor(const PreviewSetup &setup,
+                                                const ConnectorRegistry &connectors)
+{
+    std::map<MetaDataId, SimulatedReply> replies = setup.replies;
+    if (!setup.allowed)
+        return replies;
+    for (const ConnectorConfig &destination : setup.channel.destinations) {
+        const ConnectorType *type = connectors.find(destination.transportName, destination.mode);
+        const bool hasOptionalScript = type && sendsByScript(*type, destination.properties)
+            && !sendsByScript(*type, PropertyTree());
+        SimulatedReply &reply = replies[destination.metaDataId];
+        if (hasOptionalScript && reply.kind == SimulatedReply::Kind::Ack)
+            reply = {SimulatedReply::Kind::Text};
+    }
+    return replies;
+}
+
 // The settings of a simulated connector and of the storage have no effect on the result.
 bool preventsPreview(const ChannelProblem &problem, const ChannelConfig &config,
                      const ConnectorRegistry &connectors)
@@ -150,7 +169,8 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                                Observation observation, const std::stop_token &stop)
     : m_setup(setup), m_workspace(workspace),
       m_published(publishedTextOf(setup.channel, workspace.services.codeTemplates)),
-      m_clock(fixedClockOf(setup)), m_stop(stop), m_replies{setup.replies},
+      m_clock(fixedClockOf(setup)), m_stop(stop),
+      m_replies{repliesFor(setup, workspace.services.connectors)},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
       m_gaps(setup.channel, workspace.services), m_store(setup.channel.id, setup.channel.name),
@@ -261,7 +281,7 @@ bool ChannelPreview::restart(const PreviewSetup &setup)
     m_trace->skippedFiles() = {};
 
     m_trace->calls().restart(std::move(calls));
-    m_replies.chosen = setup.replies;
+    m_replies.chosen = repliesFor(setup, m_connectors);
     m_clock = fixedClockOf(setup);
     const ClockScope clock(m_clock);
     deploy(setup);

@@ -31,16 +31,16 @@ public:
         const MetaDataId id = context().config().metaDataId;
         if (m_replies.onSend && message.properties)
             m_replies.onSend(*message.properties);
-        if (!m_real && m_replies.recorded.contains(id))
-            return replay(message, m_replies.recorded.at(id));
-
         const SimulatedReply reply = m_replies.chosen.contains(id) ? m_replies.chosen.at(id)
                                                                    : SimulatedReply();
+        if (m_real && reply.kind == SimulatedReply::Kind::Ack)
+            return m_real->send(message, stop);
+        if (m_replies.recorded.contains(id))
+            return replay(message, m_replies.recorded.at(id));
+
         Response response;
         switch (reply.kind) {
         case SimulatedReply::Kind::Ack:
-            if (m_real)
-                return m_real->send(message, stop);
             response.message = acknowledgment(message, MessageStatus::Transformed);
             break;
         case SimulatedReply::Kind::Nack:

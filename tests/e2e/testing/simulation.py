@@ -72,7 +72,13 @@ def a_database_writer_runs_its_script_without_writing(box):
     for script, named in ("throw 'broken';", "broken"), ("", "insert into seen"):
         said = box.output("test", "--channel-file", database_writer(box, script), code=1)
         assert named in said, said
+    channel = database_writer(box, "db.executeUpdate('insert into seen values (1)');")
+    assert "Not run: none, script" in preview(box, channel, "--allow", "files")[1]
     expect(sql(box, "select * from seen"), [])
+
+    store(box, channel)
+    assert "Not run: none, script" in history(box, channel, "--allow", "files")
+    expect(len(sql(box, "select * from seen")), 2)
 
 
 @check
