@@ -7,6 +7,8 @@
 #include "engine/script/trace/script_trace.h"
 #include "engine/settings/property_values.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
 
 namespace {
@@ -26,6 +28,20 @@ bool hasAnyScriptError(const Message &message)
 {
     return std::ranges::any_of(message.connectorMessages, [](const ConnectorMessage &row) {
         return !row.errorLocations.isEmpty();
+    });
+}
+
+bool mayUseMsg(const ScriptElement &step)
+{
+    static const QRegularExpression use(uR"(\bmsg\b|<scriptPath>)"_s);
+    return step.enabled && QString::fromUtf8(writeProperties(step.properties)).contains(use);
+}
+
+// No reply can define a misspelled name.
+bool hasReferenceError(const PreviewResult &trace, MetaDataId connector)
+{
+    return std::ranges::any_of(trace.errors, [connector](const PreviewScriptError &error) {
+        return error.position.connector == connector && error.text.startsWith(u"ReferenceError");
     });
 }
 
@@ -50,6 +66,7 @@ SimulationGaps::SimulationGaps(const ChannelConfig &channel, const ChannelServic
             || (type->getsReplyContent && type->getsReplyContent(config.properties));
         destination.skipsEmptyReply = steps && steps->hasEnabledStep()
             && steps->inbound.name != u"RAW";
+        destination.usesMsg = steps && std::ranges::any_of(steps->steps, mayUseMsg);
     }
 }
 
@@ -85,12 +102,16 @@ void SimulationGaps::report(PreviewOutput &output, Input input, const SimulatedR
 
             const bool isMadeUp = destination.getsReplyContent && !isChosen
                 && !replies.recorded.contains(id);
-            const bool isMissed = destination.skipsEmptyReply || row.status != MessageStatus::Sent
-                || (hasReadEmptyResponse && hasAnyScriptError(message));
-            if (!isMadeUp || !isMissed || !reported.insert(id).second)
-                continue;
             const SourceLocation location = row.errorLocations.value(
                 ErrorKind::Response, SourceLocation{CodeContext::ResponseTransformer});
+            const bool isUnrelated = location.kind == SourceLocation::Kind::Step
+                && !destination.usesMsg;
+            const bool isMissed = destination.skipsEmptyReply
+                || (row.status != MessageStatus::Sent && !isUnrelated)
+                || (hasReadEmptyResponse && hasAnyScriptError(message));
+            if (!isMadeUp || !isMissed || !reported.insert(id).second
+                || hasReferenceError(trace.result(), id))
+                continue;
             trace.addBlockedCall({SideEffect::Network,
                                   row.connectorName,
                                   {id, location},

@@ -31,6 +31,7 @@ private:
         bool isScript = false;
         bool getsReplyContent = false;
         bool skipsEmptyReply = false; ///< Whether it has response steps that need content.
+        bool usesMsg = false; ///< Whether its response steps mention `msg`.
     };
 
     std::vector<ScriptPosition> m_neverRun;

@@ -26,6 +26,10 @@ void excuseGaps(PreviewRun &run)
     const auto isExcused = [&result](const PreviewScriptError &error) {
         return result.isOfMissingReply(error.position);
     };
+    for (const PreviewScriptError &error : result.errors) {
+        if (isExcused(error))
+            result.log.push_back({LogLevel::Info, error.text, error.position});
+    }
     std::erase_if(result.errors, isExcused);
     std::erase_if(run.errorFrames, isExcused);
 }

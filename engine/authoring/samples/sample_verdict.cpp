@@ -25,34 +25,49 @@ bool isInDeployScript(const ScriptPosition &position)
         || position.location.context == CodeContext::GlobalDeploy;
 }
 
-// Returns the first blocked call that can have changed the result. One in a deploy script matters
-// only if another script has missed what that one would have put into a global map.
-const BlockedCall *decisiveCall(const PreviewResult &result)
+// Returns the index of the destination at which a script runs, or one before or after all of them.
+qsizetype turnOfScript(const ChannelConfig &channel, const ScriptPosition &position)
 {
-    const auto found = std::ranges::find_if(result.blocked, [&result](const BlockedCall &call) {
-        return call.reason != BlockedCall::Reason::Assumed
-            && (!isInDeployScript(call.position) || !result.missingKeys.empty());
-    });
-    return found == result.blocked.end() ? nullptr : &*found;
+    const CodeContext context = position.location.context;
+    if (context == CodeContext::Postprocessor || context == CodeContext::GlobalPostprocessor)
+        return std::ssize(channel.destinations);
+    if (position.connector == sourceMetaDataId)
+        return -1;
+    return std::ranges::find(channel.destinations, position.connector, &ConnectorConfig::metaDataId)
+        - channel.destinations.begin();
 }
 
-bool endsBeforeCall(const ChannelConfig &channel, const SampleProblem &problem,
-                    const BlockedCall &call)
+// Returns the blocked calls that can have changed the result, the earliest first. One in a deploy
+// script matters only if another script has missed what that one would have put into a global map.
+std::vector<BlockedCall> decisiveCalls(const ChannelConfig &channel, const PreviewResult &result)
 {
-    const auto turnOf = [&channel](const ScriptPosition &position) -> qsizetype {
-        const CodeContext context = position.location.context;
-        if (context == CodeContext::Postprocessor || context == CodeContext::GlobalPostprocessor)
-            return std::ssize(channel.destinations);
-        if (position.connector == sourceMetaDataId)
-            return -1;
-        return std::ranges::find(channel.destinations, position.connector,
-                                 &ConnectorConfig::metaDataId)
-            - channel.destinations.begin();
-    };
-    // Such a warning is about what the destination has sent.
-    if (call.reason == BlockedCall::Reason::NoReply && problem.kind != SampleProblem::Kind::Error)
-        return turnOf(problem.position) <= turnOf(call.position);
-    return turnOf(problem.position) < turnOf(call.position);
+    std::vector<BlockedCall> calls = result.blocked;
+    std::erase_if(calls, [&result](const BlockedCall &call) {
+        return call.reason == BlockedCall::Reason::Assumed
+            || (isInDeployScript(call.position) && result.missingKeys.empty());
+    });
+    std::ranges::stable_sort(calls, {}, [&channel](const BlockedCall &call) {
+        return turnOfScript(channel, call.position);
+    });
+    return calls;
+}
+
+bool mayFollowFromCall(const ChannelConfig &channel, const SampleProblem &problem,
+                       const BlockedCall &call)
+{
+    const qsizetype own = turnOfScript(channel, problem.position);
+    const qsizetype cause = turnOfScript(channel, call.position);
+    if (own < cause)
+        return false;
+    if (call.reason != BlockedCall::Reason::NoReply || own == std::ssize(channel.destinations))
+        return true;
+
+    // A reply cannot change what its destination has sent, and reaches only the rest of its chain.
+    if (own == cause)
+        return problem.kind == SampleProblem::Kind::Error;
+    const auto first = channel.destinations.begin();
+    return std::ranges::all_of(first + cause + 1, first + own + 1,
+                               &ConnectorConfig::waitForPrevious);
 }
 
 // A script may catch the exception of a blocked call, and then fail for another reason.
@@ -210,18 +225,28 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
     }
 
     std::ranges::stable_sort(verdict, {}, &SampleProblem::kind);
-    const BlockedCall *call = decisiveCall(result);
-    if (!call)
+    const std::vector<BlockedCall> calls = decisiveCalls(channel, result);
+    if (calls.empty())
         return verdict;
 
     SampleVerdict certain;
-    SampleVerdict uncertain{{Kind::Blocked, call->position, call->sentence()}};
+    SampleVerdict uncertain{{Kind::Blocked, calls.front().position, calls.front().sentence()}};
+    const bool hasEndedEarly = std::ranges::any_of(calls, &BlockedCall::needsPermission);
     for (const SampleProblem &problem : verdict) {
         const bool isOfCall = std::ranges::any_of(result.blocked,
                                                   std::bind_front(isErrorOfCall, problem));
-        if (endsBeforeCall(channel, problem, *call) && problem.kind != Kind::Filtered)
+        const bool mayFollow = std::ranges::any_of(calls, [&](const BlockedCall &call) {
+            return mayFollowFromCall(channel, problem, call);
+        });
+        // A variable that a response transformer would have set is missing for that reason alone.
+        const bool isWorthListing = problem.kind == Kind::Error
+            ? !isOfCall
+            : !hasEndedEarly && problem.code != "unset-variable";
+        if (problem.kind == Kind::Filtered)
+            continue;
+        if (!mayFollow)
             certain.push_back(problem);
-        else if (problem.kind == Kind::Error && !isOfCall)
+        else if (isWorthListing)
             uncertain.push_back(problem);
     }
     certain.insert(certain.end(), uncertain.begin(), uncertain.end());

@@ -10,7 +10,7 @@ import sys
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
-from harness import DESTINATION, SOURCE, check, expect, main
+from harness import DESTINATION, SOURCE, apply_settings, check, expect, main
 
 HTTP = "HTTP Sender", "HttpDispatcher", {"host": "http://127.0.0.1:1/", "content": "x"}
 
@@ -118,10 +118,28 @@ def only_a_reply_that_is_used_is_missed(box):
         expect("No sample reply" in preview(box, channel)[1], is_missed)
     channel = with_response_step(box.channel("lab", destination=HTTP), "$c('s', responseStatus);")
     expect(preview(box, channel)[1], "")
+    for script, error in ("throw 'own';", "own"), ("chanelMap.put('a', msg);", "ReferenceError"):
+        said = preview(box, with_response_step(box.channel("lab", destination=HTTP), script))[1]
+        assert error in said and "No sample reply" not in said, said
     # A Channel Writer without a target has no reply when it is deployed either.
     assert (
         "SyntaxError" in preview(box, with_response_step(box.channel("lab"), "JSON.parse(msg);"))[1]
     )
+
+
+@check
+def a_missing_reply_excuses_only_its_own_chain(box):
+    for waits in True, False:
+        file = box.channel("lab", destination=HTTP)
+        second = ET.parse(file).find(DESTINATION + ".")
+        apply_settings(
+            second,
+            {"metaDataId": 2, "name": "second", "waitForPrevious": waits, "content": "${id}"},
+        )
+        channel = ET.parse(with_response_step(file, "$c('id', JSON.parse(msg).id);"))
+        channel.find("destinationConnectors").append(second)
+        channel.write(file)
+        expect("unset-variable" in preview(box, file)[1], not waits)
 
 
 @check
