@@ -173,6 +173,19 @@ bool avoidsOieDifference(const RunNotes &before, const RunNotes &after)
     });
 }
 
+// Returns whether the source's output differs although only destinations have made calls.
+bool differsBeforeCalls(const std::vector<TestDifference> &differences, const RunNotes &notes)
+{
+    const auto isOfSource = [](const ListedCall &call) {
+        return call.position.connector == sourceMetaDataId;
+    };
+    const auto isOutput = [](const TestDifference &each) {
+        return !each.isIgnored && (each.part == u"source/encoded" || each.part == u"source/status");
+    };
+    return std::ranges::none_of(notes.calls, isOfSource)
+        && std::ranges::any_of(differences, isOutput);
+}
+
 // Returns the two values of `difference`, which must be set, without their random words.
 std::pair<QString, QString> withoutRandomWords(const TestDifference &difference, MessageId message,
                                                const RandomValues &before,
@@ -286,8 +299,22 @@ void HistoryTally::compare(const ReplayedMessage &stored, const ReplayedMessage 
     // What the replay itself has caused says nothing about the channel.
     noteScriptsNotRun(rerun.notes);
     const bool missesWrite = noteSkippedUpdates(before ? before->notes : rerun.notes);
-    if (missesWrite && !isReproduced && std::ranges::all_of(ofEdit, &TestDifference::isIgnored))
-        return addUnchecked(message.messageId, UncheckedMessages::Reason::SkippedWrite, {});
+    const bool skipsWriter = std::ranges::any_of(
+        rerun.notes.scriptsNotRun, [](const ScriptPosition &script) {
+            return script.location.context == CodeContext::DestinationDispatcher;
+        });
+    const bool isUnaffectedByEdit = before ? std::ranges::all_of(ofEdit, &TestDifference::isIgnored)
+                                           : m_version == Version::Unedited;
+    if (!isReproduced && isUnaffectedByEdit && !differsBeforeCalls(differences.list, rerun.notes)) {
+        if (missesWrite)
+            return addUnchecked(message.messageId, UncheckedMessages::Reason::SkippedWrite, {});
+        if (skipsWriter) {
+            return addUnchecked(
+                message.messageId, UncheckedMessages::Reason::Blocked,
+                u"A destination's script does not run while side effects are allowed."_s);
+        }
+    }
+
     const bool missesReply = rerun.notes.lacksReply && !(before && before->notes.lacksReply);
     const bool isKnownUnedited = m_baseline && m_version == Version::Unedited;
     if (isKnownUnedited) {

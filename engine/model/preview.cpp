@@ -113,7 +113,7 @@ QString BlockedCall::sentence() const
     if (reason == Reason::NoReply)
         return u"No sample reply for %1"_s.arg(target);
     if (reason == Reason::AfterSkippedWrite)
-        return u"A skipped write is missing from the answer to the call %1"_s.arg(target);
+        return u"This query cannot find a row that the preview did not write: %1"_s.arg(target);
     if (reason == Reason::Blocked)
         return u"A script was not allowed to use %1"_s.arg(target);
     const QString missing = u"There is no recording of the call %1"_s.arg(target);

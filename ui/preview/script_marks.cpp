@@ -103,7 +103,7 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
     if (call.reason == BlockedCall::Reason::NoReply)
         return ScriptMarks::tr("No sample reply for %1.").arg(call.target);
     if (call.reason == BlockedCall::Reason::AfterSkippedWrite)
-        return ScriptMarks::tr("This answer lacks a skipped write: %1")
+        return ScriptMarks::tr("This query cannot find a row that the preview did not write: %1")
             .arg(mask.value(call.target));
     if (call.reason != BlockedCall::Reason::Blocked) {
         // Parameters and bodies may have any part of a patient field.

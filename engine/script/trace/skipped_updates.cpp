@@ -16,13 +16,13 @@ QStringList wordsOfSql(const QString &statement)
     return statement.toLower().split(separator, Qt::SkipEmptyParts);
 }
 
-// Returns what `text` has between each pair of quotes.
-QStringList quotedValuesIn(const QString &text, QChar quote)
+// Returns the numbers and the quoted texts of a statement or of its parameters.
+QStringList valuesOfSql(const QString &text)
 {
-    const QStringList parts = text.split(quote);
+    static const QRegularExpression value(uR"re('([^']*)'|"([^"]*)"|\b(\d+)\b)re"_s);
     QStringList values;
-    for (qsizetype at = 1; at < parts.size(); at += 2)
-        values += parts[at];
+    for (const QRegularExpressionMatch &match : value.globalMatch(text))
+        values += match.captured(match.lastCapturedIndex());
     return values;
 }
 
@@ -54,13 +54,15 @@ bool SkippedUpdates::writesTableOf(const QString &query) const
 
 bool SkippedUpdates::insertsRowOf(const QString &query, const QByteArray &parameters) const
 {
-    QStringList keys = quotedValuesIn(QString::fromUtf8(parameters), u'"');
+    static const QRegularExpression condition(uR"(\bwhere\b.*?(?=\b(?:order|limit|fetch)\b|$))"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    QStringList keys = valuesOfSql(QString::fromUtf8(parameters));
     if (keys.isEmpty())
-        keys = quotedValuesIn(query, u'\'');
+        keys = valuesOfSql(condition.match(query).captured());
     return std::ranges::any_of(wordsOfSql(query), [&](const QString &word) {
-        const QByteArray insertion = m_lastInsertions.value(word);
+        const QStringList insertion = valuesOfSql(QString::fromUtf8(m_lastInsertions.value(word)));
         const auto isInserted = [&insertion](const QString &key) {
-            return insertion.contains(key.toUtf8());
+            return insertion.contains(key);
         };
         return !insertion.isEmpty() && std::ranges::all_of(keys, isInserted);
     });

@@ -205,8 +205,15 @@ def a_query_after_a_skipped_insertion_is_not_checked(box):
     sql(box, "delete from patients where mrn = 'b'")
     said = history(box, channel, *calls)
     assert "PARTLY CHECKED" in said and "a write that was skipped" in said, said
-    assert "not checked: A skipped write" in preview(box, channel, *calls)[1]
+    assert "not checked: This query" in preview(box, channel, *calls)[1]
     expect(sql(box, "select * from patients"), [("a",)])
+
+    for mrn, is_missed in (12, True), (1, False):
+        script = f"""
+            db.executeUpdate('insert into patients values (12)');
+            db.executeCachedQuery('select * from patients where mrn = {mrn}');
+        """
+        expect("not checked" in preview(box, database_writer(box, script), *calls)[1], is_missed)
 
 
 sys.exit(main(__doc__))
