@@ -160,9 +160,17 @@ QString RandomValue::mask(const QString &value) const
     if (one.size() != words.size() || other.size() != words.size())
         return value;
 
+    const QString month = QDate::currentDate().toString(u"yyyyMM"_s);
+    const QString epoch = QString::number(QDateTime::currentSecsSinceEpoch()).first(5);
     for (qsizetype at = 0; at < words.size(); ++at) {
-        if (one[at] != other[at])
-            words[at] = u"*"_s;
+        if (one[at] == other[at])
+            continue;
+        // A random part may be appended to data. The last few characters may agree by chance.
+        constexpr qsizetype byChance = 5;
+        const qsizetype shared = std::ranges::mismatch(one[at], other[at]).in1 - one[at].begin();
+        const bool isClock = one[at].contains(month) || one[at].contains(epoch);
+        const qsizetype kept = isClock ? 0 : std::max<qsizetype>(0, shared - byChance);
+        words[at] = words[at].left(kept) + u'*';
     }
     return words.join(QString());
 }

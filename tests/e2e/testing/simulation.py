@@ -164,13 +164,14 @@ def a_sleep_advances_the_clock(box):
 
 @check
 def random_values_hide_no_other_change(box):
-    step = "msg = msg + '-' + UUIDGenerator.getUUID().replaceAll('-', '').substring(0, 20);"
+    step = "msg = msg + '-1234567' + UUIDGenerator.getUUID().replaceAll('-', '').substring(0, 20);"
     store(box, box.channel("lab", step=step))
     assert "EQUAL" in history(box, box.channel("lab", step=step))
     for edited, changed in (
         ("var unused;" + step, 0),
         ("if (msg == 'b') msg = 'c';" + step, 1),
         ("msg = msg + '-constant';", 2),
+        (step.replace("1234567", "7654321"), 2),
     ):
         said = history(box, box.channel("lab", step=edited))
         assert f"2 checked, {changed} changed" in said, said
