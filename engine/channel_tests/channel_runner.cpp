@@ -123,10 +123,7 @@ ChannelRun ChannelRunner::replay(const Message &stored, const RawMessage &input,
 
     ChannelPreview::Replay replies = replayOf(stored);
     replies.omitted = omitted;
-    ChannelRun run = observe([&] { return m_preview->process(input, std::move(replies)); });
-    if (const qint64 slept = m_preview->takeSleepTime().count(); slept > 0)
-        run.span.to = m_clock.value_or(run.span.to) + slept;
-    return run;
+    return observe([&] { return m_preview->process(input, std::move(replies)); });
 }
 
 ChannelRun ChannelRunner::observe(const std::function<PreviewOutput()> &work)
@@ -138,6 +135,8 @@ ChannelRun ChannelRunner::observe(const std::function<PreviewOutput()> &work)
     run.hasTimedOut = run.span.to - run.span.from >= m_timeout.count();
     m_timeoutsInARow = run.hasTimedOut ? m_timeoutsInARow + 1 : 0;
     run.span.from = m_clock.value_or(run.span.from);
+    if (const qint64 slept = m_preview->takeSleepTime().count(); slept > 0)
+        run.span.to = m_clock.value_or(run.span.to) + slept;
 
     run.trace = m_preview->takeTrace();
     run.trace.problems = m_preview->problems();
