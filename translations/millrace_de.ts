@@ -5403,10 +5403,6 @@
         <translation>Werte</translation>
     </message>
     <message>
-        <source>JavaScript expressions; quote strings, as in &apos;A01&apos;. Any one must match, or none for a negated condition.</source>
-        <translation>Jeweils JavaScript: Text steht in Anführungszeichen, &apos;A01&apos;. Einer genügt; bei den Verneinungen darf keiner zutreffen.</translation>
-    </message>
-    <message>
         <source>Mapping</source>
         <translation>Zuordnung</translation>
     </message>
@@ -8683,6 +8679,10 @@
     <message>
         <source>The header was not recorded.</source>
         <translation>Die Kopfzeile wurde nicht festgehalten.</translation>
+    </message>
+    <message>
+        <source>Update the table</source>
+        <translation>Tabelle aktualisieren</translation>
     </message>
 </context>
 <context>
@@ -12827,6 +12827,18 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
             <numerusform>Bei %n Nachrichten wurden einige oder alle Ergebnisse nicht gespeichert und daher nicht verglichen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>A script needs a reply that is not stored</source>
+        <translation>Ein Skript braucht eine Antwort, die nicht gespeichert ist</translation>
+    </message>
+    <message>
+        <source>A query followed a write that was skipped</source>
+        <translation>Eine Abfrage folgte auf einen übersprungenen Schreibzugriff</translation>
+    </message>
+    <message>
+        <source>Not checked.</source>
+        <translation>Nicht geprüft.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::HistoryPage</name>
@@ -16654,6 +16666,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The sample looks like %1.</source>
         <translation>Das Beispiel sieht aus wie %1.</translation>
     </message>
+    <message>
+        <source>Edit the answer…</source>
+        <translation>Antwort bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Type a reply…</source>
+        <translation>Antwort eingeben…</translation>
+    </message>
+    <message>
+        <source>Use the last stored reply</source>
+        <translation>Letzte gespeicherte Antwort verwenden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewFooter</name>
@@ -16692,6 +16716,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Reply: typed text</source>
         <translation>Antwort: eingegebener Text</translation>
+    </message>
+    <message>
+        <source>Reply: none</source>
+        <translation>Antwort: keine</translation>
+    </message>
+    <message>
+        <source>Use the last stored reply</source>
+        <translation>Letzte gespeicherte Antwort verwenden</translation>
     </message>
 </context>
 <context>
@@ -16743,6 +16775,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The nearest recording: %1</source>
         <translation>Die ähnlichste Aufzeichnung: %1</translation>
+    </message>
+    <message>
+        <source>The preview has not run this script.</source>
+        <translation>Die Vorschau hat dieses Skript nicht ausgeführt.</translation>
     </message>
 </context>
 <context>
@@ -16857,6 +16893,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Script log %1</source>
         <translation>Skriptprotokoll %1</translation>
+    </message>
+    <message>
+        <source>Not checked. %1</source>
+        <translation>Nicht geprüft. %1</translation>
+    </message>
+    <message>
+        <source>The preview has not run this script.</source>
+        <translation>Die Vorschau hat dieses Skript nicht ausgeführt.</translation>
     </message>
 </context>
 <context>
@@ -18852,6 +18896,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The message is not %1.</source>
         <translation>Die Nachricht ist nicht %1.</translation>
     </message>
+    <message>
+        <source>The sample has no reply here, and there is no inbound template.</source>
+        <translation>Das Beispiel hat hier keine Antwort, und es gibt keine eingehende Nachrichtenvorlage.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SampleReply</name>
+    <message>
+        <source>Simulated reply</source>
+        <translation>Simulierte Antwort</translation>
+    </message>
+    <message>
+        <source>No reply of this destination is stored.</source>
+        <translation>Von diesem Ziel ist keine Antwort gespeichert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleSet</name>
@@ -19179,6 +19238,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Skipped: %1</source>
         <translation>Übersprungen: %1</translation>
+    </message>
+    <message>
+        <source>No sample reply for %1.</source>
+        <translation>Keine Beispielantwort für %1.</translation>
+    </message>
+    <message>
+        <source>This query cannot find a row that the preview did not write: %1</source>
+        <translation>Diese Abfrage kann eine Zeile nicht finden, die die Vorschau nicht geschrieben hat: %1</translation>
     </message>
 </context>
 <context>
