@@ -58,6 +58,7 @@ std::shared_ptr<ScriptRealm> newRealm(const ScriptLimits &limits,
                                                            const QString &key) {
             trace->addMissingKey({function, key});
         };
+        environment.onEmptyResponse = [trace = options.trace] { trace->noteEmptyResponseRead(); };
     }
 
     realm->host().setEnvironment(std::move(environment));

@@ -124,6 +124,8 @@ struct HostEnvironment
     std::shared_ptr<ScriptTrace> trace = {}; ///< Set in a preview.
     /// Set in a preview. It is told of each `key` that a map's `function`, such as "$g", misses.
     std::function<void(const QString &function, const QString &key)> onMissingKey = {};
+    /// Called when a script reads the message of a response that has none. May be null.
+    std::function<void()> onEmptyResponse = {};
 };
 
 /// Provides the OIE script API (the message, the maps, `logger`, `router` and so on) in one QuickJS

@@ -6,7 +6,6 @@
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
-#include "engine/script/trace/tracing.h"
 
 #include <array>
 
@@ -84,9 +83,9 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     const Response *response = &object->response;
     if (field == FieldStatus)
         noteMissingStatus(context, *object);
-    ScriptTrace *trace = traceOf(Host::of(context));
-    if (trace && field == FieldMessage && response->message.isEmpty())
-        trace->noteEmptyResponseRead();
+    const auto &onEmpty = Host::of(context).environment().onEmptyResponse;
+    if (onEmpty && field == FieldMessage && response->message.isEmpty())
+        onEmpty();
 
     switch (field) {
     case FieldStatus: return JS_DupValue(context, Host::of(context).status(response->status));
