@@ -22,7 +22,8 @@ set(MILLRACE_SLOW_TESTS
     tst_conformance tst_crashes tst_data_type_properties tst_destination_queue tst_disk_trouble
     tst_everyday_scripts tst_generated_mappings tst_hostile_scripts tst_java_needs tst_java_regex
     tst_jvm tst_mapping_table tst_message_jobs tst_mirth_sync tst_operations tst_paging tst_postgres
-    tst_power_loss tst_power_loss_engine tst_recorded_calls tst_shared_objects tst_workspace_parts
+    tst_power_loss tst_power_loss_engine tst_recorded_calls tst_script_places tst_shared_objects
+    tst_workspace_parts
     # UI
     tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands tst_frame_focus
     tst_frame_look tst_generated_filters tst_german tst_main_window tst_message_actions
