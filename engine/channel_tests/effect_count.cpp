@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/effect_count.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/run_record.h"
+#include "engine/preview/simulated_connectors.h"
 
 namespace millrace {
 
@@ -68,7 +70,12 @@ RouteChanges routeChangesOf(const ChannelConfig &channel, const Message &before,
         const bool isHanded = isHandedTo(after, id);
         // Without its blocked call, the destination would presumably have sent the message.
         const bool wasMeant = wasHanded || (evidence.wasBlocked && isAcceptedBy(before, id));
-        if (wasMeant && !isHanded && !fails && !isDoubtful)
+        // A connector that has replaced the script writes by itself.
+        const ConnectorTypeInfo *type = findConnectorType(
+            authoring::connectorTypes(), destination.transportName, destination.mode);
+        const bool writesNothing = evidence.noLongerWriting.contains(id) && type
+            && sendsByScript(*type, destination.properties) && hasStatusAt(after, id, Sent);
+        if (wasMeant && (!isHanded || writesNothing) && !fails && !isDoubtful)
             changes.lost.insert(id);
         if (isHanded
             && (!wasHanded || (hasStatusAt(before, id, Error) && hasStatusAt(after, id, Sent))))
@@ -139,6 +146,20 @@ std::vector<BlockedCall> blockedOnlyIn(const ChannelRun &run, const ChannelRun &
     return calls;
 }
 
+std::set<MetaDataId> destinationsNoLongerWriting(const RunNotes &before, const RunNotes &after)
+{
+    std::set<MetaDataId> ids;
+    for (const ListedCall &call : before.calls) {
+        if (call.isWrite && call.position.location.context == CodeContext::DestinationDispatcher)
+            ids.insert(call.position.connector);
+    }
+    for (const ListedCall &call : after.calls) {
+        if (call.isWrite)
+            ids.erase(call.position.connector);
+    }
+    return ids;
+}
+
 } // namespace
 
 std::set<MetaDataId> failingConnectorsOf(const Message &message)
@@ -161,6 +182,7 @@ bool missesNewKey(const RunNotes &before, const RunNotes &after)
 RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after)
 {
     RunEvidence evidence;
+    evidence.noLongerWriting = destinationsNoLongerWriting(before.notes, after.notes);
     std::vector<BlockedCall> added = blockedOnlyIn(after, before);
 
     // The call may be the same, and its exception no longer be caught.
@@ -193,6 +215,7 @@ RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &befor
                              const ReplayedMessage &after)
 {
     RunEvidence evidence;
+    evidence.noLongerWriting = destinationsNoLongerWriting(before.notes, after.notes);
     const bool missesReply = after.notes.lacksReply && !before.notes.lacksReply;
     for (const ConnectorMessage &row : after.message.connectorMessages) {
         const ConnectorMessage *real = connectorAt(stored, row.metaDataId);

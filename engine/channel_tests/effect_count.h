@@ -19,6 +19,8 @@ struct RunEvidence
     bool wasBlocked = false; ///< Whether the version before the edit has a blocked call.
     bool hasOtherBlockedCalls = false; ///< If so, the results differ for that reason alone.
     bool isPartial = false; ///< If so, equal results do not show that the message stays the same.
+    /// The destinations whose own script has written something before the edit, and nothing after.
+    std::set<MetaDataId> noLongerWriting = {};
 };
 
 /// Returns whether the edited version has missed a global key that the one before it has not. A

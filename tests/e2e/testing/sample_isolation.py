@@ -109,6 +109,22 @@ def a_blocked_call_hides_no_filtered_message(box):
 
 
 @check
+def a_script_that_no_longer_writes_loses_the_message(box):
+    write = "FileUtil.write('/nowhere/a', false, 'x');"
+    box.serve()
+    with Session(box.data) as session:
+        before, after = (
+            version(
+                box,
+                session,
+                destination=("JavaScript Writer", "JavaScriptDispatcher", {"script": script}),
+            )
+            for script in (write, "if (connectorMessage.getRawData() == 'a') " + write)
+        )
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["same", "nowFiltered"])
+
+
+@check
 def a_new_blocked_call_hides_no_earlier_loss(box):
     box.serve()
     with Session(box.data) as session:
