@@ -31,7 +31,7 @@ class TransformerRunner
 public:
     struct Outcome
     {
-        QString encoded;
+        QString encoded; ///< Null if the message has failed.
         QStringList complaints; ///< The error, or else the warnings.
     };
 
@@ -95,7 +95,8 @@ private:
         Timings timings;
         if (transformer.run(message, context, {}, timings) != FilterTransformer::Verdict::Accepted)
             return {{}, {message.processingError}};
-        return {QString::fromUtf8(message.encoded->data), textsOf(message.warnings)};
+        const QByteArray &data = message.encoded->data;
+        return {data.isEmpty() ? u""_s : QString::fromUtf8(data), textsOf(message.warnings)};
     }
 
     ScriptFixture m_scripts;

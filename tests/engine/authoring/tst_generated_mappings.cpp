@@ -391,7 +391,7 @@ QString problemOf(int seed, const Fault &fault = {})
     QStringList outputs;
     for (const auto &[encoded, complaints] :
          TransformerRunner().outcomes(mapping.transformer, inputs))
-        outputs << (encoded.isEmpty() ? complaints.join(u'\n') : encoded);
+        outputs << (encoded.isNull() ? complaints.join(u'\n') : encoded);
     if (fault.right.isEmpty())
         writeChannel(u"mapping"_s, seed, mapping.transformer, inputs, outputs);
     for (qsizetype at = 0; at < inputs.size(); ++at) {
