@@ -1,19 +1,18 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fills a workspace with an earlier version, and compares how fast each version finds a patient."""
+"""Fills a workspace with an earlier version, and compares the CPU time of finding a patient."""
 import argparse
 import concurrent.futures
 import contextlib
 import pathlib
 import random
 import sqlite3
-import statistics
 import sys
 import time
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 import session
-from driver import Mllp, reserve_port, until
+from driver import Mllp, reserve_port, until, usage
 from harness import Sandbox
 
 SYLLABLES = [a + b + c for a in "BDFGHKLMNPRSTVW" for b in "aeiou" for c in ("", "n", "r", "l")]
@@ -58,14 +57,12 @@ def search_seconds(box, count, runs):
     with session.Session(box.data) as client:
 
         def seconds(condition):
-            start = time.monotonic()
-            assert client.summaries("c", contents=[condition])
-            return time.monotonic() - start
+            start = usage(box.engine.process)["cpu_seconds"]
+            for _ in range(runs):
+                assert client.summaries("c", contents=[condition])
+            return (usage(box.engine.process)["cpu_seconds"] - start) / runs
 
-        return {
-            label: statistics.median(seconds(each) for _ in range(runs))
-            for label, each in searches.items()
-        }
+        return {label: seconds(each) for label, each in searches.items()}
 
 
 def main():
@@ -106,7 +103,7 @@ def main():
         box.serve()
         until(lambda: lists() >= (options.messages - 32) // 256, "the lists", seconds=900)
         print(f"The lists took {time.monotonic() - start:.1f} s")
-        for label, after in search_seconds(box, options.messages, 3).items():
+        for label, after in search_seconds(box, options.messages, 20).items():
             print(
                 f"{label}: {before[label]:.2f} s, now {after:.3f} s, {before[label] / after:.0f} times as fast"
             )
