@@ -460,7 +460,12 @@ QRegularExpression fieldValuePattern(const ContentCondition &condition)
 {
     if (condition.kind == ContentCondition::Kind::Pattern)
         return compileSearchPattern(condition.text);
-    const QString value = QRegularExpression::escape(condition.text).replace("\\*"_L1, ".*"_L1);
+
+    // The text of an element is compared without the spaces around it, such as NCPDP's padding.
+    const bool isElement = condition.field.startsWith(u'/')
+        && !condition.field.section(u' ', 0, 0).contains(u"/@");
+    const QString text = isElement ? condition.text.trimmed() : condition.text;
+    const QString value = QRegularExpression::escape(text).replace("\\*"_L1, ".*"_L1);
     return compileSearchPattern(u"(?s)"_s + QRegularExpression::anchoredPattern(value));
 }
 

@@ -197,5 +197,11 @@ def a_missing_field_of_a_record_is_empty(w):
     assert edi.is_found("NAD-2=") and not edi.is_found("PV1-2=")
 
 
+@check
+def a_padded_value_is_found_as_it_is_printed(w):
+    [table] = stored(w, [("DELIMITED", "a,Q1  \n")])
+    assert table.is_found('//row/column2=="Q1  "') and table.is_found("//row/column2=Q1")
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__, seed=1))
