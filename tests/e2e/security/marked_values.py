@@ -328,7 +328,6 @@ def use_messages(w, message):
         "reprocess --channel lab --id 2 --dry-run",
         "resolve --channel lab --id 2 --note done",
         "import-messages --channel lab messages.xml",
-        "index enable lab",
         "events --export events.csv",
     ):
         w.do(line, code=None if line == "status" else 0)

@@ -931,7 +931,7 @@ void TestMessageStore::removedChannelIsFreedInSlices()
         return m_databases.number(
             SqlConnection::dialectOf(m_databases.current()).tableCountLike.arg(u"d\\_m%"_s));
     };
-    QCOMPARE(tableCount(), 14);
+    QCOMPARE(tableCount(), 16);
     for (MessageId id = 1; id <= 333; ++id)
         (void)m_store->submit(received(id), Durability::Relaxed);
     QVERIFY_OK(m_store->removeChannel(channelA));
@@ -943,7 +943,7 @@ void TestMessageStore::removedChannelIsFreedInSlices()
     m_store = std::move(opened).value();
     QVERIFY_OK(m_store->openChannel(channelB, {}));
     QVERIFY_OK(m_store->commit(received(1, "raw", channelB), Durability::Durable)); // not held up
-    QTRY_COMPARE_WITH_TIMEOUT(tableCount(), 7, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tableCount(), 8, pollTimeoutMs);
     QVERIFY_OK(m_store->openReader()->load(channelB, 1));
 }
 

@@ -3,6 +3,7 @@
 // offers keeps or removes the message that it came from. CI takes every second message, and leaves
 // out the largest channels, which have dozens of similar destinations; MILLRACE_NIGHTLY=1 does not.
 #include "engine/base/literals.h"
+#include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
 #include "engine/services/engine.h"
@@ -212,7 +213,9 @@ private:
             text.setTextCursor(cursor);
             QMenu menu;
             addFilterTerms(menu, text, pane.stage(), [&](const QString &terms) {
-                check(channel, id, terms,
+                const StageKey stage = storedAs(pane.stage());
+                check(channel, id,
+                      withStagePrefix(terms, stagePrefix(channel, stage.connector, stage.type)),
                       terms.startsWith(u'-') ? Wanted::Absent : Wanted::Present);
             });
             for (QAction *action : menu.actions())
