@@ -207,26 +207,22 @@ void TestDialog::loadMessage(MessageId messageId)
 }
 
 // The user must be able to read what de-identification has left.
-PatientText TestDialog::shown() const
-{
-    return m_identified ? PatientText::Shown : m_shown;
-}
 
 void TestDialog::showDraft()
 {
-    m_input->setContent(m_draft.test.input, shown());
-    m_replies->setDraft(m_draft, shown());
-    m_calls->setContent(m_draft.test.calls, shown());
-    m_globalMap->setContent(editableMap(m_draft.test.globalMap), shown());
-    m_globalChannelMap->setContent(editableMap(m_draft.test.globalChannelMap), shown());
-    m_sourceMap->setContent(editableMap(m_draft.test.sourceMap), shown());
+    m_input->setContent(m_draft.test.input, m_shown);
+    m_replies->setDraft(m_draft, m_shown);
+    m_calls->setContent(m_draft.test.calls, m_shown);
+    m_globalMap->setContent(editableMap(m_draft.test.globalMap), m_shown);
+    m_globalChannelMap->setContent(editableMap(m_draft.test.globalChannelMap), m_shown);
+    m_sourceMap->setContent(editableMap(m_draft.test.sourceMap), m_shown);
     m_sourceMap->setReadOnly(true);
     showResults();
 }
 
 void TestDialog::showResults()
 {
-    m_results->setContent(resultsText(m_draft.test.expected, m_setup.channel, shown()).toUtf8(),
+    m_results->setContent(resultsText(m_draft.test.expected, m_setup.channel, m_shown).toUtf8(),
                           PatientText::Shown);
     m_results->setReadOnly(true);
 }
@@ -349,7 +345,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
     m_save->setEnabled(!m_draft.test.expected.isEmpty());
     if (recording && recording->calls != m_draft.test.calls) {
         m_draft.test.calls = recording->calls;
-        m_calls->setContent(recording->calls, shown());
+        m_calls->setContent(recording->calls, m_shown);
         if (!m_identified || permission.recorded) {
             m_notice->show(MessageBar::Kind::Warning,
                            tr("A test is not pruned, and can be kept in git."),
@@ -361,7 +357,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
                                        [this](RunPermission more) { record(more); });
     if (!obstacle.text.isEmpty()) {
         return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),
-                               obstacleText(obstacle, shown()), links);
+                               obstacleText(obstacle, m_shown), links);
     }
 
     if (obstacle.unrecorded)
@@ -390,7 +386,7 @@ QString TestDialog::assumptionsText(const QStringList &assumptions) const
     QStringList lines;
     for (const QString &sentence : assumptions.mid(0, maxLines)) {
         const QString line = sentence.simplified().left(maxLength);
-        lines += shown() == PatientText::Masked ? masked(line) : line;
+        lines += m_shown == PatientText::Masked ? masked(line) : line;
     }
     if (assumptions.size() > maxLines)
         lines += tr("And %1 more.").arg(assumptions.size() - maxLines);

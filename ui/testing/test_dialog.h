@@ -56,7 +56,6 @@ private:
     void setDeidentified(bool isOn);
     void invalidate();
     void showRecording(const Result<TestRecording> &recording, RunPermission permission);
-    PatientText shown() const;
 
     TestService &m_service;
     const PreviewSetup m_setup;
