@@ -24,10 +24,11 @@ QString impliedHl7Type(const QString &field)
 {
     static const std::pair<QStringView, QStringView> types[] = {
         {u"CX",
-         u"CER-12 GT1-12 IN1-2 IN1-8 IN1-36 IN1-46 IN2-2 IN2-6 IN2-8 IN2-10 IVC-26 NK1-37 PID-19 "
-         u"PRA-1 RX1-23 STF-1 STF-14"},
+         u"CER-12 GT1-12 IN1-2 IN1-8 IN1-14 IN1-36 IN1-46 IN2-2 IN2-6 IN2-8 IN2-10 IVC-26 NK1-37 "
+         u"PID-19 PRA-1 RX1-23 STF-1 STF-14"},
         {u"personal",
-         u"ACC-5 ACC-9 CER-13 GT1-56 IN1-52 IN3-15 NK1-38 PD1-4 PID-12 PID-23 SDD-7 STF-15"},
+         u"ACC-5 ACC-9 CER-13 GT1-56 IN1-52 IN3-15 IN3-21 NK1-38 PD1-4 PID-12 "
+         u"PID-23 SDD-7 STF-15"},
         {u"date", u"GT1-8 GT1-24 IN1-18 NK1-16 PID-7 PID-29 STF-6 STF-31"},
         {u"EI", u"FT1-2 FT1-42 MSA-2 MSH-10 RXD-7 RXE-15"},
         {u"ID", u"OBX-4 OBX-7"},

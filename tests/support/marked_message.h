@@ -63,7 +63,7 @@ private:
     {
         static const QRegularExpression personalType(u"^(XPN|XCN|XAD|XTN|CX|PPN|NDL|DLN|PLN)$"_s);
         static const QRegularExpression personalName(
-            u"SSN|Social Security|Birth Place|Time of Birth|E-Mail|Patient ID|Military ID|Driver's License Number|(Subject|Operator) Name"_s);
+            u"SSN|Social Security|Case Manager|Birth Place|Time of Birth|E-Mail|Patient ID|Military ID|Driver's License Number|(Subject|Operator) Name"_s);
         // What version 1.3 hid.
         static const QRegularExpression listed(
             u"^(PID-([2-79]|1[1-489]|2[0139])|PD1-4|NK1-([2456]|1[26]|26|3[0-37])|MRG-[1-7]"
