@@ -242,7 +242,7 @@ QString groupName(const TestDifference &difference)
 
 HistoryTally::HistoryTally(const ChannelConfig &channel, const QStringList &ignored,
                            const Baseline *baseline, Version version)
-    : m_channel(channel), m_rules(ignored), m_baseline(baseline), m_version(version),
+    : m_channel(channel), m_rules(ignored, channel), m_baseline(baseline), m_version(version),
       m_formerCode(baseline ? textOf(baseline->code) : QByteArray())
 {}
 

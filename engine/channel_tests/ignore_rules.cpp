@@ -2,6 +2,7 @@
 #include "engine/channel_tests/ignore_rules.h"
 
 #include "engine/authoring/content/content_structure.h"
+#include "engine/search/field_stage.h"
 #include "engine/store/search/searchable_content.h"
 
 namespace millrace {
@@ -18,15 +19,39 @@ QString rulePattern(const QString &rule)
     return (isJson ? uR"(\A%1(?:\z|[/\[.]))"_s : uR"(\A%1(?:\z|[/\[]|[-.]\d))"_s).arg(pattern);
 }
 
+// Returns a pattern for the parts of a stage, such as "d2/sent" for `sent[Lab]:`.
+QRegularExpression partsOfStage(const StagedField &field, const ChannelConfig &channel)
+{
+    static const QHash<ContentType, QString> kinds{
+        {ContentType::Encoded, u"encoded"_s},
+        {ContentType::Sent, u"sent"_s},
+        {ContentType::Response, u"response"_s},
+        {ContentType::ProcessedResponse, u"processedResponse"_s}};
+    const QString nothing = u"(?!)"_s;
+    const QString kind = field.types.size() == 1 ? kinds.value(field.types.front(), nothing)
+                                                 : u".*"_s;
+    if (field.connector.isEmpty())
+        return QRegularExpression(uR"((\A|/)%1\z)"_s.arg(kind));
+
+    const std::optional<MetaDataId> id = connectorNamed(channel, field.connector);
+    if (!id)
+        return QRegularExpression(nothing);
+    const QString connector = id == sourceMetaDataId ? u"source"_s : u"d%1"_s.arg(*id);
+    return QRegularExpression(uR"((\A|/)%1/%2\z)"_s.arg(connector, kind));
+}
+
 } // namespace
 
-IgnoreRules::IgnoreRules(const QStringList &rules) : m_rules(rules.begin(), rules.end())
+IgnoreRules::IgnoreRules(const QStringList &rules, const ChannelConfig &channel)
+    : m_rules(rules.begin(), rules.end())
 {
     for (const QString &rule : rules) {
         if (!rule.trimmed().isEmpty())
             m_patterns.emplace_back(rulePattern(rule.trimmed()));
-        if (const Result<FieldSelector> path = FieldSelector::parse(rule.trimmed()))
-            (path->hasQualifier() ? m_qualified : m_paths).push_back(*path);
+        const StagedField field = StagedField::parse(rule.trimmed());
+        if (const Result<FieldSelector> path = FieldSelector::parse(field.path))
+            (path->hasQualifier() ? m_qualified : m_paths)
+                .push_back({*path, partsOfStage(field, channel)});
     }
 }
 
@@ -38,7 +63,7 @@ IgnoreRules::Content IgnoreRules::examine(const QByteArray &content, const TextF
 
     const RecordFormat records{.content = ContentType::Encoded, .dataType = format.dataType};
     const std::vector<authoring::ContentField> fields = authoring::contentFields(content, format);
-    for (const FieldSelector &path : m_qualified) {
+    for (const auto &[path, parts] : m_qualified) {
         const Outline outline = outlineIn(path.syntax(), content,
                                           format.kind == TextKind::Records ? &records : nullptr);
         for (const FieldSelector::Selected &selected : path.select(content, outline)) {
@@ -46,9 +71,9 @@ IgnoreRules::Content IgnoreRules::examine(const QByteArray &content, const TextF
                 if (field.range.start < selected.start || field.range.end > selected.end)
                     continue;
                 if (path.attribute().isEmpty()) {
-                    examined.qualified.insert(field.name());
+                    examined.qualified.insert(field.name(), parts);
                 } else if (field.name().endsWith(u"/@"_s + path.attribute())) {
-                    examined.qualified.insert(field.name());
+                    examined.qualified.insert(field.name(), parts);
                     break; // The range is that of the element, and so includes its children.
                 }
             }
@@ -63,7 +88,10 @@ bool IgnoreRules::matches(const TestDifference &difference, const Content &conte
     const QString path = difference.path();
     if (m_rules.contains(path) || m_rules.contains(ruleForBatch(path)))
         return true;
-    if (content.qualified.contains(difference.field))
+    const auto isAmong = [&difference](const QRegularExpression &parts) {
+        return difference.part.contains(parts);
+    };
+    if (std::ranges::any_of(content.qualified.values(difference.field), isAmong))
         return true;
 
     const QString slashed = authoring::slashedName(difference.field, content.format);
@@ -80,8 +108,8 @@ bool IgnoreRules::matches(const TestDifference &difference, const Content &conte
     }
 
     const Result<FieldSelector> field = FieldSelector::parse(difference.field);
-    return field && std::ranges::any_of(m_paths, [&field](const FieldSelector &rule) {
-               return rule.covers(*field);
+    return field && std::ranges::any_of(m_paths, [&](const PathRule &rule) {
+               return rule.path.covers(*field) && isAmong(rule.parts);
            });
 }
 

@@ -15,13 +15,15 @@ namespace millrace {
 class IgnoreRules
 {
 public:
-    explicit IgnoreRules(const QStringList &rules);
+    /// `channel` gives the names of connectors, for a rule such as `sent[Lab]:PID-3`.
+    explicit IgnoreRules(const QStringList &rules, const ChannelConfig &channel = {});
 
     /// What the rules need to know of the content that has a difference.
     struct Content
     {
         TextFormat format;
-        QSet<QString> qualified; ///< The fields that rules with `where` select in it.
+        /// The fields that rules with `where` select in it, each with the parts of its rule.
+        QMultiHash<QString, QRegularExpression> qualified;
     };
     Content examine(const QByteArray &content, const TextFormat &format) const;
 
@@ -30,10 +32,16 @@ public:
     bool matches(const TestDifference &difference, const Content &content = {}) const;
 
 private:
+    struct PathRule
+    {
+        FieldSelector path;
+        QRegularExpression parts; ///< Matches the parts that its stage names.
+    };
+
     QSet<QString> m_rules;
     std::vector<QRegularExpression> m_patterns;
-    std::vector<FieldSelector> m_paths; ///< Of the rules that are paths without a qualifier.
-    std::vector<FieldSelector> m_qualified;
+    std::vector<PathRule> m_paths; ///< Of the rules that are paths without a qualifier.
+    std::vector<PathRule> m_qualified;
 };
 
 /// Returns rules that ignore the values at `paths`, which are those of TestDifference. A value that

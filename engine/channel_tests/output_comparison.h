@@ -31,7 +31,7 @@ public:
 
     /// `channel` must outlive this object. `ignored` has rules for IgnoreRules.
     OutputComparison(const ChannelConfig &channel, const QStringList &ignored)
-        : m_channel(channel), m_rules(ignored)
+        : m_channel(channel), m_rules(ignored, channel)
     {}
 
     bool needsAttachments() const override { return true; }

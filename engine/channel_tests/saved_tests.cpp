@@ -311,7 +311,7 @@ Result<SampleRun> runSavedTest(ChannelRunner &runner, const PreviewSetup &setup,
 
     if (outcome.obstacle.text.isEmpty()) {
         const TestResults &results = recording.results;
-        const IgnoreRules rules(test.ignored);
+        const IgnoreRules rules(test.ignored, setup.channel);
         outcome.differences = compareResults(done.expected, results, setup.channel, rules);
         for (const TestDifference &difference : outcome.differences) {
             if (difference.isIgnored)

@@ -189,6 +189,10 @@ def a_missing_index_in_a_rule_means_the_first(w):
     for rule in "/P/n/f", "/*/n[1]/f", "//n[1]":
         expect((rule, first.is_ignored(rule), second.is_ignored(rule)), (rule, True, False))
 
+    qualified = "sent[1]:/P/n/f where /P/n/f is W"
+    assert first.is_ignored("all:/P/n/f") and first.is_ignored("encoded:/P/n/f", qualified)
+    assert not first.is_ignored("encoded[Source]:/P/n/f", qualified)
+
 
 @check
 def a_missing_field_of_a_record_is_empty(w):
