@@ -7,6 +7,7 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
+#include "engine/search/field_stage.h"
 #include "ui/document/step_text.h"
 #include "ui/steps/typed_values.h"
 
@@ -327,8 +328,16 @@ FoundField findNamedField(const Path &typed, const FieldLookup &lookup, TypedFro
     return {withTypedIndexes(column, typed, lookup), typed.back().name.contains(numbered)};
 }
 
-FoundField findField(const QString &text, const FieldLookup &lookup)
+// A copied path can begin with a stage. In a table, the column says which message is meant.
+QString withoutStage(const QString &text)
 {
+    const QString path = StagedField::parse(text).path;
+    return FieldSelector::parse(path) ? path : text;
+}
+
+FoundField findField(const QString &written, const FieldLookup &lookup)
+{
+    const QString text = withoutStage(written);
     const bool hasNames = lookup.format.kind != FormatKind::Hl7
         && lookup.format.kind != FormatKind::Other;
     Path typed = hasNames ? typedFullPath(text, lookup.format) : Path();
@@ -431,7 +440,7 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
     static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
     static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
                                            QRegularExpression::CaseInsensitiveOption);
-    if (text.contains(script) || isRootedPath(text, lookup.format)
+    if (text.contains(script) || withoutStage(text) != text || isRootedPath(text, lookup.format)
         || (lookup.format.kind != FormatKind::Hl7 && !typedFullPath(text, lookup.format).empty()))
         return true;
     if (const QRegularExpressionMatch match = choice.match(text); match.hasMatch())

@@ -161,7 +161,7 @@ void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content)
         [](const QByteArray &bytes) { return QString::fromLatin1(bytes.toHex(' ')); });
 }
 
-void addCopyActions(QMenu &menu, ContentText *text)
+void addCopyActions(QMenu &menu, ContentText *text, const QString &stagePrefix)
 {
     menu.addAction(ContentMenuTr::tr("Copy"), text, &QPlainTextEdit::copy)
         ->setEnabled(text->textCursor().hasSelection());
@@ -172,7 +172,9 @@ void addCopyActions(QMenu &menu, ContentText *text)
     const QString name = field->path;
     menu.addAction(ContentMenuTr::tr("Copy value of %1").arg(name), text,
                    [value] { copyText(value); });
-    menu.addAction(ContentMenuTr::tr("Copy path %1").arg(name), text, [name] { copyText(name); });
+    const QString path = stagePrefix + name;
+    menu.addAction(ContentMenuTr::tr("Copy path %1").arg(QString(path).replace(u'&', u"&&"_s)),
+                   text, [path] { copyText(path); });
 }
 
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,

@@ -48,7 +48,8 @@ struct CopiedContent
 /// for large content. Nothing is copied if `context` is destroyed first.
 void addCopyAsMenu(QMenu &menu, QObject *context, const CopiedContent &content);
 /// Adds actions that copy the selection, and the value and path of the field at the caret.
-void addCopyActions(QMenu &menu, ContentText *text);
+/// `stagePrefix` precedes the path.
+void addCopyActions(QMenu &menu, ContentText *text, const QString &stagePrefix);
 /// Adds actions that filter for or exclude the selected text or, without a selection, the field at
 /// the caret. They call `chosen` with the filter terms. Adds nothing if there is no such text.
 void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,

@@ -330,7 +330,7 @@ void ContentPane::focusContent()
 void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
     QMenu menu(this);
-    addCopyActions(menu, text());
+    addCopyActions(menu, text(), m_stagePrefix ? m_stagePrefix() : QString());
     if (m_views->kind() != TextKind::Plain
         && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::columnRequested))) {
         const auto showAsColumn = [this] {

@@ -75,6 +75,8 @@ public:
     /// Shows ownText() as it is, or with fillers; see levelLines(). It lasts until the content
     /// changes.
     void showLevelText(const PreparedText &text) { m_views->showLevelText(text); }
+    /// Sets the function that returns what precedes a copied path, such as `sent[Lab]:`.
+    void setStagePrefix(std::function<QString()> prefix) { m_stagePrefix = std::move(prefix); }
     /// Highlights the hits of `search`. Null clears them.
     void setSearch(std::shared_ptr<const ContentSearch> search)
     {
@@ -132,6 +134,7 @@ private:
     void showContextMenu(const QPoint &globalPosition);
 
     StageKey m_stage;
+    std::function<QString()> m_stagePrefix;
     Active m_active = Active::No;
     ContentViews::Source m_source; ///< The stage's complete content.
     std::optional<Content> m_payload; ///< That of Sent content, followed by any SQL values.

@@ -492,6 +492,7 @@ void MessagePanes::addPane(ContentType type)
         const StageKey stage = storedAs(pane->stage());
         return stagePrefix(m_channel, stage.connector, stage.type);
     };
+    pane->setStagePrefix(prefix);
     connect(pane, &ContentPane::filterRequested, this, [this, prefix](const QString &terms) {
         Q_EMIT filterRequested(withStagePrefix(terms, prefix()));
     });

@@ -331,6 +331,7 @@ private Q_SLOTS:
         QCOMPARE(shown(edi, u"NM1[2]-3"_s), u"NM1[2]-3.1"_s);
         QCOMPARE(shown({.kind = Kind::Csv, .hasHeader = true}, u"//row[3]/column3"_s),
                  u"row 2: column3"_s);
+        QCOMPARE(shown({Kind::Json}, u"sent[Lab]:$.id"_s), u"$.id"_s);
         QCOMPARE(shown({Kind::Xml}, u"//Patient/name"_s), QString());
         QCOMPARE(shown({Kind::Json}, u"$.*.id"_s), QString());
         QCOMPARE(shown({Kind::Json}, u"$.name[*].family"_s), QString());
