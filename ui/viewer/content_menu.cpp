@@ -202,9 +202,11 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
     };
 
     if (field) {
-        menu.addAction(
-                ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, field->pathByCode),
-                &menu, [chosen, terms = fieldTerm(field->pathByCode, value)] { chosen(terms); })
+        // In another message, the same patient is in another row.
+        static const QRegularExpression rowIndex(uR"((?<=\A//row)\[\d+\])"_s);
+        const QString path = QString(field->pathByCode).remove(rowIndex);
+        menu.addAction(ContentMenuTr::tr("Only messages with “%1” in %2").arg(shown, path), &menu,
+                       [chosen, terms = fieldTerm(path, value)] { chosen(terms); })
             ->setObjectName(u"filterByField"_s);
     }
 
