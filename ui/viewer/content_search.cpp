@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/search_pattern.h"
+#include "ui/viewer/named_fields.h"
 
 #include <algorithm>
 
@@ -75,9 +76,9 @@ private:
     std::vector<Piece> m_pieces; // Ends with a sentinel.
 };
 
-// Delimited text and NCPDP have the paths of their XML forms.
-TextFormat formatForXmlPath(const ContentCondition &condition, const QByteArray &content,
-                            StageKey stage)
+// Returns the format of delimited text, NCPDP or EDI, and XML for anything else.
+TextFormat recordsOrXml(const ContentCondition &condition, const QByteArray &content,
+                        StageKey stage)
 {
     const auto stored = std::ranges::find_if(condition.formats, [stage](const RecordFormat &each) {
         return each.connector == stage.connector && each.content == stage.type;
@@ -91,6 +92,21 @@ TextFormat formatForXmlPath(const ContentCondition &condition, const QByteArray 
         || stage.type == ContentType::ProcessedResponse)
         format.direction = ContentDirection::Outbound;
     return format;
+}
+
+// Returns the values of HL7 v2 or EDI.
+std::vector<FieldRange> segmentValues(const QByteArray &content, const TextFormat &format)
+{
+    if (format.dataType.name != u"EDI/X12")
+        return authoring::hl7Fields(content, authoring::textKindOf(content, {}));
+
+    std::vector<FieldRange> values;
+    const NamedFields fields(content, format);
+    for (const NamedFields::Field &field : fields.all()) {
+        const FieldRange &range = field.range;
+        values.push_back({range.path, range.start, range.end, range.start, range.end});
+    }
+    return values;
 }
 
 } // namespace
@@ -140,12 +156,11 @@ std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, c
     const FieldSelector::Syntax syntax = term.field->syntax();
     Outline outline;
     if (syntax == FieldSelector::Syntax::Hl7)
-        outline.fields = authoring::hl7Fields(bytes, authoring::textKindOf(bytes, {}));
+        outline.fields = segmentValues(bytes, recordsOrXml(term.condition, bytes, stage));
     else if (syntax == FieldSelector::Syntax::Json)
         outline = authoring::outline(bytes, TextKind::Json, maxNodes);
     else
-        outline = authoring::outline(bytes, formatForXmlPath(term.condition, bytes, stage),
-                                     maxNodes);
+        outline = authoring::outline(bytes, recordsOrXml(term.condition, bytes, stage), maxNodes);
 
     const auto characters = [&bytes](int start, int end) {
         return QString::fromUtf8(QByteArrayView(bytes).sliced(start, end - start)).size();

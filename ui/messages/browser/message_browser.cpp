@@ -504,7 +504,8 @@ void MessageBrowser::enterChannel(const ChannelId &id)
     const auto config = std::ranges::find(m_searched, id, &ChannelConfig::id);
     if (config == m_searched.end())
         return;
-    if (m_channelId != id) // IDs of the other channel mean nothing here.
+    const bool isAnother = m_channelId != id;
+    if (isAnother) // IDs of the other channel mean nothing here.
         m_shownBefore = m_toFollow = m_toKeep = 0;
     m_channelId = id;
     m_channel = *config;
@@ -512,6 +513,8 @@ void MessageBrowser::enterChannel(const ChannelId &id)
     m_actions->setChannel(id);
     m_list->legend()->setChannel(m_channel);
     m_panes->setChannel(m_channel);
+    if (isAnother)
+        highlightMatches();
 }
 
 void MessageBrowser::noteChanged(const ChannelId &id)
@@ -1187,9 +1190,16 @@ void MessageBrowser::runFilter()
     if (view() != View::List)
         showView();
     updateState();
-    m_panes->setSearch(
-        {filter.conditions.contents,
-         m_hasSeveralChannels ? std::vector<MetaDataId>() : filter.conditions.connectors});
+    highlightMatches();
+}
+
+// Each channel has its own query, with its connectors and data types.
+void MessageBrowser::highlightMatches()
+{
+    const auto query = std::ranges::find(m_queries, m_channelId, &MessageQuery::channelId);
+    m_panes->setSearch(query == m_queries.end()
+                           ? ContentSearch()
+                           : ContentSearch(query->contents, query->connectors));
 }
 
 int MessageBrowser::rowsInView() const

@@ -128,6 +128,7 @@ private:
     void connectActions();
     void connectState();
     void followChanges();
+    void highlightMatches();
     int rowsInView() const;
     void updateState();
     void showEmpty();
