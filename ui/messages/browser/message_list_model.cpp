@@ -505,6 +505,8 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
         return tr("Time from receipt to the last response");
     if (role == Qt::ToolTipRole && kindOf(section) == Column::Size)
         return tr("Size of the raw message in bytes");
+    if (role == Qt::ToolTipRole && kindOf(section) == Column::Field)
+        return u"<qt>%1</qt>"_s.arg(headerData(section, orientation).toString().toHtmlEscaped());
     if (role != Qt::DisplayRole)
         return {};
 

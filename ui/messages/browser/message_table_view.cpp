@@ -195,6 +195,14 @@ protected:
             painter->drawText(button, Qt::AlignCenter, u"×"_s);
         }
     }
+    // The names of two fields often differ only in their stage or in the code at their end.
+    void initStyleOptionForIndex(QStyleOptionHeader *option, int section) const override
+    {
+        QHeaderView::initStyleOptionForIndex(option, section);
+        if (closeButton(section).isValid())
+            option->text = fontMetrics().elidedText(option->text, Qt::ElideMiddle,
+                                                    sectionSize(section) - scaled(30, this));
+    }
     void mousePressEvent(QMouseEvent *event) override
     {
         const int section = logicalIndexAt(event->pos());
@@ -424,7 +432,7 @@ int MessageTableView::preferredWidth(int column) const
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
             return text(u"Sampleson, Robin · 00012345"_s);
-        return std::max(std::min(title + scaled(18, this), scaled(240, this)),
+        return std::max(std::min(title + scaled(18, this), scaled(320, this)),
                         text(u"00000000000000+0000"_s));
     case Column::Source: break;
     case Column::Destinations: {
