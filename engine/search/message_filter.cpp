@@ -631,6 +631,9 @@ QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
         || !(hasKey(at + 1) || (at > 0 && hasKey(at - 1))))
         return {};
     const QString word = term.value.toLower();
+    if (word == QLatin1String("where") && at + 1 < terms.size()
+        && FieldSelector::parse(terms[at + 1].value))
+        return MessageFilterTr::tr("Put the value last, as in PID-3.1 where PID-3.5 is MR=123");
     if (word == QLatin1String("or"))
         return MessageFilterTr::tr(
             "“or” is not supported: list statuses with commas, as in status:E,Q, and likewise the "
