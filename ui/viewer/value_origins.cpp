@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 
 #include <QRegularExpression>
 
@@ -288,20 +289,25 @@ mapping::Path scriptPathOf(const NamedFields &fields, const NamedFields::Field &
                 {component + u'.' + QString::number(own.subcomponent), 0}};
     }
 
+    const Result<FieldSelector> selector = FieldSelector::parse(own.segment);
+    if (!selector)
+        return {{own.segment, 0}};
+
     const bool isXml = fields.kind() == TextKind::Xml;
-    const int firstIndex = fields.kind() == TextKind::Json ? 0 : 1;
     mapping::Path path;
-    for (const QStringView step : QStringView(own.segment).split(u'/').mid(isXml ? 1 : 0)) {
-        const QList<QStringView> pieces = step.split(u'[');
-        const bool mayHavePrefix = isXml && !step.startsWith(u'@');
-        path.push_back(
-            {pieces[0].mid(mayHavePrefix ? pieces[0].indexOf(u':') + 1 : 0).toString(), 0});
-        for (qsizetype at = 1; at < pieces.size(); ++at) {
-            if (at > 1) // An array in an array.
-                path.emplace_back();
-            path.back().index = pieces[at].left(pieces[at].size() - 1).toInt() - firstIndex;
-        }
+    bool hasIndex = true;
+    for (const FieldSelector::Step &step : selector->steps()) {
+        // The item of an array shares its part with the array's name, unless that is an item too.
+        if (!step.name.isEmpty() || hasIndex)
+            path.push_back({isXml ? step.name.section(u':', -1) : step.name});
+        path.back().index = std::max(0, step.position - 1);
+        hasIndex = step.position > 0;
     }
+
+    if (isXml && !path.empty())
+        path.erase(path.begin()); // The root element.
+    if (!selector->attribute().isEmpty())
+        path.push_back({u'@' + selector->attribute(), 0});
     return path;
 }
 
