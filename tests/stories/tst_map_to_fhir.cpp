@@ -144,7 +144,7 @@ private Q_SLOTS:
         QVERIFY(m_user->confirm("fhirResourceDialog")); // Patient.
         m_user->keepScreen("fhir-2-resource");
         QVERIFY(m_user->map(u"['PID.3.1']"_s, u"['identifier'][0]['value']"_s));
-        QVERIFY(m_user->answer(u"One identifier for each PID-3"_s));
+        QVERIFY(m_user->answer(u"One $.identifier for each PID-3"_s));
         QVERIFY(m_user->map(u"['PID.7.1']"_s, u"['birthDate']"_s)
                 && m_user->map(u"['PID.8.1']"_s, u"['gender']"_s));
         m_user->keepScreen("fhir-3-mapped");

@@ -41,7 +41,7 @@ def only_what_the_panes_show_is_matched(box):
     ]
     expect([query for query in hidden if ids(box, query)], [])
     shown = ["sent:R&D", f'"127.0.0.1:{peer.port}"', 'response:"""a lot"""', "map:east", "ward"]
-    shown += ["40012345", "sent~^ZZZ", "ZZZ-1=R&D", "-timeout"]
+    shown += ["40012345", "sent~^ZZZ", "sent:ZZZ-1=R&D", "-timeout"]
     expect([query for query in shown if not ids(box, query)], [])
 
 

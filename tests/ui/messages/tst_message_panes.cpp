@@ -393,7 +393,8 @@ void tst_MessagePanes::highlightsFields()
     Message accented = message();
     accented.connectorMessages[0].raw->data.replace("HOSP|", "Hôpital 000123|");
     m_panes->setMessage(accented);
-    m_panes->setSearch({{{.text = u"0001*3"_s, .field = u"PID-3.1"_s}}, {}});
+    m_panes->setSearch(
+        {{{.text = u"0001*3"_s, .types = fieldContentTypes(), .field = u"PID-3.1"_s}}, {}});
     for (const int number : {1, 2}) {
         const ContentText *text = m_panes->pane(number)->text();
         QCOMPARE(text->hits().size(), 1u);

@@ -223,7 +223,7 @@ void tst_PatientMask::hidesWhatItCannotMask_data()
         header + "NTE|1||***\rOBX|1|TX|c||***\rOBX|2|NM|c||70");
     row("text for a code", header + "AL1|1||c^Nut|^Ann\rPV1|1|Ann Lee",
         header + "AL1|1||c^Nut|^***\rPV1|1|*** ***");
-    row("other alphabet for a code", header + "AL1|1||\u674e", header + "AL1|1||***");
+
     row("NACK", header + "MSA|AE|7|Ann\rERR||PID^1^3|204^Ann|E",
         header + "MSA|AE|7|***\rERR||PID^1^3|204^***|E");
     const QByteArray interchange = "ISA" + QByteArray(16, '|') + ":~";
@@ -272,6 +272,8 @@ void tst_PatientMask::hidesEachPersonalFieldAndFreeText()
     for (const auto &[field, marker] : hidden)
         cells += maskedField(field, marker);
     QCOMPARE(marked.survivors(hidden, cells), QString());
+    QCOMPARE(m_panes->patientMask()->hidden(QByteArray("MSH|^~\\&\rAL1|1||李"), '*'),
+             "MSH|^~\\&\rAL1|1||***");
     QCOMPARE(maskedField(u"NTE-2"_s, u"LEE"_s), masked(u"LEE"_s));
     QCOMPARE(maskedField(u"response[Lab]:MSA-1"_s, u"AE"_s), u"AE"_s);
     QCOMPARE(maskedField(u"OBX-3"_s, u"2345-7^Glucose^LN"_s), u"2345-7^Glucose^LN"_s);

@@ -225,9 +225,9 @@ private Q_SLOTS:
     void changesOfAnotherDataType()
     {
         m_panes->setMessage(changed({raw, u"HL7V2"_s}, {"{\"id\":\"000123\"}", u"JSON"_s}));
-        QCOMPARE(
-            changes(),
-            (QStringList{u"Data type|HL7 v2|JSON|Transformer"_s, u"id||\"000123\"|Transformer"_s}));
+        QCOMPARE(changes(),
+                 (QStringList{u"Data type|HL7 v2|JSON|Transformer"_s,
+                              u"$.id||\"000123\"|Transformer"_s}));
     }
 
     void changesAreMasked()

@@ -384,7 +384,7 @@ private Q_SLOTS:
         const std::vector<ContentChange> changes = contentChanges(
             preparedContent({"{\"a\":1,\"b\":{\"c\":2},\"d\":4}", u"JSON"_s}), after);
         QCOMPARE(changes.size(), 2u);
-        QCOMPARE(changes[0].name + changes[0].before + changes[0].after, u"b/c23"_s);
+        QCOMPARE(changes[0].name + changes[0].before + changes[0].after, u"$.b.c23"_s);
         QVERIFY(after.text.text.first(changes[0].range->end).trimmed().endsWith(u'3'));
         QCOMPARE(changes[1].name, u"d"_s);
         QVERIFY(!changes[1].range);

@@ -118,9 +118,9 @@ private Q_SLOTS:
     void mapsAPatient()
     {
         setFhirResource(m_document, transformer, u"Patient"_s);
-        map("PID.3.1", "['identifier'][0]['value']", u"One identifier for each PID-3"_s);
+        map("PID.3.1", "['identifier'][0]['value']", u"One $.identifier for each PID-3"_s);
         map("PID.8.1", "['gender']");
-        map("PID.5.3", "['name'][0]['given'][1]", u"One name for each PID-5"_s);
+        map("PID.5.3", "['name'][0]['given'][1]", u"One $.name for each PID-5"_s);
         map("PID.5.1", "['name'][0]['family']");
         map("PID.7.1", "['birthDate']");
         map("PID.13.1", "['contact'][0]['name']['text']");
