@@ -932,6 +932,10 @@
         <source>Write a field as $.name[0].family, /Patient/name[1]/family, //row[1]/column1 or NM1[2]-3; use quotes to search the content</source>
         <translation>Ein Feld wird als $.name[0].family, /Patient/name[1]/family, //row[1]/column1 oder NM1[2]-3 geschrieben; mit Anführungszeichen wird der Inhalt durchsucht</translation>
     </message>
+    <message>
+        <source>Put the value last, as in PID-3.1 where PID-3.5 is MR=123</source>
+        <translation>Der Wert steht am Ende, etwa PID-3.1 where PID-3.5 is MR=123</translation>
+    </message>
 </context>
 <context>
     <name>MessageText</name>
@@ -5650,6 +5654,10 @@
         <source>Exists and Does not exist test the length of a string, so end an expression with .toString().</source>
         <translation>„Existiert“ und „Existiert nicht“ prüfen die Länge einer Zeichenkette; beenden Sie einen Ausdruck daher mit .toString().</translation>
     </message>
+    <message>
+        <source>Texts such as A01, A04, a ${variable}, or = and a JavaScript expression. Any one must match, or none for a negated condition.</source>
+        <translation>Texte wie A01, A04, eine ${variable} oder = und ein JavaScript-Ausdruck. Einer muss passen, bei einer verneinten Bedingung keiner.</translation>
+    </message>
 </context>
 <context>
     <name>StepKind</name>
@@ -8683,6 +8691,18 @@
     <message>
         <source>Update the table</source>
         <translation>Tabelle aktualisieren</translation>
+    </message>
+    <message>
+        <source>Each matching item</source>
+        <translation>Jedes passende Element</translation>
+    </message>
+    <message>
+        <source>The first item</source>
+        <translation>Das erste Element</translation>
+    </message>
+    <message>
+        <source>Which item should this row change?</source>
+        <translation>Welches Element soll diese Zeile ändern?</translation>
     </message>
 </context>
 <context>
@@ -17044,6 +17064,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Record the header…</source>
         <translation>Kopfzeile festhalten…</translation>
     </message>
+    <message>
+        <source>Choose the item…</source>
+        <translation>Element wählen…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ProblemStrip</name>
@@ -18269,6 +18293,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Copied</source>
         <translation>Kopiert</translation>
     </message>
+    <message>
+        <source>No match</source>
+        <translation>Kein Treffer</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowText</name>
@@ -18370,6 +18398,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Expression</source>
         <translation>Ausdruck</translation>
+    </message>
+    <message>
+        <source>Type = before a JavaScript expression.</source>
+        <translation>Vor einem JavaScript-Ausdruck = eingeben.</translation>
     </message>
 </context>
 <context>
@@ -23541,6 +23573,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Fields of the focused pane</source>
         <translation>Felder des aktiven Bereichs</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TypedValues</name>
+    <message>
+        <source>This condition compares only with text. If %1 is text, put it in quotation marks.</source>
+        <translation>Diese Bedingung vergleicht nur mit Text. Falls %1 Text ist, in Anführungszeichen setzen.</translation>
+    </message>
+    <message>
+        <source>This condition takes one value. Use a loop for several, or quotation marks for a text with a comma.</source>
+        <translation>Diese Bedingung erwartet einen Wert. Für mehrere eine Schleife verwenden, für einen Text mit Komma Anführungszeichen.</translation>
     </message>
 </context>
 <context>
