@@ -45,6 +45,7 @@ Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuild
                             .arg(first + wordGroupMessages - 1)
                             .arg(int(ContentType::RunRecord));
     constexpr int rowsPerFetch = 64;
+    std::map<ContentType, QByteArray> lastListed;
     return channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, [&](const RawRow &raw) {
         const int position = positionInList(raw.number(0));
         const ContentRow row{raw.number(0), MetaDataId(raw.number(1)), ContentType(raw.number(2)),
@@ -53,11 +54,22 @@ Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuild
             || ContentCodec::originalSize(row.stored) > WordListBuilder::maxContentBytes)
             return list.leaveOut(position);
 
+        // Each connector repeats the maps, and often the encoded message.
+        const QByteArray value = row.dataType.toUtf8()
+            + row.stored.left(row.stored.size() - ContentCodec::checksumBytes);
+        if (const auto last = lastListed.find(row.type);
+            last != lastListed.end() && last->second == value)
+            return;
+
         const Result<QByteArray> content = contentOf(channel, row);
         if (!content) // A search then reports the damage.
             return list.leaveOut(position);
         list.addContent(position, row.type, searchableContent(*content, row.dataType),
                         row.stored.size());
+
+        // The same delta gives other words with another base.
+        if (!list.isLeftOut(position) && ContentCodec::formOf(row.stored) == ValueForm::Whole)
+            lastListed[row.type] = value;
     });
 }
 

@@ -54,17 +54,12 @@ QByteArray foldedWords(QByteArray text)
     return text;
 }
 
-std::vector<std::string_view> splitWords(const QByteArray &folded)
+// Sent content begins with its connector's settings. Returns it from the last indented tag that
+// it has in common with `previous`.
+QByteArray withoutCommonStart(const QByteArray &sent, const QByteArray &previous)
 {
-    std::vector<std::string_view> words;
-    words.reserve(size_t(folded.size() / 4));
-    for (const char *at = folded.begin(); at != folded.end();) {
-        const char *end = std::find(at, folded.end(), ' ');
-        if (end != at)
-            words.emplace_back(at, end);
-        at = end == folded.end() ? end : end + 1;
-    }
-    return words;
+    const QByteArrayView common(sent.begin(), std::ranges::mismatch(sent, previous).in1);
+    return sent.sliced(std::max<qsizetype>(0, common.lastIndexOf(" <")));
 }
 
 QByteArrayList wordsOfSearch(const QString &text)
@@ -123,13 +118,16 @@ bool mayJoinText(std::string_view xml)
 {
     constexpr std::string_view section = "<![CDATA[";
     bool isInEndTag = false;
-    for (size_t at = xml.find('<'); at < xml.size() - 1; ++at) {
+    size_t opening = xml.find('<');
+    size_t closing = xml.find('>', opening);
+    for (size_t at = 0; (at = std::min(opening, closing)) < xml.size() - 1;) {
+        (at == opening ? opening : closing) = xml.find(xml[at], at + 1);
         const std::string_view rest = xml.substr(at + 1);
         if (xml[at] == '<') {
             isInEndTag = rest.starts_with('/') || rest.starts_with("\\/");
             if (at > 0 && xml[at - 1] != '>' && xml.substr(at).starts_with(section))
                 return true;
-        } else if (xml[at] == '>' && (isInEndTag || std::strchr("/-]?", xml[at - 1]))) {
+        } else if (isInEndTag || std::strchr("/-]?", xml[at - 1])) {
             if (wordBytes[uchar(rest[0])] != ' ' || rest.starts_with(section))
                 return true;
         }
@@ -190,8 +188,10 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
                                  qint64 storedBytes)
 {
     const quint16 group = groupBitOf(position);
-    if (std::exchange(m_currentGroup, group) != group)
+    if (std::exchange(m_currentGroup, group) != group) {
         m_contentsOfGroup.clear();
+        m_lastSent.clear();
+    }
     m_bytesLeft += storedBytes / 3;
     if (m_bytesLeft < 0 || content.size() > maxContentBytes)
         leaveOut(position);
@@ -204,16 +204,22 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
     const bool showsOtherWords = holdsWarnings(type)
         || (isWrappedContent(type) && (!onlyEscapes || hasBinaryResponse(content)));
     const QByteArray key = showsOtherWords ? QByteArray(char(type) + content) : content;
-    if (m_contentsOfGroup.contains(key))
+    const bool isSent = type == ContentType::Sent;
+    if (!isSent && m_contentsOfGroup.contains(key))
         return;
 
     constexpr int escapeLevels = 2; // Those of the wrapper and of the message.
-    addText(position, content, escapeLevels);
+    addText(position, isSent ? withoutCommonStart(content, m_lastSent) : content, escapeLevels);
     if (showsOtherWords)
         addText(position, shownText(type, content, {}), escapeLevels);
     if (holdsWarnings(type))
         m_groupsWithWarnings |= group;
-    if (!isLeftOut(position))
+    if (isLeftOut(position))
+        return;
+
+    if (isSent)
+        m_lastSent = content;
+    else
         m_contentsOfGroup.insert(key);
 }
 
@@ -249,19 +255,47 @@ void WordListBuilder::addText(int position, const QByteArray &text, int escapeLe
                 escapeLevels - 1);
 }
 
+// Returns the words that the cache lacks, and puts them into it.
+std::vector<std::string_view> WordListBuilder::unseenWords(const QByteArray &folded, quint16 group)
+{
+    constexpr quint64 goldenRatio = 0x9e3779b97f4a7c15; // For Fibonacci hashing.
+    constexpr qsizetype maxCachedBytes = 2 * sizeof(quint64);
+    std::vector<std::string_view> words;
+    for (const char *at = folded.begin(); at < folded.end(); ++at) {
+        const char *const start = at;
+        RecentWord word{.group = group};
+        for (; uchar(*at) > ' '; ++at) { // The terminating null ends the last word.
+            word.high = word.high << 8 | word.low >> 56;
+            word.low = word.low << 8 | uchar(*at);
+        }
+        if (at == start)
+            continue;
+
+        const size_t slot = (word.low ^ word.high) * goldenRatio >> (64 - recentWordBits);
+        if (at - start > maxCachedBytes || std::exchange(m_recentWords[slot], word) != word)
+            words.emplace_back(start, at);
+    }
+    return words;
+}
+
 void WordListBuilder::addWords(int position, const QByteArray &text)
 {
+    const auto giveUp = [&] {
+        m_recentWords.fill({}); // It has words that the map lacks.
+        leaveOut(position);
+    };
+
     const QByteArray folded = foldedWords(text);
-    const std::vector<std::string_view> words = splitWords(folded);
+    const std::vector<std::string_view> words = unseenWords(folded, groupBitOf(position));
     if (hasEncodedData(words))
-        return leaveOut(position);
+        return giveUp();
 
     for (const std::string_view word : words) {
         auto entry = m_groupsByWord.find(word);
         if (entry == m_groupsByWord.end()) {
             m_bytesLeft -= std::ssize(word) + 1;
             if (m_bytesLeft < 0)
-                return leaveOut(position);
+                return giveUp();
             entry = m_groupsByWord.emplace(word, 0).first;
         }
         entry->second |= groupBitOf(position);

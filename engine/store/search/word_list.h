@@ -14,6 +14,7 @@
 
 #include <QSet>
 
+#include <array>
 #include <bitset>
 #include <string>
 #include <unordered_map>
@@ -49,10 +50,25 @@ private:
         using is_transparent = void;
     };
 
+    /// A word of up to 16 bytes that is known to be listed for a group.
+    struct RecentWord
+    {
+        quint64 high = 0;
+        quint64 low = 0;
+        quint16 group = 0;
+
+        bool operator==(const RecentWord &) const = default;
+    };
+    static constexpr int recentWordBits = 11;
+
+    std::vector<std::string_view> unseenWords(const QByteArray &folded, quint16 group);
     void addText(int position, const QByteArray &text, int escapeLevels);
     void addWords(int position, const QByteArray &text);
 
     std::unordered_map<std::string, quint16, Hash, std::equal_to<>> m_groupsByWord;
+    /// Nearly all words recur, and this cache recognizes them much faster than the map.
+    std::array<RecentWord, 1 << recentWordBits> m_recentWords;
+    QByteArray m_lastSent; ///< In the current group.
     ListedMessages m_leftOut;
     quint16 m_groupsWithJoinedText = 0;
     quint16 m_groupsWithWarnings = 0;
