@@ -17,6 +17,9 @@ namespace millrace {
 
 namespace {
 
+// The progress of a channel at the start and in a sweep.
+constexpr SearchIndex::Block notVisited = -1;
+
 // A channel gets another number when all of its messages are removed.
 bool hasLostItsTables(SqlConnection &connection, const ChannelRows &channel)
 {
@@ -92,7 +95,8 @@ Result<void> SearchIndexer::update(std::unique_ptr<SqlConnection> &reader, Progr
         if (stop.stop_requested())
             break;
         const ChannelRows channel{*reader, m_codec, id, local, {}};
-        const Result<void> updated = updateChannel(channel, progress[local], stop);
+        SearchIndex::Block &next = progress.try_emplace(local, notVisited).first->second;
+        const Result<void> updated = updateChannel(channel, next, stop);
         if (!updated && !hasLostItsTables(*reader, channel))
             outcome = Error{updated.error().code,
                             u"channel %1: %2"_s.arg(id, updated.error().message)};
@@ -106,7 +110,20 @@ Result<void> SearchIndexer::updateChannel(const ChannelRows &channel, SearchInde
     constexpr MessageId messagesInProgress = 32; // The newest ones are probably about to change.
     ASSIGN_OR_RETURN(const MessageId newest,
                      channel.number(u"SELECT max(id) FROM d_m%1"_s.arg(channel.local)));
-    const SearchIndex::Block end = (newest - messagesInProgress) / wordListMessages;
+    SearchIndex::Block end = (newest - messagesInProgress) / wordListMessages;
+
+    // A queue that lags behind would delete each list again. One that is stuck is left to the
+    // sweep.
+    if (next == notVisited) {
+        next = 0;
+    } else if (end > next) {
+        const QString sql =
+            u"SELECT coalesce(min(message_id), %3) FROM d_mm%1 WHERE message_id >= %2 AND status IN ('R', 'Q', 'P')"_s;
+        ASSIGN_OR_RETURN(
+            const MessageId waiting,
+            channel.number(sql.arg(channel.local).arg(next * wordListMessages).arg(newest)));
+        end = std::min(end, waiting / wordListMessages);
+    }
     if (end <= next)
         return {};
 

@@ -129,6 +129,7 @@ class Trial:
         box = self.box
         self.deploy("first")
         box.send_all("out", [message_with(self.rng, name) for name in self.names])
+        box.serve()  # Otherwise, the queued messages would delay the lists by a minute.
         self.compare_with_new_lists("receiving")
 
         box.kill()
