@@ -108,7 +108,7 @@ def store(box, size):
     yield "start", usage(engine)["cpu_seconds"]
     with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
         until(lambda: database.execute("SELECT 1 FROM volume_position").fetchall(), seconds=900)
-    until(lambda: cost(lambda: time.sleep(2), engine) < 0.1, "the history and the word lists", 900)
+    until(lambda: cost(lambda: time.sleep(5), engine) < 0.25, "the history and the word lists", 900)
 
     for name, command in COMMANDS.items():
         if not re.search(box.options.only, name):
