@@ -29,7 +29,9 @@ SearchResultsModel::SearchResultsModel(MessageService &service, QObject *parent)
     : MessageListModel(parent), m_service(service)
 {
     resetColumns({});
+    m_update.setParent(this);
     m_update.setSingleShot(true);
+    m_update.setInterval(std::chrono::milliseconds(100));
     connect(&m_update, &QTimer::timeout, this, &SearchResultsModel::showMatches);
 }
 
@@ -71,7 +73,10 @@ void SearchResultsModel::setQueries(const std::vector<MessageQuery> &queries)
     m_wanted = 0;
     m_outdated.clear();
     endResetModel();
-    connect(m_search.get(), &MessageSearch::changed, &m_update, qOverload<>(&QTimer::start));
+    connect(m_search.get(), &MessageSearch::changed, this, [this] {
+        if (!m_update.isActive())
+            m_update.start();
+    });
     connect(m_search.get(), &MessageSearch::failed, this,
             [this](const QString &, const Error &error) { Q_EMIT loadFailed(error.message); });
     connect(m_search.get(), &MessageSearch::finished, this, [this] {
