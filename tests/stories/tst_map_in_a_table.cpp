@@ -518,7 +518,7 @@ private Q_SLOTS:
         const QString observation = u"['entry'][0]['resource']"_s;
         QVERIFY(
             user->map(u"['OBX'][1]['OBX.3']['OBX.3.1']"_s, observation + u"['code']['text']"_s));
-        QCOMPARE(user->question().value(0), u"For each OBR, one entry for each OBX"_s);
+        QCOMPARE(user->question().value(0), u"For each OBR, one $.entry for each OBX"_s);
         QVERIFY(user->answer(user->question().value(0)));
         QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
         QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueQuantity']['value']"_s));
@@ -759,7 +759,7 @@ private Q_SLOTS:
                                "<a><id/><party><name/></party><end/></a>");
         }));
         QVERIFY(m_user->map(u"['NM1.03.1']"_s, u"name"_s)
-                && m_user->answer(u"One party for each NM1"_s));
+                && m_user->answer(u"One /*/party for each NM1"_s));
         QVERIFY(m_user->map(u"['ST.02.1']"_s, u"id"_s));
         QVERIFY(select(u"name"_s));
         QCOMPARE(markedOutput().size(), 2);
