@@ -34,6 +34,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void savesAMessageAsATestAndRunsIt();
+    void deidentifyingLeavesMaskOn();
     void catchesARegressionInHistory();
     void usesEditedCodeTemplates();
     void dropsOutdatedResults();
@@ -112,6 +113,18 @@ void tst_TestAChannel::saveDialog()
                                   [this] { return !m_user->find("testDialog"); }));
     m_user->window()->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_user->window(), pollTimeoutMs));
+}
+
+void tst_TestAChannel::deidentifyingLeavesMaskOn()
+{
+    setMasking(Masking::On);
+    const auto unmask = qScopeGuard([] { setMasking(Masking::Off); });
+    m_user->window()->navigateTo(targetForMessage(m_channel, 3));
+    QVERIFY(waitForIdle());
+    openDialog(Qt::Key_T, Qt::ControlModifier);
+    QVERIFY(m_user->click("testDeidentify"));
+    QVERIFY(textOf("testInput").contains(u'•'));
+    saveDialog();
 }
 
 void tst_TestAChannel::savesAMessageAsATestAndRunsIt()

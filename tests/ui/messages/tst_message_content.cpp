@@ -349,6 +349,14 @@ void tst_MessageContent::hitsInAText_data()
     row("nothing is no hit", adt, {{u"q*"_s, Pattern}}, {});
     row("what must not be there", adt, {{u"TEST"_s, Text, {}, Wanted::Absent}}, {});
     row("letters beyond ASCII", "Größe", {{u"GRÖ"_s, Text}}, {u"Grö"_s});
+
+    const auto inField = [](const QString &field, const QString &dataType) {
+        return ContentCondition{
+            .text = u"lee"_s, .field = field, .formats = {{.dataType = {dataType, {}}}}};
+    };
+    row("a cell", "lee,Lee\n", {inField(u"//row/column2"_s, u"DELIMITED"_s)}, {u"Lee"_s});
+    row("an element of EDI", "ST*lee~NM1*IL*1*Lee~", {inField(u"NM1-3"_s, u"EDI/X12"_s)},
+        {u"Lee"_s});
 }
 
 void tst_MessageContent::hitsInAText()
