@@ -201,7 +201,9 @@ void addFilterTerms(QMenu &menu, const ContentText &text, StageKey stage,
                          [chosen, terms = contentTerm(word, written, wanted)] { chosen(terms); });
     };
 
-    if (field) {
+    // Indenting changes the text of an element that also has children.
+    const bool mayBeIndented = text.kind() == TextKind::Xml && value.contains(u'\n');
+    if (field && !mayBeIndented) {
         // In another message, the same patient is in another row.
         static const QRegularExpression rowIndex(uR"((?<=\A//row)\[\d+\])"_s);
         const QString path = QString(field->pathByCode).remove(rowIndex);
