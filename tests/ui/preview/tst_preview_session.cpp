@@ -386,7 +386,7 @@ private Q_SLOTS:
         QCOMPARE(changes.size(), 2u);
         QCOMPARE(changes[0].name + changes[0].before + changes[0].after, u"$.b.c23"_s);
         QVERIFY(after.text.text.first(changes[0].range->end).trimmed().endsWith(u'3'));
-        QCOMPARE(changes[1].name, u"d"_s);
+        QCOMPARE(changes[1].name, u"$.d"_s);
         QVERIFY(!changes[1].range);
         QVERIFY(contentChanges(preparedContent({admission("A"), u"HL7V2"_s}), after).empty());
     }
