@@ -449,6 +449,12 @@ private:
                 "Commas list values, as in PID-8=F,M; quote a value that contains one");
         } else if (m_term->choices.size() > 1 || op == ExactlyEqual) {
             condition.listed = listedValues();
+            // The text of an element is compared without the spaces around it.
+            const FieldSelector path = *FieldSelector::parse(field.path);
+            if (path.syntax() == FieldSelector::Syntax::Xml && path.attribute().isEmpty()) {
+                for (ListedValue &each : condition.listed)
+                    each.text = each.text.trimmed();
+            }
             condition.text = patternOfList(condition.listed);
             if (const QString problem = listProblem(condition.text); !problem.isEmpty())
                 return problem;
