@@ -449,12 +449,6 @@ private:
                 "Commas list values, as in PID-8=F,M; quote a value that contains one");
         } else if (m_term->choices.size() > 1 || op == ExactlyEqual) {
             condition.listed = listedValues();
-            // The text of an element is compared without the spaces around it.
-            const FieldSelector path = *FieldSelector::parse(field.path);
-            if (path.syntax() == FieldSelector::Syntax::Xml && path.attribute().isEmpty()) {
-                for (ListedValue &each : condition.listed)
-                    each.text = each.text.trimmed();
-            }
             condition.text = patternOfList(condition.listed);
             if (const QString problem = listProblem(condition.text); !problem.isEmpty())
                 return problem;
@@ -528,8 +522,16 @@ private:
     {
         const bool isExact = m_term->op == FilterOperator::ExactlyEqual;
         const QString whole = isExact ? uR"(\A(?-i:%1)\z)"_s : uR"(\A(?s:%1)\z)"_s;
+
+        // The text of an element is compared without the spaces around it.
+        const Result<FieldSelector> path = FieldSelector::parse(
+            StagedField::parse(m_term->key).path);
+        const bool isElement = path && path->syntax() == FieldSelector::Syntax::Xml
+            && path->attribute().isEmpty();
+
         std::vector<ListedValue> values;
-        for (const QString &choice : m_term->choices) {
+        for (const QString &typed : m_term->choices) {
+            const QString choice = isElement ? typed.trimmed() : typed;
             QStringList parts = isExact ? QStringList(choice) : choice.split(u'*');
             for (QString &part : parts)
                 part = QRegularExpression::escape(part);
