@@ -2,6 +2,7 @@
 #include "engine/store/search/word_list.h"
 
 #include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
 
 #include <QRegularExpression>
@@ -80,6 +81,14 @@ bool hasEncodedData(const std::vector<std::string_view> &words)
             bytes += word.size();
     }
     return bytes > toleratedBytes;
+}
+
+// Recognizes most messages with a large document, without reading all of it.
+bool hasBase64InMiddle(QByteArrayView content)
+{
+    constexpr qsizetype sampleBytes = 4096;
+    return content.size() > 2 * sampleBytes
+        && base64PartOf(content.sliced(content.size() / 2, sampleBytes)) == Base64Part::Whole;
 }
 
 // Returns whether `text` has `escape` followed by something other than one of `harmless`.
@@ -193,7 +202,7 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
         m_lastSent.clear();
     }
     m_bytesLeft += storedBytes / 3;
-    if (m_bytesLeft < 0 || content.size() > maxContentBytes)
+    if (m_bytesLeft < 0 || content.size() > maxContentBytes || hasBase64InMiddle(content))
         leaveOut(position);
     if (isLeftOut(position))
         return;
