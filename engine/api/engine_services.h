@@ -13,11 +13,13 @@
 #include "engine/api/test_peer_service.h"
 #include "engine/api/test_service.h"
 #include "engine/base/secret_key.h"
+#include "engine/model/endpoint.h"
 
 namespace millrace {
 
 class As4Service;
 class BrokerService;
+class EndpointService;
 class PublisherService;
 class ServerService;
 
@@ -51,9 +53,11 @@ struct EngineServices
     PublisherService &publisher;
     As4Service &as4;
     ServerService &servers;
+    EndpointService &endpoints;
     QString dataDir; ///< The directory of the workspace.
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;
+    Isolation isolation = Isolation::Ordinary;
 };
 
 } // namespace millrace

@@ -53,6 +53,9 @@ struct EngineOptions
     /// On PostgreSQL, called once on a background thread when another engine has taken over the
     /// database or is about to. It should end the process. If it is unset, the error is logged.
     std::function<void(const Error &)> onFenced = {};
+    /// Isolated creates an isolated workspace, and fails with Invalid if there is an ordinary one.
+    /// An isolated workspace stays so, whatever this says.
+    Isolation isolation = Isolation::Ordinary;
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.

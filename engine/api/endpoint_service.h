@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/result.h"
+#include "engine/model/endpoint.h"
+
+#include <QFuture>
+
+namespace millrace {
+
+/// Lists and redirects the endpoints of a workspace. See docs/reference/endpoints.md.
+///
+/// Methods are thread-safe and do not block; see EngineServices. The list changes as messages run,
+/// and no signal announces that, so a view asks again while it is visible.
+class EndpointService
+{
+public:
+    virtual ~EndpointService() = default;
+
+    /// Returns what the connectors of the saved channels name, what has been used since the engine
+    /// started, and what has a rule.
+    virtual QFuture<Result<EndpointList>> endpoints() = 0;
+    /// Replaces the rule of an endpoint, which need not be in use. A new behavior applies at once.
+    /// For a new target, the running connectors that use the endpoint are restarted.
+    ///
+    /// Fails with Invalid for a bad target, for a source's original address, and for anything but a
+    /// folder in an ordinary workspace. Fails with Conflict if waiting messages would go to a new
+    /// host or database and `waiting` is Undecided; take them out of their queues, or pass Send.
+    virtual QFuture<Result<void>> saveRule(const EndpointRule &rule, WaitingMessages waiting) = 0;
+    /// Connects to the target of a Host or Database rule, which need not be saved.
+    virtual QFuture<Result<void>> testRule(const EndpointRule &rule) = 0;
+    /// Creates the local folder of a Folder if it is missing, and returns its path.
+    virtual QFuture<Result<QString>> createFolder(const Endpoint &endpoint) = 0;
+    /// Makes the idle Script source of a started channel poll once. Fails with Invalid for any
+    /// other, or with the error of the poll.
+    virtual QFuture<Result<void>> pollOnce(const ChannelId &channel) = 0;
+
+    /// Returns the code that needs consent, starting with that which has `directUses`. It is empty
+    /// in an ordinary workspace. Without consent, a channel that uses the JVM has the error
+    /// `needs-consent`, and a script cannot start a program.
+    virtual QFuture<Result<std::vector<UnisolatedCode>>> unisolatedCode() = 0;
+    /// Gives or withdraws the consent for each of `code`, as its `hasConsent` says. A consent lasts
+    /// until the code has a further direct use. It takes effect at the next deployment.
+    virtual QFuture<Result<void>> saveConsent(const std::vector<UnisolatedCode> &code) = 0;
+};
+
+} // namespace millrace
