@@ -9,8 +9,9 @@
 
 namespace millrace {
 
-/// Translates Windows paths, which this system would take for relative names, to local paths.
-/// An immutable value.
+/// Translates the paths in channels to those of this machine. Windows paths, which this system
+/// would take for relative names, must be translated. Translating a result again does not change
+/// it. A plain value.
 class PathMap
 {
 public:
@@ -20,8 +21,20 @@ public:
     /// form `//server/share` while there is no local folder `/server`.
     static bool isForeign(const QString &path);
 
-    /// Replaces the longest mapped prefix of a foreign path, ignoring case and the kind of slash.
-    /// Returns other paths unchanged. Fails with Invalid if no prefix matches, or if `..` follows.
+    /// Maps `prefix` to the absolute local `folder`.
+    void add(const QString &prefix, const QString &folder);
+    /// Maps all other paths to below the absolute `folder`, as "C:\\x" to "folder/C/x".
+    void confineTo(const QString &folder);
+    bool isConfined() const { return !m_root.isEmpty(); }
+    /// Returns the map for code and keys, which are not confined.
+    PathMap unconfined() const;
+    /// Returns whether the local `path` stays within the folders of a confined map, following
+    /// symbolic links. It is always true for another map.
+    bool contains(const QString &path) const;
+
+    /// Replaces the longest mapped prefix. For a foreign path, case and the kind of slash do not
+    /// count. Fails with Invalid if such a path has no mapping or has `..`, or if a link leads out
+    /// of a confined map.
     Result<QString> toLocal(const QString &path) const;
     /// Like the other overload, for a path in the file system's encoding.
     Result<QByteArray> toLocal(const QByteArray &path) const;
@@ -33,7 +46,10 @@ private:
         QString folder;
     };
 
+    Result<QString> translate(const QString &path) const;
+
     std::vector<Mapping> m_mappings; ///< The longest prefix first.
+    QString m_root; ///< Ends with a slash. Empty unless the map is confined.
 };
 
 } // namespace millrace
