@@ -19,6 +19,9 @@ millrace_add_module(millrace_model
         configuration_file.cpp
         credential_mask.cpp
         credentials.cpp
+        endpoint.cpp
+        endpoint_gate.cpp
+        endpoint_table.cpp
         error_text.cpp
         event.cpp
         import_review.cpp
