@@ -731,8 +731,8 @@ Result<std::unique_ptr<Client>> connectToAnyNode(const ClientOptions &options,
     ErrorCode code = ErrorCode::Invalid; // It is a refusal only if all nodes refuse.
     QStringList reasons;
     for (const SocketAddress &node : nodes) {
-        Result<Socket> socket = Socket::connectTo(node.host, node.port, {}, 0, options.timeout,
-                                                  signal);
+        Result<Socket> socket = Socket::connectTo(options.gate, node.host, node.port, {}, 0,
+                                                  options.timeout, signal);
         const bool namesNode = !socket || nodes.size() > 1;
         auto client = openClient(options, std::move(socket), tls, node.host, stop);
         if (client || client.error().code == ErrorCode::Stopped)

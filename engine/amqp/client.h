@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/model/broker.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/socket.h"
 
 #include <functional>
@@ -26,6 +27,7 @@ struct ClientOptions
     /// For connecting, attaching, and for a broker that has fallen silent.
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
     qint64 maxMessageBytes = 128 << 20;
+    EndpointGate gate = {}; ///< Must be set for an endpoint of a workspace.
 };
 
 struct SenderOptions

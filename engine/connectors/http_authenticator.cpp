@@ -239,6 +239,7 @@ private:
     {
         HttpRequest request;
         request.method = "GET";
+        request.gate = m_context.limits().gate;
         request.url = m_isInQuery ? withQuery(url, encodedForm(tokens, Charset())) : url;
         if (!m_isInQuery)
             request.headers = tokens;

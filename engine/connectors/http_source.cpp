@@ -100,6 +100,7 @@ Result<void> HttpSource::start()
     m_authenticator = std::move(*authenticator);
 
     options.tls = tls;
+    options.gate = context().limits().gate;
     options.inFlight = context().limits().inFlight;
     options.name = u"%1 (%2)"_s.arg(context().channelName(), context().channelId());
     options.handle = [this](HttpExchange &exchange) { authenticateAndHandle(exchange); };

@@ -20,30 +20,32 @@ Socket::Timeout finiteTlsTimeout(Socket::Timeout configured)
     return configured.count() > 0 ? configured : tlsHandshakeTimeout;
 }
 
-Result<ActionOutcome> tryConnection(const ConnectionKey &key, const SharedTls &tls,
-                                    const std::stop_token &token)
+Result<ActionOutcome> tryConnection(const EndpointGate &gate, const ConnectionKey &key,
+                                    const SharedTls &tls, const std::stop_token &token)
 {
     StopSignal stop;
     const std::stop_callback wake(token, [&stop] { stop.raise(); });
-    Result<Socket> socket = openTcpConnection(key, tls, TcpTraffic::SendOnly, testConnectionTimeout,
-                                              stop);
+    Result<Socket> socket = openTcpConnection(gate, key, tls, TcpTraffic::SendOnly,
+                                              testConnectionTimeout, stop);
     if (!socket) {
         return Error{
             socket.error().code,
             u"Could not connect to %1: %2"_s.arg(key.remote.text(), socket.error().message)};
     }
+    const SocketAddress peer = gate.isIsolated() ? socket->peerAddress() : key.remote;
     socket->finishSending();
     return ActionOutcome{
-        (tls ? u"Connected to %1 with TLS."_s : u"Connected to %1."_s).arg(key.remote.text())};
+        (tls ? u"Connected to %1 with TLS."_s : u"Connected to %1."_s).arg(peer.text())};
 }
 
 } // namespace
 
-Result<Socket> openTcpConnection(const ConnectionKey &key, const SharedTls &tls, TcpTraffic traffic,
-                                 Socket::Timeout timeout, const StopSignal &stop)
+Result<Socket> openTcpConnection(const EndpointGate &gate, const ConnectionKey &key,
+                                 const SharedTls &tls, TcpTraffic traffic, Socket::Timeout timeout,
+                                 const StopSignal &stop)
 {
-    Result<Socket> socket = Socket::connectTo(key.remote.host, key.remote.port, key.local.host,
-                                              key.local.port, timeout, stop);
+    Result<Socket> socket = Socket::connectTo(gate, key.remote.host, key.remote.port,
+                                              key.local.host, key.local.port, timeout, stop);
     if (!socket)
         return socket;
     Result<void> secured = socket->startTls(tls, key.remote.host, finiteTlsTimeout(timeout), stop);
@@ -78,11 +80,11 @@ Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArray
         key.local.host = properties.trimmed(localHostKey);
     ASSIGN_OR_RETURN(const SharedTls tls,
                      loadTls(properties, request.context.limits(), TlsRole::Client));
-    return tryConnection(key, tls, request.stop);
+    return tryConnection(request.context.limits().gate, key, tls, request.stop);
 }
 
-Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
-                                        const std::stop_token &stop)
+Result<ActionOutcome> testUrlConnection(const EndpointGate &gate, const QByteArray &url,
+                                        SharedTls tls, const std::stop_token &stop)
 {
     const QUrl server = QUrl::fromEncoded(url.first(UrlLayout(url).path).trimmed());
     const bool isSecure = server.scheme() == "https"_L1;
@@ -98,7 +100,7 @@ Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
     }
     ConnectionKey key;
     key.remote = {server.host(QUrl::FullyEncoded), quint16(server.port(isSecure ? 443 : 80))};
-    return tryConnection(key, tls, stop);
+    return tryConnection(gate, key, tls, stop);
 }
 
 } // namespace millrace

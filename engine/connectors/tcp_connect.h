@@ -15,8 +15,9 @@ enum class TcpTraffic { TwoWay, SendOnly };
 
 /// Connects and, unless `tls` is null, performs the handshake. `timeout` applies to each step.
 /// Fails as Socket::connectTo() and Socket::startTls() do.
-Result<Socket> openTcpConnection(const ConnectionKey &key, const SharedTls &tls, TcpTraffic traffic,
-                                 Socket::Timeout timeout, const StopSignal &stop);
+Result<Socket> openTcpConnection(const EndpointGate &gate, const ConnectionKey &key,
+                                 const SharedTls &tls, TcpTraffic traffic, Socket::Timeout timeout,
+                                 const StopSignal &stop);
 
 /// Waits, after Socket::finishSending(), until the peer closes or `timeout` passes. A TLS server
 /// sends session tickets unasked. If they reached a closed socket, the reset would discard the data
@@ -28,7 +29,7 @@ void awaitTlsClose(Socket &socket, Socket::Timeout timeout, const StopSignal &st
 Result<ActionOutcome> testTcpConnection(const ActionRequest &request, QByteArrayView localHostKey);
 /// Implements Test Connection for the server of an HTTP or HTTPS `url`. No request is sent, because
 /// the server might take it for a message.
-Result<ActionOutcome> testUrlConnection(const QByteArray &url, SharedTls tls,
-                                        const std::stop_token &stop);
+Result<ActionOutcome> testUrlConnection(const EndpointGate &gate, const QByteArray &url,
+                                        SharedTls tls, const std::stop_token &stop);
 
 } // namespace millrace

@@ -299,6 +299,8 @@ Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits 
             return errorAt(source.key, bundle.error());
         request->config.trustedCertificates += bundle->trusted;
     }
+    if (limits.gate.isIsolated()) // A certificate can name any host for these.
+        request->config.crl = request->config.ocsp = RevocationMode::Disabled;
     return TlsContext::create(request->config, role);
 }
 
@@ -320,7 +322,7 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
 Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
                                        const KeyStoreAccess &access)
 {
-    ASSIGN_OR_RETURN(const QString local, limits.pathMap().toLocal(path));
+    ASSIGN_OR_RETURN(const QString local, limits.pathMap().unconfined().toLocal(path));
     RETURN_IF_ERROR(limits.checkPath(QFile::encodeName(local)));
     if (!QFileInfo(local).isFile()) // Opening a pipe would block.
         return Error{ErrorCode::Io, u"there is no file %1"_s.arg(local)};

@@ -38,6 +38,7 @@ Result<HttpResponse> readUrl(const QUrl &url, HttpRequest options, const Connect
         return readFileUrl(url, limits);
     options.method = "GET";
     options.url = url.toEncoded();
+    options.gate = limits.gate;
     options.redirects = HttpRedirects::Safe;
     options.maxResponseBytes = limits.maxFrameBytes;
     Result<HttpResponse> response = HttpClient().send(std::move(options), {.token = stop});

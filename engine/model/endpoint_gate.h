@@ -67,7 +67,12 @@ public:
     /// Returns the address to listen on. Fails with Io.
     Result<HostAndPort> listenAddress(const HostAndPort &configured) const;
 
-    bool operator==(const EndpointGate &) const = default;
+    /// Compares what decides a route, so that users can share what they have obtained.
+    bool operator==(const EndpointGate &other) const
+    {
+        return m_directory == other.m_directory && m_role == other.m_role
+            && m_isRecording == other.m_isRecording;
+    }
 
 private:
     EndpointDirectory *m_directory = nullptr;

@@ -25,7 +25,10 @@ Result<QString> withLocalJdbcPaths(const QString &url, const PathMap &paths)
         const QRegularExpressionMatch match = matches.next();
         if (match.capturedLength(1) > 0 && !isJdbcFileProperty(match.captured(1)))
             continue;
-        const Result<QString> local = paths.toLocal(match.captured(2));
+        const QString path = match.captured(2);
+        const bool isData = match.capturedLength(1) == 0 && !path.isEmpty()
+            && !path.startsWith(u':');
+        const Result<QString> local = (isData ? paths : paths.unconfined()).toLocal(path);
         if (!local)
             return local;
         result += url.mid(copied, match.capturedStart(2) - copied) + *local;

@@ -26,7 +26,8 @@ CurlSession::~CurlSession()
 }
 
 CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const char *protocols)
-    : m_session(session), m_code(session.m_multi && session.m_easy ? CURLE_OK : CURLE_FAILED_INIT)
+    : m_session(session), m_url(url),
+      m_code(session.m_multi && session.m_easy ? CURLE_OK : CURLE_FAILED_INIT)
 {
     set(CURLOPT_ERRORBUFFER, static_cast<char *>(m_errorText));
     setText(CURLOPT_URL, url);
@@ -122,8 +123,46 @@ int CurlTransfer::onProgress(void *self, curl_off_t, curl_off_t received, curl_o
     return aborts ? 1 : 0;
 }
 
+Result<void> CurlTransfer::passGate()
+{
+    const std::unique_ptr<CURLU, void (*)(CURLU *)> url(curl_url(), curl_url_cleanup);
+    const auto part = [&url](CURLUPart which) {
+        char *text = nullptr;
+        curl_url_get(url.get(), which, &text, CURLU_DEFAULT_PORT);
+        const QByteArray copy(text);
+        curl_free(text);
+        return copy;
+    };
+    curl_url_set(url.get(), CURLUPART_URL, m_url.constData(),
+                 CURLU_GUESS_SCHEME | CURLU_PATH_AS_IS);
+    const HostAndPort configured{QString::fromUtf8(part(CURLUPART_HOST)),
+                                 part(CURLUPART_PORT).toUShort()};
+    ASSIGN_OR_RETURN(const HostAndPort target, m_gate.connectAddress(configured));
+    if (!m_gate.isIsolated())
+        return {};
+
+    // This holds for any host in the URL.
+    setList(CURLOPT_CONNECT_TO, {"::" + target.text().toUtf8()});
+    set(CURLOPT_PROXY, "");
+    set(CURLOPT_INTERFACE, static_cast<const char *>(nullptr));
+    set(CURLOPT_LOCALPORT, 0L);
+    if (target.isLoopback() && configured.isLoopback())
+        return {};
+
+    // A test system has its own name in its certificate, and expects that in the request.
+    curl_url_set(url.get(), CURLUPART_HOST, qUtf8Printable(target.text().section(u':', 0, -2)), 0);
+    curl_url_set(url.get(), CURLUPART_PORT, QByteArray::number(target.port).constData(), 0);
+    setText(CURLOPT_URL, part(CURLUPART_URL));
+    return {};
+}
+
 Result<void> CurlTransfer::perform(const Cancellation &cancellation)
 {
+    if (const Result<void> passed = passGate(); !passed) {
+        m_code = CURLE_COULDNT_CONNECT;
+        return passed;
+    }
+
     if (m_code == CURLE_OK
         && curl_multi_add_handle(m_session.m_multi, m_session.m_easy) != CURLM_OK)
         m_code = CURLE_FAILED_INIT;

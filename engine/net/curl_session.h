@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
 
@@ -64,6 +65,9 @@ public:
     /// Uses a client's `tls` wherever the transfer uses TLS, which the URL and other options
     /// decide. Does nothing if it is null.
     void setTls(const SharedTls &tls);
+    /// Makes perform() ask `gate`, and fail as that does. An isolated workspace uses no proxy and
+    /// no local address.
+    void setGate(const EndpointGate &gate) { m_gate = gate; }
     /// Limits how long the peer may be inactive once connected. Zero, the default, means no limit.
     void setIdleTimeout(std::chrono::milliseconds timeout) { m_idleTimeout = timeout; }
     /// Restarts the idle timeout. Body data does so automatically.
@@ -99,10 +103,13 @@ private:
     static int onConnected(void *self, char *, char *, int, int);
     static int onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
     void rejectNul(const QByteArray &text);
+    Result<void> passGate();
     Result<void> waitUntilDone();
     Error error() const;
 
     CurlSession &m_session;
+    const QByteArray m_url;
+    EndpointGate m_gate;
     Cancellation m_cancellation;
     std::exception_ptr m_exception;
     std::vector<curl_slist *> m_lists;

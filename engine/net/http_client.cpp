@@ -420,6 +420,7 @@ Result<HttpResponse> HttpClient::sendOnce(const HttpRequest &request,
     }
     CurlTransfer transfer(*m_session, request.url, "http,https");
     transfer.setTls(request.tls);
+    transfer.setGate(request.gate);
     ResponseCollector collector{transfer, request.maxResponseBytes, request.bodySink};
     setRequestOptions(transfer, request);
     BodyFeeder feeder{transfer, request.streamedBody.value_or(Blob())};

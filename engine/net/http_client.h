@@ -3,6 +3,7 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/result.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
 
@@ -71,6 +72,7 @@ struct HttpRequest
     std::optional<Blob> streamedBody = {}; ///< Sent instead of `body`. Its error fails the request.
     /// The challenges of `proxy` that are answered with `credentials`. None are sent unasked.
     HttpAuthentication proxyAuthentication = HttpAuthentication::None;
+    EndpointGate gate = {}; ///< Must be set for an endpoint of a workspace.
 };
 
 /// A complete response of any status.

@@ -15,7 +15,7 @@ HttpServer::~HttpServer()
 Result<void> HttpServer::start(HttpServerOptions options)
 {
     ASSIGN_OR_RETURN(Socket listening,
-                     Socket::listenOn(options.address.host, options.address.port));
+                     Socket::listenOn(options.gate, options.address.host, options.address.port));
     m_options = std::move(options);
     m_stop.reset();
     m_abort.reset();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/http_exchange.h"
 #include "engine/net/tcp_server.h"
 
@@ -28,6 +29,7 @@ struct HttpServerOptions
     std::function<void(const SocketAddress &peer, const Error &)> failed = {};
     std::function<void(const SocketAddress &peer)> connected = {};
     std::function<void(const SocketAddress &peer)> disconnected = {};
+    EndpointGate gate = {}; ///< Must be set for an endpoint of a workspace.
 };
 
 /// An HTTP/1.1 server that streams bodies in both directions. Each connection has its own thread,

@@ -52,6 +52,7 @@ Result<HttpResponse> requestToken(const OAuthClient &client, const QByteArray &p
     HttpRequest request;
     request.method = "POST";
     request.url = client.tokenUrl.toUtf8();
+    request.gate = client.gate;
     request.headers = {{"Content-Type", "application/x-www-form-urlencoded"},
                        {"Accept", "application/json"}};
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
 
@@ -31,6 +32,7 @@ struct OAuthClient
     /// Further names and values for the request's body. They replace standard ones of the same
     /// name.
     std::vector<std::pair<QByteArray, QByteArray>> parameters = {};
+    EndpointGate gate = {}; ///< Must be set for an endpoint of a workspace.
 
     bool operator==(const OAuthClient &) const = default;
 };

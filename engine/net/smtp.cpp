@@ -41,6 +41,7 @@ public:
     SmtpDialog(const SmtpServer &server, const SmtpLogin &login)
         : m_transfer(m_session, smtpUrl(server), "smtp,smtps")
     {
+        m_transfer.setGate(server.gate);
         if (server.security != SmtpServer::Security::None) {
             m_transfer.set(CURLOPT_USE_SSL, long(CURLUSESSL_ALL));
             m_transfer.setTls(server.tls);
@@ -281,9 +282,11 @@ Result<void> runWithToken(const SmtpServer &server, const Cancellation &cancella
 {
     OAuthTokens ownTokens;
     OAuthTokens &tokens = server.tokens ? *server.tokens : ownTokens;
+    OAuthClient client = *server.oAuth;
+    client.gate = server.gate;
     for (int attempt = 1;; ++attempt) {
         ASSIGN_OR_RETURN(const QByteArray token,
-                         tokens.get(*server.oAuth, server.tls, server.timeout, cancellation));
+                         tokens.get(client, server.tls, server.timeout, cancellation));
         SmtpDialog dialog(server, {{"XOAUTH2"}, token});
         const Result<void> done = work(dialog);
         if (!dialog.isLoginDenied() || !dialog.offeredMechanisms().contains("XOAUTH2"))

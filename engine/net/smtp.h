@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/model/send_result.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/mail.h"
@@ -44,6 +45,7 @@ struct SmtpServer
     OAuthTokens *tokens = nullptr; ///< If null, each mail gets a token of its own.
     /// For connecting and logging in, and then for each reply. Zero means none.
     std::chrono::milliseconds timeout{60000};
+    EndpointGate gate = {}; ///< Must be set for an endpoint of a workspace.
 };
 
 /// How far a mail has come that was not sent.

@@ -240,6 +240,26 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
     return last;
 }
 
+Result<Socket> Socket::listenOn(const EndpointGate &gate, const QString &host, quint16 port)
+{
+    ASSIGN_OR_RETURN(const HostAndPort local, gate.listenAddress({host, port}));
+    return listenOn(local.host, local.port);
+}
+
+Result<Socket> Socket::connectTo(const EndpointGate &gate, const QString &host, quint16 port,
+                                 const QString &localHost, quint16 localPort, Timeout timeout,
+                                 const StopSignal &stop)
+{
+    ASSIGN_OR_RETURN(const HostAndPort target, gate.connectAddress({host, port}));
+    if (!gate.isIsolated())
+        return connectTo(host, port, localHost, localPort, timeout, stop);
+
+    Result<Socket> socket = connectTo(target.host, target.port, {}, 0, timeout, stop);
+    if (socket && !(target.isLoopback() && HostAndPort{host, port}.isLoopback()))
+        socket->m_redirectedHost = target.host;
+    return socket;
+}
+
 SocketOutcome Socket::failed()
 {
     m_error = errno;
@@ -325,7 +345,8 @@ Result<void> Socket::startTls(const SharedTls &tls, const QString &peerHost, Tim
 {
     if (!tls)
         return {};
-    m_tls = std::make_unique<TlsSession>(*tls, m_fd.get(), peerHost);
+    m_tls = std::make_unique<TlsSession>(*tls, m_fd.get(),
+                                         m_redirectedHost.isEmpty() ? peerHost : m_redirectedHost);
     const SocketOutcome outcome = runTls([this] { return m_tls->handshake(); }, timeout, stop);
     if (outcome == SocketOutcome::Done)
         return {};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/net/tls.h"
 
 #include <QByteArray>
@@ -79,6 +80,12 @@ public:
     /// system choose. Fails with Timeout, Stopped, Io or Invalid (unknown local address).
     static Result<Socket> connectTo(const QString &host, quint16 port, const QString &localHost,
                                     quint16 localPort, Timeout timeout, const StopSignal &stop);
+    /// Like the other overloads, for an endpoint. They also fail as `gate` does. An isolated
+    /// workspace ignores the local address, and TLS expects the name of a redirection's target.
+    static Result<Socket> listenOn(const EndpointGate &gate, const QString &host, quint16 port);
+    static Result<Socket> connectTo(const EndpointGate &gate, const QString &host, quint16 port,
+                                    const QString &localHost, quint16 localPort, Timeout timeout,
+                                    const StopSignal &stop);
     /// Returns both ends of a connection within this process. They have no addresses. Fails with
     /// Io.
     static Result<std::pair<Socket, Socket>> connectedPair();
@@ -134,6 +141,7 @@ private:
 
     FileDescriptor m_fd;
     std::unique_ptr<TlsSession> m_tls; ///< Null for plain TCP.
+    QString m_redirectedHost;
     int m_error = 0;
 };
 

@@ -299,7 +299,7 @@ std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &
 {
     std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
                                                                 m_services.dataTypes);
-    const PathMap paths = m_workspace.pathMap();
+    const PathMap paths = m_workspace.pathMap().unconfined();
     std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
                       std::back_inserter(problems));
     std::ranges::move(checkScriptPaths(config, m_services.connectors, paths, paths),

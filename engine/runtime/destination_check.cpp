@@ -28,6 +28,9 @@ std::vector<ChannelProblem> checkDestinations(const ChannelConfig &config,
                                               const ConnectorRegistry &connectors,
                                               std::stop_token stop)
 {
+    if (connectors.limits().gate.isIsolated())
+        return {};
+
     StopSignal stopped;
     const std::stop_callback whenStopped(stop, [&stopped] { stopped.raise(); });
     struct Attempt

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/path_map.h"
+#include "engine/model/endpoint_gate.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
@@ -64,6 +64,9 @@ public:
     /// Returns the map that every path from a script must pass before it is checked or used.
     const PathMap &pathMap() const { return m_pathMap; }
     void setPathMap(PathMap map) { m_pathMap = std::move(map); }
+    /// Returns the gate that every connection of a script must pass.
+    const EndpointGate &gate() const { return m_gate; }
+    void setGate(EndpointGate gate) { m_gate = std::move(gate); }
 
 private:
     static unsigned bit(AccessKind kind) { return 1u << unsigned(kind); }
@@ -74,6 +77,7 @@ private:
     QByteArrayList m_protected; ///< Resolved, each with a trailing slash.
     std::optional<QStringList> m_scriptFiles;
     PathMap m_pathMap;
+    EndpointGate m_gate;
 };
 
 } // namespace millrace

@@ -100,7 +100,7 @@ Result<QByteArray> fileText(const ScriptElement &element, const ScriptAccess &ac
     if (written.isEmpty())
         return Error{ErrorCode::Invalid, u"the script path is empty"_s};
 
-    const Result<QString> local = access.pathMap().toLocal(written);
+    const Result<QString> local = access.pathMap().unconfined().toLocal(written);
     if (!local)
         return Error{ErrorCode::NotFound, local.error().message};
 

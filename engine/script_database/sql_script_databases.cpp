@@ -11,6 +11,7 @@
 #include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QFile>
 #include <QRegularExpression>
 #include <QVariant>
@@ -311,12 +312,45 @@ Result<ScriptDatabases::Address> withLocalPaths(ScriptDatabases::Address address
     ASSIGN_OR_RETURN(const QString url, withLocalJdbcPaths(address.url, paths));
     address.url = url;
     for (auto &[name, value] : address.properties) {
-        const Result<QString> local = isJdbcFileProperty(name) ? paths.toLocal(value) : value;
+        const Result<QString> local = isJdbcFileProperty(name) ? paths.unconfined().toLocal(value)
+                                                               : value;
         if (!local)
             return local.error();
         value = *local;
     }
     return address;
+}
+
+// Returns what stands for `address` in its workspace.
+Result<ScriptDatabases::Address> routedAddress(ScriptDatabases::Address address)
+{
+    const EndpointGate &gate = address.access.gate();
+    const Endpoint endpoint = Endpoint::ofDatabase(address.url, gate.role());
+    ASSIGN_OR_RETURN(const EndpointRoute route, gate.open(endpoint));
+    if (endpoint.kind == Endpoint::Kind::Database
+        && route.handling == EndpointHandling::Redirected) {
+        address.url = route.rule.target;
+        address.user = route.rule.user;
+        address.password = route.rule.password.value_or(QString());
+        // These are for the site's server, and can name it.
+        address.driver.clear();
+        address.properties.clear();
+        address.files.clear();
+        return address;
+    }
+
+    const PathMap paths = address.access.pathMap();
+    if (endpoint.kind == Endpoint::Kind::Folder && paths.isConfined()) {
+        ASSIGN_OR_RETURN(const QString folder, paths.toLocal(endpoint.address));
+        QDir().mkpath(folder);
+        // A statement such as ATTACH names further files.
+        const auto others = address.fileFilter ? address.fileFilter : address.access.fileFilter();
+        address.fileFilter = [paths, others](const QByteArray &path) {
+            return paths.contains(QFile::decodeName(path)) && (!others || others(path));
+        };
+        address.jvm.reset();
+    }
+    return withLocalPaths(std::move(address));
 }
 
 // Chooses between the built-in and the JDBC drivers. See docs/reference/connectors/database.md.
@@ -365,14 +399,14 @@ OpenedDatabase openDatabase(const ScriptDatabases::Address &address,
 Result<std::unique_ptr<ScriptDatabase>> SqlScriptDatabases::connect(
     const Address &address, std::function<bool()> isCanceled)
 {
+    ASSIGN_OR_RETURN(const Address local, routedAddress(address));
     const auto openReal =
-        [address](const std::stop_token &abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
-        ASSIGN_OR_RETURN(const Address local, withLocalPaths(address));
+        [local](const std::stop_token &abandoned) -> Result<std::unique_ptr<ScriptDatabase>> {
         OpenedDatabase opened = openDatabase(local, abandoned);
         if (!opened)
             return opened.error();
         return std::unique_ptr<ScriptDatabase>(
-            std::make_unique<SqlScriptDatabase>(std::move(*opened), address));
+            std::make_unique<SqlScriptDatabase>(std::move(*opened), local));
     };
     auto database = std::make_unique<CancelableDatabase>(std::move(isCanceled));
     RETURN_IF_ERROR(database->open(openReal));

@@ -172,6 +172,9 @@ Result<void> WorkspaceRepository::putSettings(const WorkspaceSettings &settings)
 
 PathMap WorkspaceRepository::pathMap() const
 {
+    if (gate().isIsolated())
+        return gate().directory().pathMap();
+
     std::unique_lock lock(m_mutex);
     const QString text = m_parts.settings.pathMappings;
     lock.unlock();
@@ -190,6 +193,8 @@ ScriptLimits WorkspaceRepository::scriptLimits() const
     limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;
     limits.message.processorTime = std::chrono::seconds(now.messageSeconds);
     limits.access.setUpdater([this](ScriptAccess &access) {
+        if (access.pathMap().isConfined())
+            access.setPathMap(pathMap());
         const WorkspaceSettings present = settings();
         if (!present.scriptsMayUseFiles)
             access.deny(AccessKind::Files);
@@ -227,7 +232,7 @@ std::vector<LibraryResource> WorkspaceRepository::locatedResources() const
     std::vector<LibraryResource> all = resources();
     for (LibraryResource &resource : all) {
         // A path that is not mapped stays as it is, for listLibraries() to refuse.
-        if (const Result<QString> local = pathMap().toLocal(resource.directory))
+        if (const Result<QString> local = pathMap().unconfined().toLocal(resource.directory))
             resource.directory = QDir::cleanPath(QDir(m_folder).absoluteFilePath(*local));
     }
     return all;

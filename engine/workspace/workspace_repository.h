@@ -43,8 +43,9 @@ public:
                               const Original<WorkspaceSettings> &original = {});
     /// Returns the script permissions and limits of the current settings.
     ScriptLimits scriptLimits() const;
-    /// Returns the setting pathMappings.
+    /// Returns the setting pathMappings, or the folders of an isolated workspace.
     PathMap pathMap() const;
+    const EndpointGate &gate() const { return m_scriptAccess.gate(); }
 
     std::vector<ChannelGroup> groups() const;
     std::vector<ChannelTag> tags() const;

@@ -17,6 +17,7 @@ Result<Reply> HttpTransport::post(const Profile &profile, const Package &package
     HttpRequest request;
     request.method = "POST";
     request.url = profile.url.toUtf8();
+    request.gate = m_gate;
     request.headers = {{"Content-Type", package.contentType}, {"MIME-Version", "1.0"}};
     request.streamedBody = package.body;
     request.proxy = profile.proxy.toUtf8();

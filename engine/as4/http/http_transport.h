@@ -15,8 +15,8 @@ public:
     using FindCertificate = decltype(MshOptions::findCertificate);
 
     /// `spool` takes the responses, and must outlive this object.
-    HttpTransport(Spool &spool, FindCertificate findCertificate)
-        : m_spool(spool), m_findCertificate(std::move(findCertificate))
+    HttpTransport(Spool &spool, FindCertificate findCertificate, EndpointGate gate = {})
+        : m_spool(spool), m_findCertificate(std::move(findCertificate)), m_gate(std::move(gate))
     {}
 
     /// Implements MshOptions::post. A redirect is returned, not followed. An Io error of the spool
@@ -29,6 +29,7 @@ private:
 
     Spool &m_spool;
     const FindCertificate m_findCertificate;
+    const EndpointGate m_gate;
     std::mutex m_mutex;
     /// By trusted and client alias. A connection is reused only with the same context.
     std::map<std::pair<QString, QString>, SharedTls> m_contexts; ///< Guarded by m_mutex.

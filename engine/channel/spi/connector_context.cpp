@@ -7,10 +7,23 @@
 
 namespace millrace {
 
+namespace {
+
+ConnectorLimits limitsOfConnector(ConnectorLimits limits, const ChannelId &channel,
+                                  const ConnectorConfig &connector)
+{
+    limits.gate = limits.gate.of({EndpointUser::Kind::Connector, channel, connector.metaDataId},
+                                 connector.isSource() ? Endpoint::Role::Source
+                                                      : Endpoint::Role::Destination);
+    return limits;
+}
+
+} // namespace
+
 ConnectorContext::ConnectorContext(const ChannelConfig &channel, ConnectorConfig config,
                                    ConnectorLimits limits, std::optional<ClassPath> jvm)
     : m_channelId(channel.id), m_channelName(channel.name), m_config(std::move(config)),
-      m_limits(limits), m_jvm(std::move(jvm)),
+      m_limits(limitsOfConnector(std::move(limits), channel.id, m_config)), m_jvm(std::move(jvm)),
       m_storesAttachments(channel.storeAttachments
                           && StorageSettings::forMode(channel.storageMode).storeAttachments)
 {}

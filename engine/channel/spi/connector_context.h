@@ -12,6 +12,7 @@
 #include "engine/model/certificate.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
+#include "engine/model/endpoint_gate.h"
 #include "engine/model/workspace_names.h"
 #include "engine/text/charset.h"
 
@@ -50,6 +51,8 @@ struct ConnectorLimits
     BudgetLimits message = {};
     /// Shared by all copies of these limits, and thus by all connectors of an engine.
     std::shared_ptr<FilesInUse> filesInUse = std::make_shared<FilesInUse>();
+    /// Every connection and listener must pass it. A ConnectorContext makes it its connector's.
+    EndpointGate gate = {};
 
     /// The default of pathMap.
     static PathMap noPathMap() { return {}; }

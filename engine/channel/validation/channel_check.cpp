@@ -228,8 +228,13 @@ void checkExternalResources(const ChannelConfig &config, const ConnectorRegistry
         || has(ExternalResource::Kind::MovesFiles);
     QStringList readerFolders; // Several actions of a File Reader can name the same folder.
     for (const ConnectorResource &use : uses) {
+        const PathMap paths = use.use.kind == ExternalResource::Kind::SendsTo
+            ? PathMap()
+            : connectors.limits().pathMap();
+        if (paths.isConfined()) // Its folders are created when they are needed.
+            continue;
         // checkConnectorPaths() reports a path that is not mapped.
-        const Result<QString> local = connectors.limits().pathMap().toLocal(use.use.target);
+        const Result<QString> local = paths.toLocal(use.use.target);
         const QString target = local ? *local : QString();
         if (target.isEmpty())
             continue;

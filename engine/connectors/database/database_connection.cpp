@@ -84,6 +84,12 @@ Result<void> secureAddress(ScriptDatabases::Address &address, const ConnectorCon
     address.access.setPathMap(context.limits().pathMap());
     address.requiresCommit = true;
     address.maxResultBytes = size_t(context.limits().maxFrameBytes);
+    address.access.setGate(context.limits().gate);
+    if (context.limits().gate.isIsolated()) { // A redirection replaces the URL and its security.
+        address.jvm = context.jvm();
+        return {};
+    }
+
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));
     if (!tls) // Only the built-in drivers are known to honor the TLS settings.
         address.jvm = context.jvm();

@@ -69,6 +69,8 @@ Result<ScriptDatabase::Rows> readCatalog(const ActionRequest &request)
 Result<ActionOutcome> testDatabaseConnection(const ActionRequest &request)
 {
     RETURN_IF_ERROR(readCatalog(request));
+    if (request.context.limits().gate.isIsolated())
+        return ActionOutcome{.message = u"Connected to the database that stands for it here."_s};
     return ActionOutcome{.message = u"Connected to %1."_s.arg(QString::fromUtf8(
                              maskedUrl(request.properties.value("url").trimmed())))};
 }
@@ -222,6 +224,9 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
                      u"useScript: the TLS settings do not apply to a script's connection. Request "
                      "TLS in its URL instead."_s};
     }
+
+    if (context.limits().gate.isIsolated()) // The URL only names an endpoint.
+        return {};
 
     const QString text = fixedText(properties, "url");
     // Without a JAR file there is no other driver, so the URL is more likely misspelled.

@@ -189,7 +189,8 @@ Result<void> DicomListener::start()
 {
     const std::lock_guard lock(m_lifecycle);
     ASSIGN_OR_RETURN(const SharedTls tls, loadDicomTls(context(), TlsRole::Server));
-    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(m_address.host, m_address.port));
+    ASSIGN_OR_RETURN(Socket listening,
+                     Socket::listenOn(context().limits().gate, m_address.host, m_address.port));
     m_tls = tls;
     m_stop.reset();
     context().connectionChanged(ConnectionState::Idle, endpoint());

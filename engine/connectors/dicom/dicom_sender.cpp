@@ -63,9 +63,9 @@ Result<std::unique_ptr<DicomAssociation>> associate(const PropertyTree &settings
         return Error{ErrorCode::Io, port.error().message};
     request->contexts = std::move(contexts);
     const QString host = settings.trimmed("host");
-    Result<Socket> socket = Socket::connectTo(host, *port, settings.trimmed("localHost"), 0,
-                                              Socket::Timeout(settings.number("connectTo", 0)),
-                                              stop);
+    Result<Socket> socket = Socket::connectTo(
+        limits.gate, host, *port, settings.trimmed("localHost"), 0,
+        Socket::Timeout(settings.number("connectTo", 0)), stop);
     if (!socket)
         return Error{ErrorCode::Io, socket.error().message};
     const DicomLimits dicomLimits = readDicomLimits(settings, limits, ConnectorMode::Destination);
@@ -158,7 +158,7 @@ Result<void> openReportPort(StorageCommitment &commitment, const ConnectorContex
     const Result<SharedTls> tls = loadDicomTls(context, TlsRole::Server);
     if (!port || !tls)
         return port ? tls.error() : port.error();
-    return commitment.listen({settings.trimmed("localHost"), *port}, *tls);
+    return commitment.listen(context.limits().gate, {settings.trimmed("localHost"), *port}, *tls);
 }
 
 Result<ActionOutcome> echoDicomServer(const ActionRequest &request)

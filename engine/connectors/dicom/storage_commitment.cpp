@@ -45,9 +45,10 @@ StorageCommitment::StorageCommitment(const DicomObject &object)
                     + QByteArray::number(QRandomGenerator::system()->generate64() >> 1))
 {}
 
-Result<void> StorageCommitment::listen(const SocketAddress &address, SharedTls tls)
+Result<void> StorageCommitment::listen(const EndpointGate &gate, const SocketAddress &address,
+                                       SharedTls tls)
 {
-    ASSIGN_OR_RETURN(Socket socket, Socket::listenOn(address.host, address.port));
+    ASSIGN_OR_RETURN(Socket socket, Socket::listenOn(gate, address.host, address.port));
     m_listening.emplace(std::move(socket));
     m_tls = std::move(tls);
     return {};

@@ -17,7 +17,7 @@ public:
 
     /// Also accepts the report on a new association to `address`. `tls` may be null. Fails like
     /// Socket::listenOn().
-    Result<void> listen(const SocketAddress &address, SharedTls tls);
+    Result<void> listen(const EndpointGate &gate, const SocketAddress &address, SharedTls tls);
     /// Sends the request and waits for the report. Fails unless that confirms the object.
     ///
     /// `stop` must be the signal of `association`. It also ends the wait that has become

@@ -471,8 +471,7 @@ Result<QByteArray> FileWriter::writeRemotely(const OutgoingMessage &message, con
 Result<QByteArray> FileWriter::writeLocally(const OutgoingMessage &message, const Output &content)
 {
     const PropertyTree &settings = *message.properties;
-    const QString path = outputPath(settings, settings.value("outputPattern"));
-    const PathMap paths = PathMap::isForeign(path) ? context().limits().pathMap() : PathMap();
+    const PathMap paths = context().limits().pathMap();
     const Result<QString> folder = paths.toLocal(settings.trimmed("host"));
     if (!folder) // A queue keeps the message until the folder is mapped.
         return Error{ErrorCode::Io, folder.error().message};

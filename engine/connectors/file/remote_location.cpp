@@ -287,6 +287,10 @@ ExternalResource remoteResource(const PropertyTree &properties)
 Result<RemoteLocation> RemoteLocation::from(const ConnectorContext &context,
                                             const PropertyTree &rendered, SharedTls tls)
 {
+    if (context.limits().gate.isIsolated())
+        return Error{ErrorCode::Io,
+                     u"the workspace is isolated, so a local folder stands for this server"_s};
+
     const PropertyTree &configured = context.config().properties;
     Result<RemoteLocation> location = readAddress(configured, rendered.value("host").trimmed());
     Result<FileProtocol> protocol = readProtocol(configured, rendered);

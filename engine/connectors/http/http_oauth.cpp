@@ -195,6 +195,7 @@ Result<std::optional<OAuthClient>> loadOAuthClient(const ConnectorContext &conte
                        .presentsCertificate = true,
                        .keyId = properties.trimmed(oAuthKey("keyId")),
                        .parameters = nameValues(properties.find(oAuthKey("parameters")))};
+    client.gate = context.limits().gate;
     if (client.proof != OAuthClient::Proof::Assertion)
         return std::optional(client);
 

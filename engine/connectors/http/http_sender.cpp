@@ -276,11 +276,13 @@ Result<ActionOutcome> testHttpConnection(const ActionRequest &request)
     const PropertyTree &properties = request.properties;
     if (properties.flag("useProxyServer", false))
         return testUrlConnection(
+            request.context.limits().gate,
             "http://" + hostAndPort(properties, "proxyAddress", "proxyPort").toUtf8(), {},
             request.stop);
     ASSIGN_OR_RETURN(const SharedTls tls,
                      loadTls(properties, request.context.limits(), TlsRole::Client));
-    return testUrlConnection(properties.value("host"), tls, request.stop);
+    return testUrlConnection(request.context.limits().gate, properties.value("host"), tls,
+                             request.stop);
 }
 
 // Returns where `response` says that `request` must be sent instead.
@@ -474,6 +476,7 @@ Response HttpSender::send(const OutgoingMessage &message, std::stop_token stop)
     if (!request)
         return failure(MessageStatus::Error, SendResult::NotSent, request.error().message);
     request->tls = m_tls;
+    request->gate = context().limits().gate;
     context().connectionChanged(ConnectionState::Sending, endpoint());
     if (m_oAuth)
         return sendWithToken(std::move(*request), message, stop);

@@ -233,6 +233,7 @@ Result<amqp::ClientOptions> jmsClientOptions(const JmsProvider &provider,
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(context, TlsRole::Client));
     amqp::ClientOptions options = provider.options();
     options.tls = tls;
+    options.gate = context.limits().gate;
     options.connectLocally = connectLocally;
     options.maxMessageBytes = context.limits().maxFrameBytes;
     return options;

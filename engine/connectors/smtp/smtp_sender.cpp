@@ -340,7 +340,7 @@ QString smtpAddress(const PropertyTree &properties)
 
 // A mail is encrypted if that is required now, or was when the message was queued.
 Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree &configured,
-                                const SharedTls &tls)
+                                const SharedTls &tls, const EndpointGate &gate)
 {
     QString security = configured.trimmed("encryption");
     const auto isPlain = [&security] {
@@ -364,6 +364,7 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
         return server;
 
     server->tls = tls;
+    server->gate = gate;
     if (rendered.flag("overrideLocalBinding", false)) {
         ASSIGN_OR_RETURN(const qint64 port, readNumber(rendered, "localPort", 0, 0, 65535));
         server->localAddress = {rendered.trimmed("localAddress"), quint16(port)};
@@ -374,7 +375,7 @@ Result<SmtpServer> smtpServerOf(const PropertyTree &rendered, const PropertyTree
 Result<SmtpServer> smtpServerOf(const ActionRequest &request)
 {
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(request.context, TlsRole::Client));
-    return smtpServerOf(request.properties, request.properties, tls);
+    return smtpServerOf(request.properties, request.properties, tls, request.context.limits().gate);
 }
 
 Result<ActionOutcome> testSmtpConnection(const ActionRequest &request)
@@ -462,7 +463,8 @@ QString SmtpSender::endpoint() const
 
 Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls);
+    Result<SmtpServer> server = smtpServerOf(*message.properties, properties(), m_tls,
+                                             context().limits().gate);
     if (!server)
         return failure(MessageStatus::Queued, SendResult::NotSent, server.error());
 

@@ -414,7 +414,8 @@ void TcpListener::halt()
 
 Result<void> TcpListener::listen()
 {
-    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(m_settings.host, m_settings.port));
+    ASSIGN_OR_RETURN(Socket listening,
+                     Socket::listenOn(context().limits().gate, m_settings.host, m_settings.port));
     const auto receiver = [this](TcpConnection &link) {
         if (m_server.startTls(link, m_tls))
             serve(link);
@@ -437,6 +438,7 @@ void TcpListener::keepConnected()
     const ThreadName name(threadName("TCP Receiver"));
     while (!m_stop.isRaised()) {
         Result<Socket> socket = openTcpConnection(
+            context().limits().gate,
             {{m_settings.remoteHost, m_settings.remotePort}, {m_settings.host, m_settings.port}},
             m_tls, TcpTraffic::TwoWay, m_settings.receiveTimeout, m_stop);
         if (socket) {
@@ -721,7 +723,8 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
 QString TcpListener::replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
                                           const StopSignal &abortSignal)
 {
-    Result<Socket> socket = openTcpConnection({{m_settings.replyHost, m_settings.replyPort}, {}},
+    Result<Socket> socket = openTcpConnection(context().limits().gate,
+                                              {{m_settings.replyHost, m_settings.replyPort}, {}},
                                               tls, TcpTraffic::SendOnly, replyStall, abortSignal);
     if (!socket) {
         return u"the reply could not be sent to %1: %2"_s.arg(

@@ -352,7 +352,9 @@ Result<void> TcpSender::listen()
         address.set(key, text);
     }
     ASSIGN_OR_RETURN(const quint16 port, readPort(address, "localPort"));
-    ASSIGN_OR_RETURN(Socket listening, Socket::listenOn(address.trimmed("localAddress"), port));
+    ASSIGN_OR_RETURN(
+        Socket listening,
+        Socket::listenOn(context().limits().gate, address.trimmed("localAddress"), port));
     m_clients = std::make_unique<TcpClients>(context(), m_tls, m_settings.maxConnections);
     return m_clients->start(std::move(listening));
 }
@@ -479,9 +481,10 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
 
 Result<Socket> TcpSender::connect(const ConnectionKey &key, const StopSignal &stop)
 {
-    Result<Socket> socket = openTcpConnection(
-        key, m_tls, m_settings.ignoreResponse ? TcpTraffic::SendOnly : TcpTraffic::TwoWay,
-        m_settings.responseTimeout, stop);
+    Result<Socket> socket = openTcpConnection(context().limits().gate, key, m_tls,
+                                              m_settings.ignoreResponse ? TcpTraffic::SendOnly
+                                                                        : TcpTraffic::TwoWay,
+                                              m_settings.responseTimeout, stop);
     if (socket)
         context().connectionChanged(ConnectionState::Connected, key.remote.text());
     return socket;

@@ -34,6 +34,7 @@ SoapClient::SoapClient(const PropertyTree &settings, const ConnectorLimits &limi
     : m_settings(settings), m_limits(limits), m_stop(std::move(stop))
 {
     m_options.tls = tls;
+    m_options.gate = limits.gate;
     m_options.connectTimeout = m_options.idleTimeout = std::chrono::milliseconds(
         std::clamp<qint64>(settings.number("socketTimeout", 30000), 0, 24LL * 3600 * 1000));
     m_options.maxResponseBytes = limits.maxFrameBytes;

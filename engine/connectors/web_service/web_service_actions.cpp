@@ -155,7 +155,8 @@ Result<ActionOutcome> generateEnvelope(const WsdlSession &session)
 Result<ActionOutcome> testServiceConnection(const WsdlSession &session)
 {
     ASSIGN_OR_RETURN(const WsdlPort port, session.client.selectedPort(session.wsdl));
-    return testUrlConnection(session.client.addressOf(port), session.tls, session.request.stop);
+    return testUrlConnection(session.request.context.limits().gate, session.client.addressOf(port),
+                             session.tls, session.request.stop);
 }
 
 } // namespace

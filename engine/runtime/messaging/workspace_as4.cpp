@@ -52,10 +52,11 @@ Result<void> notifyBroker(const amqp::ConnectLocally &connectLocally,
 
 WorkspaceAs4::WorkspaceAs4(SqlMessageStore &store, const CertificateStore &certificates,
                            MessageRouter &router, amqp::ConnectLocally connectLocally,
-                           LateFailureSink onFailure)
+                           LateFailureSink onFailure, const EndpointGate &gate)
     : m_router(router), m_connectLocally(std::move(connectLocally)),
       m_configuration(store.configuration(), store.spool()),
-      m_transport(store.spool(), std::bind_front(&CertificateStore::find, &certificates)),
+      m_transport(store.spool(), std::bind_front(&CertificateStore::find, &certificates),
+                  gate.of({EndpointUser::Kind::As4})),
       m_msh({.writers = store.writers(),
              .codec = store.codec(),
              .spool = store.spool(),

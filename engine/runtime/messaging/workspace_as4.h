@@ -22,7 +22,7 @@ public:
     /// handler is started or a channel is deployed.
     WorkspaceAs4(SqlMessageStore &store, const CertificateStore &certificates,
                  MessageRouter &router, amqp::ConnectLocally connectLocally,
-                 LateFailureSink onFailure);
+                 LateFailureSink onFailure, const EndpointGate &gate);
 
     /// Reads the configuration and the unfinished transfers. Fails with Corrupt or Io.
     Result<void> load();

@@ -8,15 +8,17 @@ namespace millrace {
 
 publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &certificates,
                                                       amqp::ConnectLocally connectLocally,
-                                                      LateFailureSink onFailure)
+                                                      LateFailureSink onFailure,
+                                                      const EndpointGate &gate)
 {
-    const auto connect = [&certificates, connectLocally](
+    const auto connect = [&certificates, connectLocally, gate](
                              const publisher::Connection &connection,
                              const std::stop_token &stop) -> Result<std::unique_ptr<amqp::Client>> {
         amqp::ClientOptions options{.url = connection.url,
                                     .connectLocally = connectLocally,
                                     .user = connection.user,
-                                    .password = connection.password.value_or(QString())};
+                                    .password = connection.password.value_or(QString()),
+                                    .gate = gate.of({EndpointUser::Kind::Publisher})};
         if (options.url.isEmpty()) // The Broker page lists producers by this ID.
             options.clientId = u"Publisher"_s;
         if (!connection.trustedCertificate.isEmpty()) {

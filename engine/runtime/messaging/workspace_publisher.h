@@ -15,7 +15,8 @@ class WorkspaceRepository;
 /// Returns options with which a Publisher reaches real brokers. `certificates` must outlive it.
 publisher::PublisherOptions workspacePublisherOptions(const CertificateStore &certificates,
                                                       amqp::ConnectLocally connectLocally,
-                                                      LateFailureSink onFailure);
+                                                      LateFailureSink onFailure,
+                                                      const EndpointGate &gate);
 
 /// Implements ScriptPublisher. If the workspace denies scripts the network, a type with an external
 /// connection fails with Script. Thread-safe.

@@ -102,6 +102,7 @@ Result<void> WorkspaceMailer::deliver(const WorkspaceSettings &settings, Templat
         return Error{ErrorCode::Invalid, u"In the workspace settings, "_s + server.error().message};
 
     server->tokens = &m_tokens;
+    server->gate = m_workspace.gate().of({EndpointUser::Kind::Alerts});
     const Cancellation cancellation{.poll = [&deadline] { return Clock::now() > deadline.load(); }};
     if (cancellation.isRequested())
         return Error{ErrorCode::Stopped, u"The engine shut down before the email was sent"_s};

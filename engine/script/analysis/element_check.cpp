@@ -58,7 +58,7 @@ private:
         if (error.code != ErrorCode::NotFound && error.code != ErrorCode::Io)
             return "invalid-step"_code;
         const bool isLocal =
-            m_access.pathMap().toLocal(element.properties.trimmed("scriptPath")).ok();
+            m_access.pathMap().unconfined().toLocal(element.properties.trimmed("scriptPath")).ok();
         return isLocal ? "unreadable-script-file"_code : "windows-path/script-file"_code;
     }
 
