@@ -122,6 +122,7 @@ ReprocessResult reprocessResultOf(const MessageSummary &message)
     case MessageOutcome::Unconfirmed: return ReprocessResult::MayHaveArrived;
     case MessageOutcome::Waiting: return ReprocessResult::Waiting;
     case MessageOutcome::Filtered: return ReprocessResult::Filtered;
+    case MessageOutcome::Simulated:
     case MessageOutcome::Delivered: break;
     }
     return ReprocessResult::Accepted;

@@ -243,7 +243,10 @@ struct ConnectorMessage
 
     /// Appends `warning`, unless it is there already. Its text is reduced to one line.
     void addWarning(Diagnostic warning);
-    void addDoubt(Doubt added) { doubt = std::max(doubt, added); }
+    void addDoubt(Doubt added)
+    {
+        doubt = doubt == Doubt::SimulatedReceiver ? added : std::max(doubt, added);
+    }
 
     QueuePlace placeInQueue() const { return queuePlace.value_or(messageId * queuePlacesPerId); }
     bool isSource() const { return metaDataId == sourceMetaDataId; }

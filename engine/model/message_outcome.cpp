@@ -10,6 +10,7 @@ QString outcomeName(MessageOutcome outcome)
     switch (outcome) {
     case MessageOutcome::Filtered: return u"filtered"_s;
     case MessageOutcome::Delivered: return u"delivered"_s;
+    case MessageOutcome::Simulated: return u"simulated"_s;
     case MessageOutcome::Resolved: return u"resolved"_s;
     case MessageOutcome::Unconfirmed: return u"unconfirmed"_s;
     case MessageOutcome::Waiting: return u"waiting"_s;
@@ -40,13 +41,15 @@ QString doubtName(Doubt doubt)
     case Doubt::UnstoredTarget: return u"unstored-target"_s;
     case Doubt::FailedRouting: return u"failed-routing"_s;
     case Doubt::IgnoredNack: return u"ignored-nack"_s;
+    case Doubt::SimulatedReceiver: return u"simulated-receiver"_s;
     }
     Q_UNREACHABLE();
 }
 
 Doubt doubtFromName(QStringView name)
 {
-    for (const Doubt doubt : {Doubt::UnstoredTarget, Doubt::FailedRouting, Doubt::IgnoredNack}) {
+    for (const Doubt doubt : {Doubt::UnstoredTarget, Doubt::FailedRouting, Doubt::IgnoredNack,
+                              Doubt::SimulatedReceiver}) {
         if (name == doubtName(doubt))
             return doubt;
     }

@@ -18,6 +18,7 @@ namespace millrace {
 enum class MessageOutcome {
     Filtered, ///< No receiver was to get it.
     Delivered, ///< Every receiver that was to get it has it.
+    Simulated, ///< Like Delivered, but an isolated workspace has simulated a receiver.
     Resolved, ///< It failed, and was then delivered, or closed or deleted by a user.
     Unconfirmed, ///< Nothing is left to do, but a receiver may not have it; see Doubt.
     Waiting, ///< It is queued or still being processed.
@@ -26,7 +27,8 @@ enum class MessageOutcome {
 
 inline constexpr std::array allMessageOutcomes{
     MessageOutcome::Failed,   MessageOutcome::Waiting,   MessageOutcome::Unconfirmed,
-    MessageOutcome::Resolved, MessageOutcome::Delivered, MessageOutcome::Filtered};
+    MessageOutcome::Resolved, MessageOutcome::Simulated, MessageOutcome::Delivered,
+    MessageOutcome::Filtered};
 
 /// Returns the name that searches and the command line use, such as "failed".
 QString outcomeName(MessageOutcome outcome);
@@ -36,7 +38,7 @@ std::optional<MessageOutcome> outcomeFromName(QStringView name);
 /// Returns the number that the database stores for `outcome`.
 constexpr int storedOutcome(MessageOutcome outcome)
 {
-    constexpr std::array numbers{0, 1, 2, 5, 3, 4};
+    constexpr std::array numbers{0, 1, 6, 2, 5, 3, 4};
     static_assert(numbers.size() == allMessageOutcomes.size());
     return numbers[size_t(outcome)];
 }
@@ -49,6 +51,7 @@ enum class Doubt {
     UnstoredTarget, ///< It went to a channel that stores nothing, or that no longer has it.
     FailedRouting, ///< A script went on after a `router` call had failed.
     IgnoredNack, ///< The receiver answered with a NACK, and the response was not validated.
+    SimulatedReceiver, ///< It makes the message Simulated instead. Any other doubt replaces it.
 };
 
 /// Returns the name that exports and the command line use, such as "ignored-nack".
@@ -140,6 +143,8 @@ MessageOutcome connectorOutcome(const Connector &connector,
     case MessageStatus::Filtered:
     case MessageStatus::Transformed: break;
     }
+    if (connector.doubt == Doubt::SimulatedReceiver)
+        return connector.status == MessageStatus::Sent ? Simulated : Filtered;
     if (connector.doubt != Doubt::None)
         return Unconfirmed;
     // A channel is not a final receiver.

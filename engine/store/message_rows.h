@@ -54,7 +54,7 @@ SendResult sendResultOf(const QVariant &stored, const auto &connector)
 /// Converts the doubt column.
 inline Doubt storedDoubt(const QVariant &stored)
 {
-    return std::clamp(Doubt(stored.toInt()), Doubt::None, Doubt::IgnoredNack);
+    return std::clamp(Doubt(stored.toInt()), Doubt::None, Doubt::SimulatedReceiver);
 }
 
 /// Converts a stored status letter. An unknown letter gives ERROR.

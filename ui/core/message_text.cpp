@@ -118,6 +118,7 @@ QString outcomeLabel(MessageOutcome outcome)
     switch (outcome) {
     case MessageOutcome::Filtered: return MessageTextTr::tr("Filtered");
     case MessageOutcome::Delivered: return MessageTextTr::tr("Delivered");
+    case MessageOutcome::Simulated: return MessageTextTr::tr("Simulated");
     case MessageOutcome::Resolved: return MessageTextTr::tr("Resolved");
     case MessageOutcome::Unconfirmed: return MessageTextTr::tr("Unconfirmed");
     case MessageOutcome::Waiting: return MessageTextTr::tr("Waiting");
@@ -132,6 +133,7 @@ Token outcomeToken(MessageOutcome outcome)
     case MessageOutcome::Filtered:
     case MessageOutcome::Unconfirmed:
     case MessageOutcome::Resolved: return Token::Text2;
+    case MessageOutcome::Simulated:
     case MessageOutcome::Delivered: return Token::Good;
     case MessageOutcome::Waiting: return Token::Warning;
     case MessageOutcome::Failed: return Token::Error;
@@ -142,6 +144,7 @@ Token outcomeToken(MessageOutcome outcome)
 QString doubtText(Doubt doubt)
 {
     switch (doubt) {
+    case Doubt::SimulatedReceiver:
     case Doubt::None: return {};
     case Doubt::UnstoredTarget:
         return MessageTextTr::tr(
@@ -189,6 +192,7 @@ const Continuation *decidingContinuation(MessageOutcome outcome,
     // resolutionText() names a repair, so that needs no more words once it has ended.
     const auto found = std::ranges::find_if(continuations, [outcome](const Continuation &next) {
         return next.outcome == outcome && outcome != MessageOutcome::Delivered
+            && outcome != MessageOutcome::Simulated
             && (next.kind != Continuation::Kind::Repair || outcome != MessageOutcome::Resolved);
     });
     return found == continuations.end() ? nullptr : &*found;

@@ -30,6 +30,7 @@ std::optional<MessageStatus> chipOf(MessageOutcome outcome)
 {
     switch (outcome) {
     case MessageOutcome::Filtered: return MessageStatus::Filtered;
+    case MessageOutcome::Simulated:
     case MessageOutcome::Delivered: return MessageStatus::Sent;
     case MessageOutcome::Waiting: return MessageStatus::Queued;
     case MessageOutcome::Failed: return MessageStatus::Error;

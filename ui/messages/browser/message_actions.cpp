@@ -420,6 +420,7 @@ void MessageActions::showCopy(const ChannelId &channel, MessageId id)
                     {{tr("Show the results"), [this, filter] { Q_EMIT filterRequested(filter); }}});
             };
             switch (copy ? copy->outcome() : MessageOutcome::Unconfirmed) {
+            case MessageOutcome::Simulated:
             case MessageOutcome::Delivered:
                 return show(MessageBar::Kind::Good, tr("It was delivered."));
             case MessageOutcome::Failed:
