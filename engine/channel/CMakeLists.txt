@@ -28,6 +28,7 @@ millrace_add_module(millrace_channel
         channel_inputs.cpp
         channel_tasks.cpp
         connector_actions.cpp
+        connector_endpoints.cpp
         content_removal.cpp
         counted_attempt.cpp
         deferred_connector.cpp
@@ -41,6 +42,7 @@ millrace_add_module(millrace_channel
         java/java_plan.cpp
         java/literal_needs.cpp
         java/resource_files.cpp
+        isolated_connectors.cpp
         late_warnings.cpp
         message_processor.cpp
         message_warnings.cpp
@@ -69,6 +71,7 @@ millrace_add_module(millrace_channel
         script_splitter.cpp
         send_checks.cpp
         setting_variables.cpp
+        simulated_peer.cpp
         source_switch.cpp
         split_segments.cpp
         spi/connector_context.cpp

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/deferred_connector.h"
+#include "engine/channel/isolated_connectors.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/script_contexts.h"
@@ -119,6 +120,11 @@ public:
 private:
     const PathMap &paths() const { return m_services.scriptLimits.access.pathMap(); }
     bool isPreview() const { return m_services.execution == Execution::Preview; }
+    ConnectorType runnable(const ConnectorType &type) const
+    {
+        const bool isIsolated = m_services.connectors.limits().gate.isIsolated() && !isPreview();
+        return isIsolated ? isolatedConnectorType(type, m_services.dataTypes) : type;
+    }
 
     ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
                      CodeContext context)
@@ -267,7 +273,7 @@ private:
             return;
 
         ChannelConnectorContext &context = addContext(config);
-        auto connector = createOrDeferSource(*type, context);
+        auto connector = createOrDeferSource(runnable(*type), context);
         if (connector)
             m_compiled.source = std::move(*connector);
         compileProperties(context, *type,
@@ -385,7 +391,7 @@ private:
         ChannelConnectorContext &context = addContext(config);
         // A simulated connector does not read its settings, so their variables need no values.
         auto connector = isPreview() ? type->createDestination(context)
-                                     : createOrDeferDestination(*type, context);
+                                     : createOrDeferDestination(runnable(*type), context);
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);

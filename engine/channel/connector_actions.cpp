@@ -65,6 +65,8 @@ Result<ActionOutcome> runConnectorAction(const ChannelConfig &channel, const Act
         if (!resolved && isNeededToConnect(spec))
             hints += u"\n"_s + resolved.error().message;
     }
+    if (type->isolateSettings && configured.limits().gate.isIsolated())
+        type->isolateSettings(properties);
     const auto context = configured.withProperties(std::move(properties));
     Result<ActionOutcome> outcome = type->actionHandlers.at(call.action)(
         {*context, context->config().properties, call.answers, std::move(stop)});

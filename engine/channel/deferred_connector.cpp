@@ -179,6 +179,12 @@ public:
         return (*instance)->connector->respondToRecovered(response, message, halted);
     }
 
+    Result<void> pollOnRequest(const std::stop_token &stop) override
+    {
+        const auto instance = current();
+        return instance ? instance->connector->pollOnRequest(stop)
+                        : SourceConnector::pollOnRequest(stop);
+    }
     void interrupt() override
     {
         if (const auto instance = current())

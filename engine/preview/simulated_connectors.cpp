@@ -2,7 +2,7 @@
 #include "engine/preview/simulated_connectors.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/property_values.h"
+#include "engine/channel/simulated_peer.h"
 
 namespace millrace {
 
@@ -15,16 +15,10 @@ public:
     SimulatedDestination(ConnectorContext &context, const ConnectorType &type,
                          const DataTypeRegistry &dataTypes, const SimulatedReplies &replies,
                          std::unique_ptr<DestinationConnector> real)
-        : DestinationConnector(context), m_payloadKey(type.payloadKey),
+        : DestinationConnector(context), m_peer(context.config(), type, dataTypes),
           m_complete(type.completeSimulatedResponse), m_replies(replies), m_real(std::move(real)),
           m_validates(DestinationSettings::from(properties()).validateResponse)
-    {
-        // The peer has its own settings, so it acknowledges with the default ones.
-        if (type.awaitsReply || m_validates) {
-            if (auto made = dataTypes.create(context.config().transformer.outbound.name, {}))
-                m_peerType = std::move(*made);
-        }
-    }
+    {}
 
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
@@ -37,30 +31,7 @@ public:
             return m_real->send(message, stop);
         if (m_replies.recorded.contains(id))
             return replay(message, m_replies.recorded.at(id));
-
-        Response response;
-        switch (reply.kind) {
-        case SimulatedReply::Kind::Ack:
-            response.message = acknowledgment(message, MessageStatus::Transformed);
-            break;
-        case SimulatedReply::Kind::Nack:
-            response.message = acknowledgment(message, MessageStatus::Error);
-            if (response.message.isEmpty())
-                response = failure(u"The simulated peer rejected the message"_s);
-            break;
-        case SimulatedReply::Kind::Timeout:
-            return failure(u"Timeout waiting for the simulated peer"_s);
-        case SimulatedReply::Kind::Text: response.message = reply.text; break;
-        }
-
-        if (response.status == MessageStatus::Sent) {
-            response.statusMessage = u"Simulated in a preview"_s;
-            response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
-        }
-
-        if (m_complete)
-            m_complete(message, response);
-        return response;
+        return m_peer.answer(message, reply, u"Simulated in a preview"_s);
     }
 
 private:
@@ -82,29 +53,11 @@ private:
         return response;
     }
 
-    // Without a queue, the channel turns this into ERROR.
-    static Response failure(const QString &text) { return {MessageStatus::Queued, {}, text, text}; }
-
-    // Returns empty content if the peer has no way to acknowledge this message.
-    QByteArray acknowledgment(const OutgoingMessage &message, MessageStatus status) const
-    {
-        if (!m_peerType)
-            return {};
-        // The payload may be something else than a message, such as SQL or an envelope.
-        QByteArray content = m_payloadKey.isEmpty() || m_real ? QByteArray()
-                                                              : message.value(m_payloadKey);
-        if (message.message->encoded && !m_peerType->metaData(content).type)
-            content = message.message->encoded->data;
-        const auto made = m_peerType->acknowledge(content, status, std::identity());
-        return made && made->has_value() ? (*made)->message : QByteArray();
-    }
-
-    const QByteArray m_payloadKey;
+    const SimulatedPeer m_peer;
     const std::function<void(const OutgoingMessage &, Response &)> m_complete;
     const SimulatedReplies &m_replies;
     const std::unique_ptr<DestinationConnector> m_real;
     const bool m_validates;
-    std::unique_ptr<DataType> m_peerType; // Null if the connector expects no acknowledgment.
 };
 
 ConnectorType sourceType(const ConnectorConfig &source)
@@ -155,13 +108,6 @@ ConnectorType destinationType(const ConnectorType &real, const DataTypeRegistry 
 }
 
 } // namespace
-
-bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties)
-{
-    const auto payload = std::ranges::find(type.properties, type.payloadKey, &PropertySpec::key);
-    return payload != type.properties.end()
-        && effectiveSpecs({*payload}, properties).front().kind == PropertyKind::Script;
-}
 
 ConnectorRegistry simulatedConnectors(const ChannelConfig &channel, const ConnectorRegistry &real,
                                       const DataTypeRegistry &dataTypes,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/simulated_peer.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/preview.h"
@@ -23,10 +24,6 @@ struct SimulatedReplies
     /// If set, it gets the rendered settings of each message that a destination sends.
     std::function<void(const PropertyTree &)> onSend = {};
 };
-
-/// Returns whether a destination with these properties sends by running a script. It then really
-/// runs in a preview, where the calls of that script are simulated. Thread-safe.
-bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
 /// Returns stand-ins for the connector types of `channel`, including those that `real` lacks. The
 /// source receives nothing. A destination renders its settings as the real one does, sends nothing,

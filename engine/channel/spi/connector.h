@@ -58,6 +58,11 @@ public:
     virtual int connectionCount() const { return -1; }
     /// Returns whether its last attempt to get input or accept a connection failed. Thread-safe.
     virtual bool isFailing() const { return false; }
+    /// Polls once on the calling thread, in place of the source's schedule. Fails as the poll does.
+    virtual Result<void> pollOnRequest(const std::stop_token &)
+    {
+        return Error{ErrorCode::Invalid, QStringLiteral("The source does not poll on request")};
+    }
     /// Returns false if all messages come from other channels or the user. Thread-safe.
     virtual bool hasOwnInput() const { return true; }
 };

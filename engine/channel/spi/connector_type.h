@@ -74,6 +74,9 @@ struct ConnectorType : ConnectorTypeInfo
     /// Makes the response of a simulated peer that answered look like the connector's own, and sets
     /// the connector's variables. May be null.
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};
+    /// Changes the settings, as written or as rendered, into those that an isolated workspace uses,
+    /// such as a local folder for one on a server. May be null.
+    std::function<void(PropertyTree &)> isolateSettings = {};
     /// The implementations of `actions`, by ID.
     std::map<QByteArray, ActionHandler> actionHandlers = {};
     /// Returns a warning for each certificate that the connector could not load if it started now.

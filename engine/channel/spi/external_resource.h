@@ -26,6 +26,7 @@ struct ExternalResource
     QString host = {};
     quint16 port = 0;
     QString target = {};
+    bool isAuxiliary = false; ///< Set for a host that gets no messages, such as one for tokens.
 };
 
 } // namespace millrace

@@ -72,6 +72,14 @@ void PollingSource::stop()
     report(ConnectionState::Disconnected, endpoint());
 }
 
+Result<void> PollingSource::pollOnRequest(const std::stop_token &stop)
+{
+    const Result<void> polled = poll(stop);
+    pollingEnded();
+    report(ConnectionState::Idle, endpoint());
+    return polled;
+}
+
 void PollingSource::run(const std::stop_token &stop)
 {
     Timestamp last = m_clock->now();

@@ -29,6 +29,8 @@ public:
     /// messages.
     void stop() final;
     void halt() final { stop(); }
+    /// The source must not be started, and calls must not overlap.
+    Result<void> pollOnRequest(const std::stop_token &stop) final;
 
 protected:
     /// Performs one poll. An error is logged and reported once until it changes, and polling

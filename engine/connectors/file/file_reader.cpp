@@ -19,6 +19,7 @@
 #include "engine/store/spool/spool.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QRegularExpression>
 #include <QScopeGuard>
 #include <QUuid>
@@ -251,6 +252,7 @@ ConnectorType FileReader::descriptor()
     };
 
     type.externalResources = externalResources;
+    type.isolateSettings = useLocalFolders;
     type.sourceMapKeys = QStringList{
         u"originalFilename"_s, u"fileDirectory"_s,  u"fileSize"_s,
         u"fileLastModified"_s, u"pollId"_s,         u"pollSequenceId"_s,
@@ -528,7 +530,11 @@ Result<QByteArray> FileReader::openFolder()
         return directory;
     if (isLocal) {
         m_files = std::make_unique<LocalFileSystem>();
-        return context().limits().pathMap().toLocal(withoutSlash(directory->trimmed()));
+        const PathMap paths = context().limits().pathMap();
+        const Result<QByteArray> local = paths.toLocal(withoutSlash(directory->trimmed()));
+        if (local && paths.isConfined())
+            QDir().mkpath(QFile::decodeName(*local));
+        return local;
     }
     ASSIGN_OR_RETURN(const RemoteLocation location, renderLocation(context(), *directory));
     m_remote = location;

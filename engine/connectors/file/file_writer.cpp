@@ -270,6 +270,7 @@ ConnectorType FileWriter::descriptor()
     type.expectsPayload = true;
     type.streamedKey = [](const PropertyTree &) { return QByteArray("template"); };
     type.externalResources = externalResources;
+    type.isolateSettings = useLocalFolders;
     type.createDestination = create;
     addRemoteSchemes(type);
     return type;

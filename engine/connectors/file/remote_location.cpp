@@ -224,6 +224,24 @@ bool isRemote(const PropertyTree &properties)
     return schemeOf(properties) != "FILE";
 }
 
+void useLocalFolders(PropertyTree &properties)
+{
+    if (!isRemote(properties))
+        return;
+
+    const QByteArray scheme = schemeOf(properties);
+    const QByteArray address = properties.value("host").trimmed().replace('\\', '/');
+    const QByteArray server = scheme == "S3" ? QByteArray() : address.split('/').first();
+    for (const char *key : {"moveToDirectory", "errorMoveToDirectory"}) {
+        const QByteArray folder = properties.value(key).trimmed();
+        const bool isRelative = (scheme == "FTP" || scheme == "SFTP") && !folder.startsWith('/');
+        if (!folder.isEmpty())
+            properties.set(key, "//" + joinPath(isRelative ? address : server, folder));
+    }
+    properties.set("host", "//" + address);
+    properties.set("scheme", "FILE");
+}
+
 QString urlPrefix(const PropertyTree &properties)
 {
     if (schemeOf(properties) == "WEBDAV")

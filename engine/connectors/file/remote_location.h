@@ -11,6 +11,8 @@ namespace millrace {
 
 /// Returns whether the method is any other than FILE.
 bool isRemote(const PropertyTree &properties);
+/// Turns the folders on a server into paths such as "//server/in", which a PathMap translates.
+void useLocalFolders(PropertyTree &properties);
 /// Returns the start of the directory's URL, such as "sftp://", or nothing for a local one.
 QString urlPrefix(const PropertyTree &properties);
 /// Fails with Invalid for settings that cannot work, whatever their variables turn out to be.

@@ -176,7 +176,8 @@ void addOAuthSettings(ConnectorType &type)
     type.externalResources = [others = type.externalResources](const PropertyTree &properties) {
         std::vector<ExternalResource> resources = others(properties);
         if (properties.flag(oAuthSwitchKey, false) && !properties.flag("useProxyServer", false))
-            resources.push_back(urlResource(properties, oAuthKey("tokenUrl")));
+            resources.emplace_back(urlResource(properties, oAuthKey("tokenUrl"))).isAuxiliary =
+                true;
         return resources;
     };
 }

@@ -390,6 +390,7 @@ ConnectorType HttpSender::descriptor()
 
     type.payloadKey = "content";
     type.externalResources = externalResources;
+    type.isolateSettings = [](PropertyTree &settings) { settings.set("useProxyServer", "false"); };
     type.createDestination = create;
     type.getsReplyContent = [](const PropertyTree &) { return true; };
     type.completeSimulatedResponse = [](const OutgoingMessage &message, Response &response) {

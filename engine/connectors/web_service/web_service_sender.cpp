@@ -198,6 +198,7 @@ std::vector<ExternalResource> serviceResources(const PropertyTree &settings)
         resources.push_back(urlResource(settings, "wsdlUrl"));
     if (resources.empty() || !settings.trimmed("locationURI").isEmpty())
         resources.push_back(urlResource(settings, "locationURI"));
+    resources.front().isAuxiliary = resources.size() > 1;
     return resources;
 }
 

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/simulated_peer.h"
+
+#include "engine/base/literals.h"
+#include "engine/settings/property_values.h"
+
+namespace millrace {
+
+bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties)
+{
+    const auto payload = std::ranges::find(type.properties, type.payloadKey, &PropertySpec::key);
+    return payload != type.properties.end()
+        && effectiveSpecs({*payload}, properties).front().kind == PropertyKind::Script;
+}
+
+SimulatedPeer::SimulatedPeer(const ConnectorConfig &destination, const ConnectorType &type,
+                             const DataTypeRegistry &dataTypes)
+    : m_payloadKey(sendsByScript(type, destination.properties) ? QByteArray() : type.payloadKey),
+      m_complete(type.completeSimulatedResponse),
+      m_validates(DestinationSettings::from(destination.properties).validateResponse)
+{
+    // The peer has its own settings, so it acknowledges with the default ones.
+    if (type.awaitsReply || m_validates) {
+        if (auto made = dataTypes.create(destination.transformer.outbound.name, {}))
+            m_peerType = std::move(*made);
+    }
+}
+
+Response SimulatedPeer::answer(const OutgoingMessage &message, const SimulatedReply &reply,
+                               const QString &successText) const
+{
+    // Without a queue, the channel turns this into ERROR.
+    const auto failure = [](const QString &text) {
+        return Response{MessageStatus::Queued, {}, text, text};
+    };
+
+    Response response;
+    switch (reply.kind) {
+    case SimulatedReply::Kind::Ack:
+        response.message = acknowledgment(message, MessageStatus::Transformed);
+        break;
+    case SimulatedReply::Kind::Nack:
+        response.message = acknowledgment(message, MessageStatus::Error);
+        if (response.message.isEmpty()) {
+            response = failure(u"The simulated peer rejected the message"_s);
+            response.failure = SendResult::Refused;
+        }
+        break;
+    case SimulatedReply::Kind::Timeout: return failure(u"Timeout waiting for the simulated peer"_s);
+    case SimulatedReply::Kind::Text: response.message = reply.text; break;
+    }
+
+    if (response.status == MessageStatus::Sent) {
+        response.statusMessage = successText;
+        response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
+    }
+
+    if (m_complete)
+        m_complete(message, response);
+    return response;
+}
+
+// Returns empty content if the peer has no way to acknowledge this message.
+QByteArray SimulatedPeer::acknowledgment(const OutgoingMessage &message, MessageStatus status) const
+{
+    if (!m_peerType)
+        return {};
+    // The payload may be something else than a message, such as SQL or an envelope.
+    QByteArray content = m_payloadKey.isEmpty() ? QByteArray() : message.value(m_payloadKey);
+    if (message.message->encoded && !m_peerType->metaData(content).type)
+        content = message.message->encoded->data;
+    const auto made = m_peerType->acknowledge(content, status, std::identity());
+    return made && made->has_value() ? (*made)->message : QByteArray();
+}
+
+} // namespace millrace

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/spi/connector_type.h"
+#include "engine/datatype/data_type.h"
+#include "engine/model/preview.h"
+
+namespace millrace {
+
+/// Returns whether a destination with these properties sends by running a script. It then really
+/// runs in a preview, where the calls of that script are simulated. Thread-safe.
+bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties);
+
+/// Makes up what the receiver of a destination would answer. Cannot fail. Thread-safe.
+class SimulatedPeer
+{
+public:
+    SimulatedPeer(const ConnectorConfig &destination, const ConnectorType &type,
+                  const DataTypeRegistry &dataTypes);
+
+    /// Returns the connector's response to `reply`, and sets its variables. `successText` is the
+    /// status message of a success, unless the connector has its own.
+    Response answer(const OutgoingMessage &message, const SimulatedReply &reply,
+                    const QString &successText) const;
+
+private:
+    QByteArray acknowledgment(const OutgoingMessage &message, MessageStatus status) const;
+
+    const QByteArray m_payloadKey; ///< Empty if the payload is a script.
+    const std::function<void(const OutgoingMessage &, Response &)> m_complete;
+    const bool m_validates;
+    std::unique_ptr<DataType> m_peerType; ///< Null if the connector expects no acknowledgment.
+};
+
+} // namespace millrace
