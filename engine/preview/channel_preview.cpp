@@ -65,6 +65,16 @@ void blockSideEffects(ScriptAccess &access, const JavaChoice &java, SideEffects 
     }
 }
 
+// In an isolated workspace, a recording reaches the site, but only while its writes are skipped.
+void openSiteForRecording(ScriptAccess &access, const PreviewSetup &setup)
+{
+    const SideEffects reading = setup.recorded & ~setup.allowed;
+    if (reading.testFlag(SideEffect::Network))
+        access.setGate(access.gate().forRecording());
+    if (reading.testFlag(SideEffect::Files))
+        access.setPathMap(access.pathMap().unconfined());
+}
+
 // Lowers the timeout of `limits`, and returns the error for it if it is the preview's.
 QString limitTime(ScriptLimits &limits, std::chrono::milliseconds timeout, SideEffects real)
 {
@@ -218,6 +228,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
     }
     m_replies.onSend = [this](const PropertyTree &sent) { m_trace->calls().addSentSettings(sent); };
     services.scriptPool = {.trace = m_trace};
+    openSiteForRecording(services.scriptLimits.access, setup);
     m_globalLimits = services.scriptLimits;
     blockSideEffects(services.scriptLimits.access, java, setup.allowed | setup.recorded);
     blockSideEffects(m_globalLimits.access, globalJava, setup.allowed | setup.recorded);

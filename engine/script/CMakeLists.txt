@@ -59,6 +59,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         host/replace_natives.cpp
         host/result_rows.cpp
         host/rtf_text.cpp
+        host/script_endpoints.cpp
         host/service_natives.cpp
         host/unshared_data.cpp
         host/unsupported_calls.cpp

@@ -155,6 +155,16 @@ std::vector<DiagnosticType> errorRows()
          .choice = LevelChoice::None,
          .meaning = "The preview could not start the channel or read its recorded calls.",
          .texts = {{"", "%1"}, {"calls", "The recorded calls: %1"}}},
+        {.code = "needs-consent",
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::None,
+         .meaning =
+             "The workspace is isolated, but direct Java calls on the JVM can reach the site.",
+         .remedy = "Read the code, and give your consent when you deploy it, or with the command "
+                   "`consent`.",
+         .texts = {{"",
+                    "This code uses the JVM, where its direct Java calls cannot be isolated. It "
+                    "needs your consent."}}},
         {.code = "preview-not-allowed",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,

@@ -141,6 +141,12 @@ std::vector<DiagnosticType> runningScriptRows()
          .meaning = "`mkdir()`, `delete()` or `renameTo()` of `File` has failed, which it says "
                     "only by its result.",
          .texts = {{"", "File.%1() failed: %2"}, {"jvm", "File.%1() failed."}}},
+        {.code = "simulated-endpoint",
+         .category = DiagnosticCategory::Message,
+         .meaning = "In an isolated workspace, a script has needed the answer of a simulated host "
+                    "or database.",
+         .remedy = "Redirect the endpoint, or record the call.",
+         .texts = {{"", "%1 is simulated, and has no recorded answer to a script's call."}}},
         {.code = "unknown-destination-name",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

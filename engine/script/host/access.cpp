@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/realm/effects.h"
 #include "engine/script/realm/host.h"
@@ -68,6 +69,7 @@ bool checkAccess(JSContext *context, AccessKind kind, const QString &what)
 
 std::optional<QByteArray> localPath(JSContext *context, const QByteArray &path)
 {
+    noteScriptFile(context, path);
     const Result<QByteArray> local = Host::of(context).environment().access.pathMap().toLocal(path);
     if (local)
         return *local;

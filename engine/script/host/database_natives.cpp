@@ -8,6 +8,7 @@
 #include "engine/model/sql_date_value.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/java_errors.h"
@@ -51,6 +52,15 @@ public:
     }
     QString databaseName() const { return m_address.url.section(u':', 1, 1); }
     SideEffect sideEffect() const { return sideEffectOf(m_address.url); }
+    // Returns the rule of the database while an isolated workspace simulates it.
+    std::optional<EndpointRule> simulation() const
+    {
+        const EndpointGate &gate = m_address.access.gate();
+        if (!gate.isIsolated())
+            return std::nullopt;
+        const EndpointRoute route = gate.route(Endpoint::ofDatabase(m_address.url, gate.role()));
+        return route.isSimulated() ? std::optional(route.rule) : std::nullopt;
+    }
 
     // A preview that skips writes leaves this to use(), since it may never need the database.
     Result<void> open()
@@ -287,11 +297,40 @@ JSValue rowsToScript(JSContext *context, const CallAnswer &answer)
 // What a statement is run for.
 enum class Wanted { Rows, Count, Keys };
 
+OutsideCall callOfStatement(const Statement &s, Wanted wanted)
+{
+    using Kind = OutsideCall::Kind;
+    return {wanted == Wanted::Rows ? Kind::Query : Kind::Update, s.text,
+            parametersText(s.parameters)};
+}
+
+CallAnswer answerToSkippedUpdate()
+{
+    return {.columns = {u"id"_s}, .rows = {{Value(1)}}, .count = 1};
+}
+
+// Returns nothing if an exception is pending.
+std::optional<CallAnswer> simulateStatement(JSContext *context, const Statement &s, Wanted wanted,
+                                            const EndpointRule &rule)
+{
+    if (s.database->isClosed())
+        return CallAnswer{u"The connection is closed"_s};
+    if (const QString failure = simulatedFailure(rule); !failure.isEmpty())
+        return CallAnswer{failure};
+    const OutsideCall call = callOfStatement(s, wanted);
+    if (wanted == Wanted::Rows)
+        return requireRecordedAnswer(context, rule.endpoint, call);
+    return recordedAnswer(context, rule.endpoint, call).value_or(answerToSkippedUpdate());
+}
+
 // Returns nothing if an exception is pending.
 std::optional<CallAnswer> execute(JSContext *context, const Statement &s, Wanted wanted)
 {
     if (!s.database->checkUse(context))
         return std::nullopt;
+    if (const std::optional<EndpointRule> rule = s.database->simulation())
+        return simulateStatement(context, s, wanted, *rule);
+
     Result<CallAnswer> answer = s.database->use(
         [&](ScriptDatabase &database) -> Result<CallAnswer> {
             if (wanted == Wanted::Count) {
@@ -314,8 +353,7 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
 {
     using Kind = OutsideCall::Kind;
     const SideEffect effect = s.database->sideEffect();
-    const OutsideCall call{wanted == Wanted::Rows ? Kind::Query : Kind::Update, s.text,
-                           parametersText(s.parameters)};
+    const OutsideCall call = callOfStatement(s, wanted);
     if (s.database->isClosed())
         return CallAnswer{u"The connection is closed"_s};
     if (call.kind == Kind::Query || !skipsWrites(context, effect))
@@ -336,7 +374,7 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
 
     if (wanted == Wanted::Keys)
         reportAssumedAnswer(context, effect, call);
-    return CallAnswer{.columns = {u"id"_s}, .rows = {{Value(1)}}, .count = 1};
+    return answerToSkippedUpdate();
 }
 
 template<Wanted wanted>
@@ -361,7 +399,7 @@ JSValue isValid(JSContext *context, JSValueConst self, int, JSValueConst *argv)
     Connection *database = databaseOf(context, self);
     if (!database)
         return JS_EXCEPTION;
-    if (skipsWrites(context, database->sideEffect()))
+    if (skipsWrites(context, database->sideEffect()) || database->simulation())
         return JS_NewBool(context, !database->isClosed());
     const auto count = database->use([](ScriptDatabase &d) { return d.update(u"SELECT 1"_s, {}); },
                                      timeoutOf(context, argv[0]));
@@ -374,14 +412,14 @@ JSValue done(JSContext *context, const Result<void> &result)
     return result ? JS_UNDEFINED : sqlException(context, result.error());
 }
 
-// Returns whether a preview skips the writes of `database`, so that the caller must do nothing.
+// Returns whether the writes of `database` are skipped, so that the caller must do nothing.
 //
 // A query that it records may still change data, which the script may mean to roll back. So the
 // connection follows the script into a transaction, which is rolled back however it is ended.
 bool skipsTransaction(JSContext *context, Connection &database,
                       std::optional<ScriptDatabase::Commit> mode = {})
 {
-    if (!skipsWrites(context, database.sideEffect()))
+    if (!skipsWrites(context, database.sideEffect()) && !database.simulation())
         return false;
     if (!database.isOpen()) { // Only a query that is recorded opens it.
         if (mode)
@@ -426,7 +464,7 @@ JSValue rollback(JSContext *context, JSValueConst self, int, JSValueConst *)
         return JS_EXCEPTION;
     if (!skipsTransaction(context, *database))
         return done(context, database->use([](ScriptDatabase &d) { return d.rollback(); }));
-    listSkippedWrite(context, {OutsideCall::Kind::Rollback, {}});
+    skipWrite(context, database->sideEffect(), {OutsideCall::Kind::Rollback, {}});
     return JS_UNDEFINED;
 }
 
@@ -436,14 +474,19 @@ JSValue closeDatabase(JSContext *context, JSValueConst self, int, JSValueConst *
     return database ? done(context, database->close()) : JS_EXCEPTION;
 }
 
-// interceptsDatabase(url): whether a preview must see the statements, which it cannot on a
-// connection of the JVM.
+// interceptsDatabase(url): whether a preview or an isolated workspace must see the statements,
+// which they cannot on a connection of the JVM.
 JSValue interceptsDatabase(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
     QString url;
-    return js::toQString(context, argv[0], url)
-        ? JS_NewBool(context, interceptsCalls(context, sideEffectOf(url)))
-        : JS_EXCEPTION;
+    if (!js::toQString(context, argv[0], url))
+        return JS_EXCEPTION;
+    if (interceptsCalls(context, sideEffectOf(url)))
+        return JS_TRUE;
+
+    const EndpointGate gate = gateOfScript(context);
+    gate.note(Endpoint::ofDatabase(url, gate.role()));
+    return JS_NewBool(context, gate.isIsolated());
 }
 
 // sqlDate(literal): [simple name of the class, text, milliseconds, nanoseconds]; see SqlDateValue.
@@ -546,12 +589,13 @@ JSValue connectDatabase(JSContext *context, JSValueConst, int argc, JSValueConst
     address.properties = std::move(*properties);
     address.maxResultBytes = Host::of(context).environment().memoryLimit;
     address.access = Host::of(context).environment().access;
+    address.access.setGate(gateOfScript(context));
     address.jvm = Host::of(context).environment().jvm;
     auto connection = std::make_unique<Connection>(*databases, address);
     if (ScriptTrace *trace = traceOf(Host::of(context)))
         trace->calls().addLogin(address.url,
                                 jdbcSecrets(address.url, address.properties) << address.password);
-    if (!skipsWrites(context, connection->sideEffect())) {
+    if (!skipsWrites(context, connection->sideEffect()) && !connection->simulation()) {
         if (!checkAccess(context, connection->accessKind(), address.url))
             return JS_EXCEPTION;
         if (const Result<void> opened = withRealmUnlocked([&] { return connection->open(); });

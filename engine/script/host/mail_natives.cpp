@@ -4,6 +4,7 @@
 #include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/java_errors.h"
@@ -75,6 +76,15 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     if (!server)
         return throwMailFailure(context, server.error().message);
 
+    server->gate = gateOfScript(context);
+    const HostAndPort address{server->address.host, server->address.port};
+    if (const EndpointRoute route = server->gate.route(
+            Endpoint::ofHost(address, server->gate.role()));
+        route.isSimulated()) {
+        const QString failure = simulatedFailure(route.rule);
+        return failure.isEmpty() ? JS_UNDEFINED : throwMailFailure(context, failure);
+    }
+
     if (const ScriptContext *run = client ? runContext(context) : nullptr;
         run && run->services.mail)
         server->tokens = &run->services.mail->tokens();
@@ -107,6 +117,10 @@ JSValue smtpSettingFunction(JSContext *context, JSValueConst, int, JSValueConst 
         return JS_EXCEPTION;
     const Result<QString> setting = run->services.mail ? run->services.mail->smtpSetting(name)
                                                        : QString();
+    // The site's mail server is in its settings, which an isolated workspace may lack.
+    const bool lacksHost = name == u"smtpHost" && setting && setting->isEmpty();
+    if (lacksHost && Host::of(context).environment().access.gate().isIsolated())
+        return JS_NewString(context, "mail.invalid");
     return setting ? js::newString(context, *setting)
                    : throwJava(context, "java.lang.Exception", setting.error().message);
 }

@@ -4,12 +4,15 @@
 #include "engine/model/preview.h"
 #include "engine/net/http_client.h"
 #include "engine/script/host/native_arguments.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/run_control.h"
 
 #include <algorithm>
+
+#include <QUrl>
 
 namespace millrace {
 
@@ -76,11 +79,51 @@ std::optional<HttpRequest> requestFrom(JSContext *context, JSValueConst object)
     return failed ? std::nullopt : std::optional(request);
 }
 
+OutsideCall outsideCallOf(const HttpRequest &request)
+{
+    OutsideCall call{OutsideCall::Kind::Http, QString::fromUtf8(request.method + ' ' + request.url),
+                     request.body};
+    for (const auto &[name, value] : request.headers)
+        call.headers += QString::fromUtf8(name + ": " + value.trimmed());
+    return call;
+}
+
+Endpoint endpointOfRequest(const HttpRequest &request)
+{
+    const QUrl url = QUrl::fromEncoded(request.url);
+    const int port = url.port(url.scheme() == u"https" ? 443 : 80);
+    return Endpoint::ofHost({url.host(), quint16(port)}, request.gate.role());
+}
+
+// Returns nothing if an exception is pending.
+std::optional<CallAnswer> simulateRequest(JSContext *context, const HttpRequest &request,
+                                          const EndpointRule &rule)
+{
+    switch (rule.behavior) {
+    case EndpointRule::Behavior::Accepts: break;
+    case EndpointRule::Behavior::Refuses:
+        return CallAnswer{.status = u"500 Internal Server Error"_s};
+    case EndpointRule::Behavior::IsDown:
+        return CallAnswer{simulatedFailure(rule), u"java.net.ConnectException"_s};
+    case EndpointRule::Behavior::GivesReply:
+        return CallAnswer{.status = u"200 OK"_s, .body = rule.reply};
+    }
+    return requireRecordedAnswer(context, rule.endpoint, outsideCallOf(request));
+}
+
 // Returns nothing if an exception is pending. `statusLine` gets the whole line.
 std::optional<CallAnswer> sendRequest(JSContext *context, HttpRequest request, QString &statusLine)
 {
     if (!checkAccess(context, AccessKind::Network, QString::fromUtf8(request.url)))
         return std::nullopt;
+
+    request.gate = gateOfScript(context);
+    if (request.gate.isIsolated()) {
+        const EndpointRoute route = request.gate.route(endpointOfRequest(request));
+        if (route.isSimulated())
+            return simulateRequest(context, request, route.rule);
+    }
+
     // The body is copied once, so it may take half of the script's remaining memory.
     request.maxResponseBytes = std::max<qint64>(
         1, qint64(Host::of(context).environment().memoryLeft() / 2));
@@ -106,15 +149,6 @@ std::optional<CallAnswer> sendRequest(JSContext *context, HttpRequest request, Q
     for (const auto &[name, value] : response->headers)
         answer.lines += QString::fromLatin1(name + ": " + value);
     return answer;
-}
-
-OutsideCall outsideCallOf(const HttpRequest &request)
-{
-    OutsideCall call{OutsideCall::Kind::Http, QString::fromUtf8(request.method + ' ' + request.url),
-                     request.body};
-    for (const auto &[name, value] : request.headers)
-        call.headers += QString::fromUtf8(name + ": " + value.trimmed());
-    return call;
 }
 
 // httpRequest({method, url, headers, body, …}): [status line and header lines, body]

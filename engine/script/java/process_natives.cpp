@@ -3,8 +3,10 @@
 // exit status, so the engine has no children to reap and a program can outlive the run.
 #include "engine/base/literals.h"
 #include "engine/script/host/native_arguments.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/realm/java_errors.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/run_resources.h"
 
@@ -140,8 +142,14 @@ JSValue startProcess(JSContext *context, JSValueConst, int argc, JSValueConst *a
         return throwJava(context, "java.lang.IllegalArgumentException", u"Empty command"_s);
     if (!checkAccess(context, AccessKind::Processes, QString::fromUtf8(command->front())))
         return JS_EXCEPTION;
-    const auto program = localPath(context, command->front());
-    const auto folder = program ? localPath(context, *directory) : std::nullopt;
+    if (!checkConsentToPrograms(context))
+        return JS_EXCEPTION;
+
+    const Result<QByteArray> program =
+        Host::of(context).environment().access.pathMap().unconfined().toLocal(command->front());
+    if (!program)
+        return throwJava(context, "java.io.IOException", program.error().message);
+    const auto folder = localPath(context, *directory);
     if (!folder)
         return JS_EXCEPTION;
     command->front() = *program;

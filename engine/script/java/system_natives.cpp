@@ -20,15 +20,21 @@ namespace {
 
 JSValue workingDirectory(JSContext *context, JSValueConst, int, JSValueConst *)
 {
-    return js::newString(context, QDir::currentPath());
+    const bool isConfined = Host::of(context).environment().access.pathMap().isConfined();
+    return js::newString(context, isConfined ? QDir::rootPath() : QDir::currentPath());
 }
 
-// mappedPath(path): the local path, or null for a Windows path that is not mapped.
+// mappedPath(path, is for the JVM): the local path, or null for a Windows path that is not mapped.
+// The built-in classes keep other paths as the script has them, and map them when they use a file.
 JSValue mappedPath(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto path = NativeArguments(context, argc, argv).text(0);
     if (!path)
         return JS_EXCEPTION;
+    const bool isForJvm = argc > 1 && JS_ToBool(context, argv[1]) && path->startsWith(u'/');
+    if (!isForJvm && !PathMap::isForeign(*path))
+        return js::newString(context, *path);
+
     const Result<QString> local = Host::of(context).environment().access.pathMap().toLocal(*path);
     return local ? js::newString(context, *local) : JS_NULL;
 }

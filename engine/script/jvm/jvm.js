@@ -193,10 +193,10 @@ const callWithLocalPath = (member, args, call) => {
     if (member === 'java.io.File' && args[0] === null && args.length === 2)
         return callWithLocalPath(member, args.slice(1), call);
     if (!(isText(args[0]) || isUnmappedFile(args[0]))
-        || native.mappedPath(String(args[0])) === String(args[0]))
+        || native.mappedPath(String(args[0]), true) === String(args[0]))
         return call(args);
     const path = joins ? args.flat().map(String).join('/') : String(args[0]);
-    const local = native.mappedPath(path);
+    const local = native.mappedPath(path, true);
     if (local !== null)
         return call(joins ? [local] : [local, ...args.slice(1)]);
     if (!joins)

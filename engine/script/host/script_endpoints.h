@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Applies the workspace's endpoints to the calls of the running script.
+
+#include "engine/model/endpoint_gate.h"
+#include "engine/model/outside_call.h"
+#include "engine/script/host/access.h"
+
+namespace millrace {
+
+/// Returns the gate for the connections of the running script, which knows its channel and line.
+EndpointGate gateOfScript(JSContext *context);
+
+/// Lists the folder of the file `path` as an endpoint of the running script's channel.
+void noteScriptFile(JSContext *context, const QByteArray &path);
+
+/// Returns the recorded answer of the simulated `endpoint`, if the channel has one.
+std::optional<CallAnswer> recordedAnswer(JSContext *context, const Endpoint &endpoint,
+                                         const OutsideCall &call);
+
+/// Like recordedAnswer(). Without one, it warns and leaves a java.lang.SecurityException pending.
+std::optional<CallAnswer> requireRecordedAnswer(JSContext *context, const Endpoint &endpoint,
+                                                const OutsideCall &call);
+
+/// Returns why a call to a simulated endpoint fails by the user's choice, or an empty string.
+QString simulatedFailure(const EndpointRule &rule);
+
+/// Returns false with a pending exception if starting a program needs a consent that is missing.
+bool checkConsentToPrograms(JSContext *context);
+
+} // namespace millrace
