@@ -15,9 +15,16 @@ namespace {
 Result<CompiledGlobalScript> compileGlobalScript(const GlobalScript &script,
                                                  const GlobalScriptEnvironment &environment)
 {
-    const JavaPlan java = planGlobalJava(
+    JavaPlan java = planGlobalJava(
         findJavaNeeds(script.name, script.text, script.context, environment.templates),
         environment.resources, environment.limits.access);
+    const EndpointGate &gate = environment.limits.access.gate();
+    const bool needsConsent = java.jvm && gate.isIsolated() && !environment.pool.trace;
+    if (needsConsent
+        && !gate.directory().hasConsent(
+            {}, findDirectJavaUses(script.text, script.context, environment.templates)))
+        java.problems.push_back({diagnostic("needs-consent"_code), {}, {}});
+
     if (const ChannelProblem *problem = firstError(java.problems))
         return Error{ErrorCode::Invalid,
                      u"%1 was not run. %2"_s.arg(script.name, problem->sentence())};

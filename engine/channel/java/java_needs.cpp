@@ -160,6 +160,16 @@ QString driverOnJvm(const JavaUse &connection)
     return connection.driver;
 }
 
+bool reachesOutside(const QString &className)
+{
+    static const QRegularExpression classes(
+        uR"(^java\.io\.(File(?!NotFound)|RandomAccessFile|Print)|^java\.nio\.(file|channels)\.)"
+        uR"(|^java\.net\.(URL$|http\.|\w*(Socket|Connection|Address)$)|^java\.sql\.DriverManager$)"
+        uR"(|^(javax|jakarta)\.(net|mail|jms|naming|sql)\.|^(com\.jcraft|okhttp3|jcifs)\.)"
+        uR"(|^org\.apache\.(http\.|hc\.|commons\.(net\.|httpclient\.|mail\.|io\.FileUtils)))"_s);
+    return className.contains(classes) || isJavaProcessClass(className);
+}
+
 class JavaNeedFinder
 {
 public:
@@ -204,7 +214,17 @@ public:
             }
         }
 
-        if (const auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt) {
+        auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt;
+        if (jdbc && m_access.gate().isIsolated()) { // Only what stands for it needs a driver.
+            const auto role = connector.isSource() ? Endpoint::Role::Source
+                                                   : Endpoint::Role::Destination;
+            jdbc->url = m_access.gate()
+                            .directory()
+                            .route(Endpoint::ofDatabase(jdbc->url, role))
+                            .rule.target;
+            jdbc->driver.clear();
+        }
+        if (jdbc) {
             add(missingDriver({.driver = jdbc->driver,
                                .url = jdbc->url,
                                .isUrlComplete = !jdbc->url.contains(u'$')}),
@@ -212,6 +232,8 @@ public:
                 u"%1 (%2)"_s.arg(where, connector.transportName));
         }
     }
+
+    QStringList directUses() const { return {m_directUses.begin(), m_directUses.end()}; }
 
     std::vector<JavaNeed> take()
     {
@@ -302,6 +324,11 @@ private:
 
     void addUse(const JavaUse &use, const ProblemLocation &location, const QString &where)
     {
+        for (const auto &[name, member] : use.classes) {
+            if (!use.call && reachesOutside(name))
+                m_directUses.insert(name);
+        }
+
         if (use.literal) {
             for (const JavaNeed &need : needsOfLiteral(*use.literal))
                 add(need, location, where);
@@ -350,21 +377,12 @@ private:
     // it. The list is empty if the driver is not known.
     std::optional<QStringList> m_lackingDriver;
     BuiltInTrial m_trial;
+    std::set<QString> m_directUses;
 };
 
-} // namespace
-
-bool JavaNeed::isJdbcMethod() const
+void searchChannelForJava(JavaNeedFinder &finder, const ChannelConfig &config,
+                          const ChannelServices &services)
 {
-    static const QRegularExpression classes(
-        uR"(^javax?\.sql\..*(Connection|Statement|Set|MetaData|Exception)$)"_s);
-    return !member.isEmpty() && member != u"new" && member.front().isLower()
-        && name.contains(classes);
-}
-
-std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
-{
-    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access, services.analyses);
     for (const ChannelLevelScript &script : channelScripts(config, services))
         finder.addScript(script.location, script.where, script.text, script.context);
     if (config.attachmentHandler.type == "JavaScript"_L1) {
@@ -386,6 +404,22 @@ std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelSe
     for (const ConnectorConfig *connector : runningConnectors(config))
         finder.addConnector(*connector,
                             services.connectors.find(connector->transportName, connector->mode));
+}
+
+} // namespace
+
+bool JavaNeed::isJdbcMethod() const
+{
+    static const QRegularExpression classes(
+        uR"(^javax?\.sql\..*(Connection|Statement|Set|MetaData|Exception)$)"_s);
+    return !member.isEmpty() && member != u"new" && member.front().isLower()
+        && name.contains(classes);
+}
+
+std::vector<JavaNeed> findJavaNeeds(const ChannelConfig &config, const ChannelServices &services)
+{
+    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access, services.analyses);
+    searchChannelForJava(finder, config, services);
     return finder.take();
 }
 
@@ -395,6 +429,26 @@ std::vector<JavaNeed> findJavaNeeds(const QString &where, const QString &script,
     JavaNeedFinder finder(templates, ScriptAccess()); // A script has no steps.
     finder.addScript({}, where, script, context);
     return finder.take();
+}
+
+QStringList findDirectJavaUses(const ChannelConfig &config, const ChannelServices &services)
+{
+    JavaNeedFinder finder(services.codeTemplates, services.scriptLimits.access, services.analyses);
+    searchChannelForJava(finder, config, services);
+    return finder.directUses();
+}
+
+QStringList findDirectJavaUses(const QString &script, CodeContext context,
+                               const std::vector<CodeTemplate> &templates)
+{
+    JavaNeedFinder finder(templates, ScriptAccess());
+    finder.addScript({}, {}, script, context);
+    return finder.directUses();
+}
+
+bool isJavaProcessClass(const QString &name)
+{
+    return name == u"java.lang.Runtime" || name == u"java.lang.ProcessBuilder";
 }
 
 } // namespace millrace

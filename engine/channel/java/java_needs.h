@@ -54,4 +54,12 @@ std::vector<JavaNeed> findJavaNeeds(const QString &where, const QString &script,
                                     CodeContext context,
                                     const std::vector<CodeTemplate> &templates);
 
+/// Returns the classes for files, the network and programs that the same code names, sorted.
+QStringList findDirectJavaUses(const ChannelConfig &config, const ChannelServices &services);
+/// Likewise, for one script.
+QStringList findDirectJavaUses(const QString &script, CodeContext context,
+                               const std::vector<CodeTemplate> &templates);
+/// Returns whether such a class starts programs.
+bool isJavaProcessClass(const QString &name);
+
 } // namespace millrace

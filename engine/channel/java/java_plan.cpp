@@ -293,6 +293,14 @@ JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services)
         planner.noteMissingResource();
     JavaPlan plan = planner.plan(findJavaNeeds(config, services));
     std::ranges::copy(missing, std::back_inserter(plan.problems));
+
+    // A preview asks for its own permission.
+    const EndpointGate &gate = services.scriptLimits.access.gate();
+    const bool needsConsent = plan.jvm && gate.isIsolated()
+        && services.execution != Execution::Preview;
+    if (needsConsent
+        && !gate.directory().hasConsent(config.id, findDirectJavaUses(config, services)))
+        plan.problems.push_back({diagnostic("needs-consent"_code), javaSettingLocation(), {}});
     return plan;
 }
 
