@@ -21,7 +21,7 @@ public:
     /// started, and what has a rule.
     virtual QFuture<Result<EndpointList>> endpoints() = 0;
     /// Replaces the rule of an endpoint, which need not be in use. A new behavior applies at once.
-    /// For a new target, the running connectors that use the endpoint are restarted.
+    /// For a new target, the running sources that use the endpoint are restarted.
     ///
     /// Fails with Invalid for a bad target, for a source's original address, and for anything but a
     /// folder in an ordinary workspace. Fails with Conflict if waiting messages would go to a new

@@ -3,7 +3,8 @@
 
 /// \file
 /// What the channels of a workspace use outside it, and what stands for that here. All types are
-/// plain values. See docs/reference/endpoints.md.
+/// plain values, and the numbers of the enums in an EndpointRule are stored. See
+/// docs/reference/endpoints.md.
 
 #include "engine/base/ids.h"
 

@@ -6,6 +6,7 @@
 /// docs/reference/attaching.md. The functions are reentrant.
 
 #include "engine/api/engine_services.h"
+#include "engine/model/endpoint.h"
 
 #include <QJsonObject>
 
@@ -37,6 +38,7 @@ struct EngineInfo
 {
     QString dataDir;
     QByteArray recoveryKey; ///< As text.
+    Isolation isolation = Isolation::Ordinary;
 };
 
 /// The results of the getters of ConfigurationService and FolderService.

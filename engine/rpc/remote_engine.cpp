@@ -108,8 +108,9 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
     events.accept = [this](const EngineInfo &info) -> Result<void> {
         ASSIGN_OR_RETURN(const SecretKey key, SecretKey::fromText(info.recoveryKey));
         if (!d->services)
-            d->services.emplace(d->proxies.all(info.dataDir, key));
-        else if (key.id() != d->services->recoveryKey.id())
+            d->services.emplace(d->proxies.all(info.dataDir, key, info.isolation));
+        else if (key.id() != d->services->recoveryKey.id()
+                 || info.isolation != d->services->isolation)
             return Error{ErrorCode::Invalid,
                          u"The engine now runs another workspace, or its key was rotated"_s};
         return d->mirror.apply(std::exchange(d->firstUpdate, {}));

@@ -3,6 +3,7 @@
 
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/base/shared_promise.h"
@@ -734,6 +735,38 @@ public:
     }
 };
 
+class RemoteEndpointService final : public EndpointService, private Proxy
+{
+public:
+    explicit RemoteEndpointService(const Backend &backend) : Proxy(backend, "endpoints") {}
+
+    QFuture<Result<EndpointList>> endpoints() override { return call(__func__); }
+    QFuture<Result<void>> saveRule(const EndpointRule &rule, WaitingMessages waiting) override
+    {
+        return call(__func__, rule, waiting);
+    }
+    QFuture<Result<void>> testRule(const EndpointRule &rule) override
+    {
+        return call(__func__, rule);
+    }
+    QFuture<Result<QString>> createFolder(const Endpoint &endpoint) override
+    {
+        return call(__func__, endpoint);
+    }
+    QFuture<Result<void>> pollOnce(const ChannelId &channel) override
+    {
+        return call(__func__, channel);
+    }
+    QFuture<Result<std::vector<UnisolatedCode>>> unisolatedCode() override
+    {
+        return call(__func__);
+    }
+    QFuture<Result<void>> saveConsent(const std::vector<UnisolatedCode> &code) override
+    {
+        return call(__func__, code);
+    }
+};
+
 class RemoteServerService final : public ServerService, private Proxy
 {
 public:
@@ -1083,18 +1116,21 @@ struct RemoteServices::Proxies
     RemotePublisherService publisher{backend};
     RemoteAs4Service as4{backend};
     RemoteServerService servers{backend};
+    RemoteEndpointService endpoints{backend};
 };
 
 RemoteServices::RemoteServices(const Backend &backend) : m_proxies(new Proxies{backend}) {}
 
 RemoteServices::~RemoteServices() = default;
 
-EngineServices RemoteServices::all(const QString &dataDir, const SecretKey &recoveryKey) const
+EngineServices RemoteServices::all(const QString &dataDir, const SecretKey &recoveryKey,
+                                   Isolation isolation) const
 {
     Proxies &p = *m_proxies;
-    return {p.channels,  p.deployment, p.messages, p.configuration, p.history,  p.folder,
-            p.monitor,   p.storage,    p.preview,  p.tests,         p.testPeer, p.broker,
-            p.publisher, p.as4,        p.servers,  dataDir,         recoveryKey};
+    return {p.channels,  p.deployment, p.messages,  p.configuration, p.history,
+            p.folder,    p.monitor,    p.storage,   p.preview,       p.tests,
+            p.testPeer,  p.broker,     p.publisher, p.as4,           p.servers,
+            p.endpoints, dataDir,      recoveryKey, isolation};
 }
 
 } // namespace millrace::rpc

@@ -26,7 +26,8 @@ public:
     explicit RemoteServices(const Backend &backend);
     ~RemoteServices();
 
-    EngineServices all(const QString &dataDir, const SecretKey &recoveryKey) const;
+    EngineServices all(const QString &dataDir, const SecretKey &recoveryKey,
+                       Isolation isolation) const;
 
 private:
     struct Proxies;

@@ -3,6 +3,7 @@
 
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/authoring/documents.h"
@@ -348,6 +349,15 @@ Methods serviceMethods(const EngineServices &services)
     tests.add("runSamples", &TestService::runSamples);
     tests.add("latestMessages", &TestService::latestMessages);
     tests.add("checkHistory", &TestService::checkHistory);
+
+    const Table endpoints{methods, services.endpoints, u"endpoints."_s};
+    endpoints.add("endpoints", &EndpointService::endpoints);
+    endpoints.add("saveRule", &EndpointService::saveRule, Everything);
+    endpoints.add("testRule", &EndpointService::testRule);
+    endpoints.add("createFolder", &EndpointService::createFolder);
+    endpoints.add("pollOnce", &EndpointService::pollOnce);
+    endpoints.add("unisolatedCode", &EndpointService::unisolatedCode);
+    endpoints.add("saveConsent", &EndpointService::saveConsent);
 
     const Table servers{methods, services.servers, u"servers."_s};
     servers.add("servers", &ServerService::servers);

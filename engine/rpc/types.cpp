@@ -5,6 +5,7 @@
 
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/api/test_service.h"
@@ -328,6 +329,13 @@ ENUM(PullRequest::LocalEdits, Keep, Overwrite);
 ENUM(ProofRequest::PatientData, LeaveOut, Include);
 ENUM(ReplayVerdict::Kind, Equal, Repaired, PartlyChecked, NotCheckable, DiffersOnOie, Different);
 ENUM(UncheckedEdit::Reason, NotRun, NoEffect, NotReplayed, NotCompared);
+ENUM(Isolation, Ordinary, Isolated);
+ENUM(Endpoint::Kind, Listener, Host, Database, Folder, Script);
+ENUM(Endpoint::Role, Source, Destination);
+ENUM(EndpointRule::Behavior, Accepts, Refuses, IsDown, GivesReply);
+ENUM(EndpointHandling, Real, Unmapped, Local, Idle, Simulated, Redirected);
+ENUM(EndpointUser::Kind, Connector, Script, Alerts, Publisher, As4);
+ENUM(WaitingMessages, Undecided, Send);
 ENUM(ServerReprocessing::Outcome, Delivered, Skipped, Waiting, Failed);
 
 STRUCT(Diagnostic, code, variant, arguments, origin, connector);
@@ -642,7 +650,13 @@ STRUCT(as4::PayloadInfo, contentId, mimeType, size);
 STRUCT(as4::Event, id, time, name, fragment, detail, isError, hasEnvelope);
 STRUCT(as4::TransferDetail, transfer, payloads, fragments, events, sourceDigest, receiptEvent,
        hasSourceMessage);
-STRUCT(EngineInfo, dataDir, recoveryKey);
+STRUCT(Endpoint, kind, role, address);
+STRUCT(EndpointRule, endpoint, target, user, password, behavior, reply);
+STRUCT(EndpointUser, kind, channel, connector, place);
+STRUCT(EndpointRow, rule, handling, here, users, waiting, unanswered, replayed, isMissing);
+STRUCT(EndpointList, rows, filesFolder);
+STRUCT(UnisolatedCode, channel, name, usesJvm, directUses, hasConsent);
+STRUCT(EngineInfo, dataDir, recoveryKey, isolation);
 STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configurationMap, resources,
        certificates, alerts, globalScripts, workspaceSettings, folderStatus);
 STRUCT(Announcements, workspace, channelList, folder, channels, messages);

@@ -23,6 +23,7 @@ millrace_add_module(millrace_runtime
         deployment_record.cpp
         deployment_registry.cpp
         destination_check.cpp
+        endpoint_list.cpp
         global_scripts.cpp
         message_router.cpp
         messaging/embedded_broker.cpp
@@ -44,5 +45,6 @@ millrace_add_module(millrace_runtime
         pending_changes.cpp
         portability_check.cpp
         preview_runner.cpp
+        recorded_answers.cpp
         script_channels.cpp
 )

@@ -7,6 +7,7 @@
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/deployed_versions.h"
 #include "engine/runtime/deployment_checks.h"
+#include "engine/runtime/recorded_answers.h"
 #include "engine/script/host/unshared_data.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
@@ -29,22 +30,6 @@ ValueMap copyOf(const SharedMap &map)
             data.remove(entry.key());
     }
     return data;
-}
-
-// Returns the channel's own recording, followed by those of its tests.
-std::vector<ChannelPreview::SavedRecording> savedRecordings(const TestRepository &tests,
-                                                            const ChannelId &id)
-{
-    const Result<TestRepository::Files> files = tests.read(id);
-    if (!files)
-        return {{callRecordingFile, files.error()}};
-    std::vector<ChannelPreview::SavedRecording> found;
-    for (auto file = files->begin(); file != files->end(); ++file) {
-        if (file.key().section(u'/', -1) == callRecordingFile)
-            found.insert(file.key() == callRecordingFile ? found.begin() : found.end(),
-                         {file.key(), CallRecording::read(*file)});
-    }
-    return found;
 }
 
 } // namespace

@@ -20,6 +20,7 @@ millrace_add_module(millrace_services COLD
         local_channel_service.cpp
         local_configuration_service.cpp
         local_deployment_service.cpp
+        local_endpoint_service.cpp
         local_folder_service.cpp
         local_history_service.cpp
         local_message_service.cpp

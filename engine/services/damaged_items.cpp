@@ -8,6 +8,7 @@
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/store/sql_message_store.h"
+#include "engine/workspace/endpoint_repository.h"
 #include "engine/workspace/event_log.h"
 #include "engine/workspace_files/folder_sync.h"
 
@@ -18,11 +19,12 @@ namespace millrace {
 
 namespace {
 
-// Without these, content would be encrypted with a new key, or unreviewed code would run.
+// Without these, content would be encrypted with a new key, unreviewed code would run, or an
+// isolated workspace would reach the site.
 bool mustStay(const QString &category, const QString &name)
 {
     return category == u"archive.keys" || (category == u"core" && name == u"encryption.key")
-        || category.startsWith(u"unreviewed");
+        || category.startsWith(u"unreviewed") || category == EndpointRepository::markCategory;
 }
 
 } // namespace

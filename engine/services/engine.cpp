@@ -24,6 +24,7 @@
 #include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/endpoint_list.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/messaging/embedded_broker.h"
@@ -42,6 +43,7 @@
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
+#include "engine/runtime/recorded_answers.h"
 #include "engine/runtime/script_channels.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/change_notifier.h"
@@ -51,6 +53,7 @@
 #include "engine/services/local_channel_service.h"
 #include "engine/services/local_configuration_service.h"
 #include "engine/services/local_deployment_service.h"
+#include "engine/services/local_endpoint_service.h"
 #include "engine/services/local_folder_service.h"
 #include "engine/services/local_history_service.h"
 #include "engine/services/local_message_service.h"
@@ -70,6 +73,7 @@
 #include "engine/store/keys/archive_keys.h"
 #include "engine/store/keys/file_reencryption.h"
 #include "engine/store/keys/key_location.h"
+#include "engine/store/schema.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 #include "engine/text/java/java_time_zone.h"
@@ -83,6 +87,7 @@
 #include "engine/workspace_files/workspace_files.h"
 
 #include <QDir>
+#include <QUrl>
 
 namespace millrace {
 
@@ -98,9 +103,10 @@ ConnectorLimits workspaceLimits(const ReservedFiles &files, const CertificateSto
     return limits;
 }
 
-ScriptAccess accessProtectingSecrets(const EngineOptions &options)
+ScriptAccess workspaceAccess(const EngineOptions &options, const EndpointGate &gate)
 {
     ScriptAccess access;
+    access.setGate(gate);
     access.protect(options.dataDir);
     access.protect(options.keyFile);
     for (const QString &path : savedKeyFiles({options.dataDir, options.keyFile}))
@@ -135,6 +141,37 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
     (*lock)->passOnAbandonment();
     RETURN_IF_ERROR(open(DatabaseAccess::ReadWrite));
     return open(DatabaseAccess::ReadOnly);
+}
+
+Result<bool> isUnusedDatabase(const QString &database)
+{
+    if (!SqlConnection::isAddress(database))
+        return !QFileInfo::exists(database);
+    ASSIGN_OR_RETURN(const auto connection,
+                     SqlConnection::open(database, DatabaseAccess::ReadOnly));
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(*connection));
+    return version == 0;
+}
+
+// Sets `options.isolation` to that of the workspace. Only a new one can become isolated, since the
+// queues of any other may have real messages.
+Result<std::unique_ptr<SqlMessageStore>> openStoreWithIsolation(EngineOptions &options,
+                                                                const QString &database)
+{
+    const bool wantsIsolation = options.isolation == Isolation::Isolated;
+    ASSIGN_OR_RETURN(const bool becomesIsolated,
+                     wantsIsolation ? isUnusedDatabase(database) : Result<bool>(false));
+    ASSIGN_OR_RETURN(auto store, openWorkspaceStore(options, database));
+    if (becomesIsolated)
+        RETURN_IF_ERROR(EndpointRepository::markAsIsolated(store->configuration()));
+
+    ASSIGN_OR_RETURN(options.isolation, EndpointRepository::readIsolation(store->configuration()));
+    if (wantsIsolation && options.isolation == Isolation::Ordinary) {
+        return Error{
+            ErrorCode::Invalid,
+            u"The workspace %1 is not isolated, and only a new one can be"_s.arg(options.dataDir)};
+    }
+    return store;
 }
 
 // No commit precedes a send to say that it has begun. So whatever a running queue may have been
@@ -213,7 +250,8 @@ struct Engine::Components
     publisher::PublisherOptions publisherOptions()
     {
         publisher::PublisherOptions result = workspacePublisherOptions(
-            certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink());
+            certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink(),
+            gate);
         result.onTypeSaved = [this] { embeddedBroker.createRequiredTopics(); };
         if (options.lifetime == EngineOptions::Lifetime::Maintenance) {
             // Waits, because a failure would be reported as an outage of the broker.
@@ -235,6 +273,7 @@ struct Engine::Components
     Result<void> load()
     {
         globalScripts.setServices(scriptServices(), router);
+        RETURN_IF_ERROR(endpoints.load());
         RETURN_IF_ERROR(workspace.load());
         RETURN_IF_ERROR(certificates.load());
         RETURN_IF_ERROR(documents.load());
@@ -317,6 +356,26 @@ struct Engine::Components
         return names;
     }
 
+    EndpointRepository::Sources endpointSources()
+    {
+        const auto listeners = [this] {
+            std::set<Endpoint> found;
+            for (const auto &[endpoint, user] :
+                 declaredEndpoints(repository, workspace, connectors)) {
+                if (endpoint.kind == Endpoint::Kind::Listener)
+                    found.insert(endpoint);
+            }
+            return found;
+        };
+        const auto brokerPort = [this] {
+            broker::Status broker;
+            embeddedBroker.describe(broker);
+            return quint16(QUrl(broker.url).port(0));
+        };
+        return {[this] { return repository.version() + workspace.version(); }, listeners,
+                brokerPort, std::bind_front(&RecordedAnswers::replay, &recordedAnswers)};
+    }
+
     const EngineOptions options;
     const ReservedFiles reservedFiles{options.dataDir, options.keyFile};
     const std::unique_ptr<FolderLock> lock; // Null if read-only.
@@ -325,15 +384,24 @@ struct Engine::Components
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
+    // Refers to later members. All that uses it is stopped before those are destroyed.
+    EndpointRepository endpoints{store->configuration(), options.isolation, options.dataDir,
+                                 lock ? EndpointRepository::Access::ReadWrite
+                                      : EndpointRepository::Access::ReadOnly,
+                                 endpointSources()};
+    const EndpointGate gate{endpoints};
     CertificateStore certificates{store->configuration(), events};
     LateFailureReporter lateFailures{events};
     EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink(),
                                   [this] { return localTopics(); }};
     publisher::Publisher documents{*store, publisherOptions()};
     // Refers to a later member, and is stopped before that is destroyed.
-    WorkspaceAs4 as4Handler{*store, certificates, router,
+    WorkspaceAs4 as4Handler{*store,
+                            certificates,
+                            router,
                             [this] { return embeddedBroker.connectLocally(); },
-                            lateFailures.sink()};
+                            lateFailures.sink(),
+                            gate};
     InFlightBudget inFlight{
         [this, automatic = InFlightBudget::automaticLimit(machineMemoryBytes())] {
             const qint64 megabytes = workspace.settings().inFlightMegabytes;
@@ -349,7 +417,8 @@ struct Engine::Components
              .recoveryFolder = QDir(options.dataDir).absoluteFilePath(u"millrace.writes"_s),
              .pathMap = [this] { return workspace.pathMap(); },
              .inFlight = &inFlight,
-             .workspaceNames = [this] { return workspaceNames(); }}),
+             .workspaceNames = [this] { return workspaceNames(); },
+             .gate = gate}),
         [this] { return embeddedBroker.connectLocally(); },
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
@@ -358,11 +427,12 @@ struct Engine::Components
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;
-    WorkspaceRepository workspace{store->configuration(), accessProtectingSecrets(options),
+    WorkspaceRepository workspace{store->configuration(), workspaceAccess(options, gate),
                                   options.dataDir};
     GlobalScripts globalScripts{store->configuration(), events, workspace, globalMap};
     ChannelRepository repository{store->configuration(), workspace};
     TestRepository testRepository{store->configuration()};
+    RecordedAnswers recordedAnswers{testRepository, workspace.configurationValues()};
     AttemptCounts attempts;
     DeploymentRegistry deployments;
     DeploymentRecord deploymentRecord{store->configuration()};
@@ -474,23 +544,17 @@ struct Engine::Components
                                      {channelService, configurationService, testService, *store,
                                       messageFiles,
                                       std::bind_front(&PreviewRunner::open, &previews)}};
-    const EngineServices services{channelService,
-                                  deploymentService,
-                                  messageService,
-                                  configurationService,
-                                  historyService,
-                                  folderService,
-                                  monitorService,
-                                  storageService,
-                                  previewService,
-                                  testService,
-                                  testPeerService,
-                                  brokerService,
-                                  publisherService,
-                                  as4Service,
-                                  serverService,
-                                  options.dataDir,
-                                  recoveryKeyOf(store->key())};
+    LocalEndpointService endpointService{runner,
+                                         {endpoints, workspace, repository, connectors, compiler,
+                                          deployments, status, deploymentService}};
+    const EngineServices services{
+        channelService,       deploymentService, messageService,
+        configurationService, historyService,    folderService,
+        monitorService,       storageService,    previewService,
+        testService,          testPeerService,   brokerService,
+        publisherService,     as4Service,        serverService,
+        endpointService,      options.dataDir,   recoveryKeyOf(store->key()),
+        options.isolation};
     ChangeNotifier notifier{
         services,
         [this] {
@@ -504,8 +568,9 @@ struct Engine::Components
         events};
 };
 
-Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
+Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
 {
+    EngineOptions options = requested;
     const bool runs = options.access == EngineOptions::Access::Run;
     if (runs && options.lifetime != EngineOptions::Lifetime::Maintenance)
         RETURN_IF_ERROR(checkDefaultTimeZone()); // Channels would write wrong times into messages.
@@ -516,7 +581,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &options)
         lock = std::move(taken);
     }
     ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
-    ASSIGN_OR_RETURN(auto store, openWorkspaceStore(options, database));
+    ASSIGN_OR_RETURN(auto store, openStoreWithIsolation(options, database));
     std::unique_ptr<Heartbeat> heartbeat;
     if (runs && SqlConnection::isAddress(database)) {
         ASSIGN_OR_RETURN(auto started, Heartbeat::start(*store, options.onFenced));

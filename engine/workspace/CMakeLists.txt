@@ -13,6 +13,7 @@ millrace_add_module(millrace_workspace COLD
         as4_configuration_store.cpp
         certificate_store.cpp
         channel_repository.cpp
+        endpoint_repository.cpp
         event_log.cpp
         lookup_repository.cpp
         reserved_files.cpp

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/endpoint_list.h"
+
+#include "engine/channel/connector_endpoints.h"
+#include "engine/channel/validation/channel_check.h"
+
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+using EndpointRows = std::map<Endpoint, EndpointRow>;
+
+void fillInConfiguration(PropertyTree &setting, const ValueMap &configuration)
+{
+    static const QRegularExpression variable(uR"(\$!?\{([^}]+)\})"_s);
+    const QString written = QString::fromUtf8(setting.text);
+    for (const QRegularExpressionMatch &match : variable.globalMatch(written)) {
+        if (const auto found = configuration.find(match.captured(1)); found != configuration.end())
+            setting.text.replace(match.captured().toUtf8(), found->toText().toUtf8());
+    }
+    for (PropertyTree &child : setting.children)
+        fillInConfiguration(child, configuration);
+}
+
+void addEndpointUser(EndpointRow &row, const EndpointUser &user)
+{
+    if (std::ranges::count(row.users, user) == 0)
+        row.users.push_back(user);
+}
+
+// A folder that was met at run time, such as one for each day, joins the row of a parent.
+Endpoint rowOfUse(const Endpoint &used, const EndpointRows &rows)
+{
+    if (used.kind != Endpoint::Kind::Folder)
+        return used;
+    for (Endpoint parent = used; !parent.address.isEmpty();) {
+        if (rows.contains(parent))
+            return parent;
+        parent.address.truncate(
+            std::max(parent.address.lastIndexOf(u'/'), parent.address.lastIndexOf(u'\\')));
+    }
+    return used;
+}
+
+void addRowOfRule(EndpointRows &rows, const Endpoint &endpoint)
+{
+    const Endpoint ofSource{endpoint.kind, Endpoint::Role::Source, endpoint.address};
+    const bool isShown = endpoint.kind == Endpoint::Kind::Folder && rows.contains(ofSource);
+    if (!isShown && endpoint.kind != Endpoint::Kind::Listener) // A former one only keeps its port.
+        rows.try_emplace(endpoint);
+}
+
+void describeFolderRow(EndpointRow &row, const PathMap &paths, const QString &filesFolder)
+{
+    const Endpoint &folder = row.rule.endpoint;
+    const Result<QString> local = paths.toLocal(pathOfFolder(folder));
+    if (!local) {
+        row.handling = EndpointHandling::Unmapped;
+        return;
+    }
+
+    row.isMissing = !paths.isConfined() && folder.role == Endpoint::Role::Source
+        && !QFileInfo(*local).isDir();
+    if (paths.isConfined() || *local != folder.address) {
+        const bool isBeside = paths.isConfined() && row.rule.target.isEmpty()
+            && local->startsWith(filesFolder);
+        row.handling = isBeside ? EndpointHandling::Local : EndpointHandling::Redirected;
+        row.here = *local;
+    }
+}
+
+} // namespace
+
+std::multimap<Endpoint, EndpointUser> declaredEndpoints(const ChannelRepository &channels,
+                                                        const WorkspaceRepository &workspace,
+                                                        const ConnectorRegistry &connectors)
+{
+    const std::shared_ptr<const ValueMap> configuration = workspace.configurationValues().current();
+    const Isolation isolation = workspace.gate().isIsolated() ? Isolation::Isolated
+                                                              : Isolation::Ordinary;
+    std::multimap<Endpoint, EndpointUser> found;
+    for (const ChannelRepository::ConfigPtr &channel : channels.all()) {
+        for (const ConnectorConfig *connector : runningConnectors(*channel)) {
+            const ConnectorType *type = connectors.find(connector->transportName, connector->mode);
+            if (!type)
+                continue;
+            PropertyTree settings = connector->properties;
+            fillInConfiguration(settings, *configuration);
+            const EndpointUser user{EndpointUser::Kind::Connector, channel->id,
+                                    connector->metaDataId};
+            for (const ConnectorEndpoint &each :
+                 endpointsOfConnector(*type, settings, channel->id, isolation)) {
+                if (!each.endpoint.address.isEmpty())
+                    found.emplace(each.endpoint, user);
+            }
+        }
+    }
+    return found;
+}
+
+EndpointList listEndpoints(const ChannelRepository &channels, const WorkspaceRepository &workspace,
+                           const ConnectorRegistry &connectors, EndpointRepository &endpoints)
+{
+    const bool isIsolated = endpoints.isolation() == Isolation::Isolated;
+    const auto mapped = mappedFolders(isIsolated ? QString() : workspace.settings().pathMappings);
+    EndpointList list{{}, endpoints.filesFolder()};
+
+    EndpointRows rows;
+    for (const auto &[endpoint, user] : declaredEndpoints(channels, workspace, connectors))
+        addEndpointUser(rows[endpoint], user);
+    for (const EndpointRule &rule : endpoints.table()->rules())
+        addRowOfRule(rows, rule.endpoint);
+    for (const auto &[folder, target] : mapped)
+        addRowOfRule(rows, Endpoint::ofFolder(folder, Endpoint::Role::Destination));
+
+    for (auto &[endpoint, used] : endpoints.uses()) {
+        std::erase_if(used.users, [&channels](const EndpointUser &user) {
+            return !user.channel.isEmpty() && !channels.find(user.channel);
+        });
+        if (used.users.empty() || (isIsolated && endpoint.address.startsWith(list.filesFolder)))
+            continue;
+        EndpointRow &row = rows[rowOfUse(endpoint, rows)];
+        row.replayed += used.replayed;
+        row.unanswered += used.unanswered;
+        for (const EndpointUser &user : used.users)
+            addEndpointUser(row, user);
+    }
+
+    const PathMap paths = workspace.pathMap();
+    for (auto &[endpoint, row] : rows) {
+        if (isIsolated) {
+            const EndpointRoute route = endpoints.route(endpoint);
+            row.handling = route.handling;
+            row.here = route.rule.target;
+        }
+        row.rule = endpoints.table()->rule(endpoint);
+        row.rule.password.reset();
+        if (endpoint.kind == Endpoint::Kind::Folder) {
+            if (mapped.contains(endpoint.address))
+                row.rule.target = mapped.at(endpoint.address);
+            describeFolderRow(row, paths, list.filesFolder);
+        }
+        list.rows.push_back(std::move(row));
+    }
+    return list;
+}
+
+std::map<QString, QString> mappedFolders(const QString &pathMappings)
+{
+    std::map<QString, QString> targets;
+    for (const QString &entry : pathMappings.split(u';')) {
+        const Endpoint folder = Endpoint::ofFolder(entry.section(u'=', 0, 0),
+                                                   Endpoint::Role::Destination);
+        if (!folder.address.isEmpty())
+            targets[folder.address] = entry.section(u'=', 1).trimmed();
+    }
+    return targets;
+}
+
+} // namespace millrace

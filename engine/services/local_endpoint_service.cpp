@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/services/local_endpoint_service.h"
+
+#include "engine/api/deployment_service.h"
+#include "engine/channel/channel.h"
+#include "engine/channel/java/java_plan.h"
+#include "engine/channel/java/resource_files.h"
+#include "engine/channel/validation/channel_scripts.h"
+#include "engine/model/script_text.h"
+#include "engine/net/socket.h"
+#include "engine/runtime/channel_compiler.h"
+#include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/endpoint_list.h"
+#include "engine/runtime/monitoring/status_reporter.h"
+#include "engine/script_database/sql_script_databases.h"
+#include "engine/services/request_runner.h"
+
+#include <QDir>
+
+namespace millrace {
+
+namespace {
+
+Error onlyFoldersError()
+{
+    return {ErrorCode::Invalid, u"The workspace is not isolated, so it can only map folders"_s};
+}
+
+Result<void> tryHostTarget(const QString &target, const std::stop_token &stop)
+{
+    const HostAndPort address = HostAndPort::parse(target).value_or(HostAndPort());
+    StopSignal signal;
+    const std::stop_callback wake(stop, [&signal] { signal.raise(); });
+    RETURN_IF_ERROR(
+        Socket::connectTo(address.host, address.port, {}, 0, std::chrono::seconds(10), signal));
+    return {};
+}
+
+UnisolatedCode unisolatedGlobalCode(const ChannelScripts &scripts,
+                                    const WorkspaceRepository &workspace)
+{
+    UnisolatedCode code{{}, u"Global scripts"_s};
+    const std::vector<CodeTemplate> templates = codeTemplatesOf(workspace.libraries());
+    for (const auto &[text, context] : {std::pair(scripts.deploy, CodeContext::GlobalDeploy),
+                                        std::pair(scripts.undeploy, CodeContext::GlobalUndeploy)}) {
+        if (isEmptyScript(text))
+            continue;
+        const JavaPlan plan = planGlobalJava(findJavaNeeds({}, text, context, templates),
+                                             workspace.locatedResources(),
+                                             workspace.scriptLimits().access);
+        code.usesJvm |= plan.choice.usesJvm;
+        code.directUses += findDirectJavaUses(text, context, templates);
+    }
+    code.directUses.removeDuplicates();
+    code.directUses.sort();
+    return code;
+}
+
+} // namespace
+
+QFuture<Result<EndpointList>> LocalEndpointService::endpoints()
+{
+    return m_runner.run([this]() -> Result<EndpointList> { return list(); });
+}
+
+EndpointList LocalEndpointService::list() const
+{
+    std::map<std::pair<ChannelId, MetaDataId>, qint64> queued;
+    for (const ChannelSnapshot &channel : m_parts.status.snapshots()) {
+        for (const ConnectorSnapshot &connector : channel.connectors)
+            queued[{channel.id, connector.metaDataId}] = connector.statistics.current.queued;
+    }
+
+    EndpointList all = listEndpoints(m_parts.channels, m_parts.workspace, m_parts.connectors,
+                                     m_parts.endpoints);
+    for (EndpointRow &row : all.rows) {
+        std::set<std::pair<ChannelId, MetaDataId>> destinations;
+        for (const EndpointUser &user : row.users) {
+            if (user.connector != sourceMetaDataId
+                && destinations.emplace(user.channel, user.connector).second)
+                row.waiting += queued[{user.channel, user.connector}];
+        }
+    }
+    return all;
+}
+
+QFuture<Result<void>> LocalEndpointService::saveRule(const EndpointRule &rule,
+                                                     WaitingMessages waiting)
+{
+    const bool isUrl = rule.endpoint.kind == Endpoint::Kind::Database;
+    const QString target = isUrl ? Endpoint::ofDatabase(rule.target, rule.endpoint.role).address
+                                 : rule.target;
+    const RequestRunner::Audit audit{
+        u"Change endpoint"_s, {{u"endpoint"_s, rule.endpoint.address}, {u"target"_s, target}}};
+    return m_runner.change(u"endpoints"_s, audit, [this, rule, waiting] {
+        return m_parts.workspace.gate().isIsolated() ? changeRule(rule, waiting) : mapFolder(rule);
+    });
+}
+
+Result<void> LocalEndpointService::mapFolder(const EndpointRule &rule)
+{
+    if (rule.endpoint.kind != Endpoint::Kind::Folder
+        || rule.behavior != EndpointRule::Behavior::Accepts)
+        return onlyFoldersError();
+    const QString folder = Endpoint::ofFolder(rule.endpoint.address, rule.endpoint.role).address;
+    if (folder.contains(u'=') || folder.contains(u';') || rule.target.contains(u';'))
+        return Error{ErrorCode::Invalid,
+                     u"A folder with \"=\" or \";\" cannot be mapped; map its parent"_s};
+
+    const WorkspaceSettings before = m_parts.workspace.settings();
+    std::map<QString, QString> targets = mappedFolders(before.pathMappings);
+    targets[folder] = rule.target;
+    QStringList entries;
+    for (const auto &[prefix, target] : targets) {
+        if (!target.isEmpty())
+            entries += prefix + u'=' + target;
+    }
+
+    WorkspaceSettings settings = before;
+    settings.pathMappings = entries.join(u"; "_s);
+    return m_parts.workspace.saveSettings(settings, before);
+}
+
+Result<void> LocalEndpointService::changeRule(const EndpointRule &rule, WaitingMessages waiting)
+{
+    RETURN_IF_ERROR(m_parts.endpoints.table()->check(rule));
+    EndpointRow row;
+    for (const EndpointRow &each : list().rows) {
+        if (each.rule.endpoint == rule.endpoint)
+            row = each;
+    }
+
+    const Endpoint::Kind kind = rule.endpoint.kind;
+    const bool isNewTarget = rule.target != row.rule.target;
+    const bool isReceiver = kind == Endpoint::Kind::Host || kind == Endpoint::Kind::Database;
+    if (isReceiver && isNewTarget && !rule.target.isEmpty() && row.waiting > 0
+        && waiting == WaitingMessages::Undecided) {
+        return Error{ErrorCode::Conflict,
+                     u"%1 waiting messages would be sent to the new target"_s.arg(row.waiting)};
+    }
+
+    RETURN_IF_ERROR(m_parts.endpoints.saveRule(rule));
+    const bool isNewLogin = rule.user != row.rule.user || rule.password;
+    if ((isNewTarget || isNewLogin) && kind != Endpoint::Kind::Folder)
+        RETURN_IF_ERROR(restartSources(row));
+    for (const EndpointUser &user : row.waiting > 0 ? row.users : std::vector<EndpointUser>())
+        m_parts.deployment.retryQueue(user.channel, user.connector).waitForFinished();
+    return {};
+}
+
+// A source decides at its start whether it is idle, and where it listens.
+Result<void> LocalEndpointService::restartSources(const EndpointRow &row)
+{
+    Result<void> outcome;
+    for (const EndpointUser &user : row.users) {
+        const std::shared_ptr<Channel> channel = m_parts.deployments.channel(user.channel);
+        const bool isSource = user.kind == EndpointUser::Kind::Connector
+            && user.connector == sourceMetaDataId;
+        if (!isSource || !channel || channel->state() != ChannelState::Started)
+            continue;
+
+        Result<void> done = m_parts.deployment.stopConnector(user.channel, user.connector).result();
+        if (done)
+            done = m_parts.deployment.startConnector(user.channel, user.connector).result();
+        if (!done) {
+            outcome = Error{
+                ErrorCode::Io,
+                u"The endpoint was saved, but the source of \"%1\" did not restart: %2"_s.arg(
+                    channel->config().name, done.error().message)};
+        }
+    }
+    return outcome;
+}
+
+QFuture<Result<void>> LocalEndpointService::testRule(const EndpointRule &given)
+{
+    const RequestRunner::Audit audit{u"Test endpoint"_s, {{u"endpoint"_s, given.endpoint.address}}};
+    return m_runner.runCancelable(
+        audit, [this, given](const std::stop_token &stop) -> Result<void> {
+            if (!m_parts.workspace.gate().isIsolated())
+                return onlyFoldersError();
+            const EndpointRule rule = m_parts.endpoints.withPassword(given);
+            RETURN_IF_ERROR(m_parts.endpoints.table()->check(rule));
+            const bool isHost = rule.endpoint.kind == Endpoint::Kind::Host;
+            if (rule.target.isEmpty()
+                || !(isHost || rule.endpoint.kind == Endpoint::Kind::Database))
+                return Error{ErrorCode::Invalid,
+                             u"Only a redirected host or database can be tested"_s};
+            if (isHost)
+                return tryHostTarget(rule.target, stop);
+
+            ScriptDatabases::Address address{
+                {}, rule.target, rule.user, rule.password.value_or(QString()), {}};
+            address.jvm.emplace(); // It is started only for a database without a built-in driver.
+            for (const LibraryResource &resource : m_parts.workspace.locatedResources()) {
+                if (const auto libraries = listLibraries(resource))
+                    address.jvm->files += libraries->files;
+            }
+            RETURN_IF_ERROR(
+                SqlScriptDatabases().connect(address, [stop] { return stop.stop_requested(); }));
+            return {};
+        });
+}
+
+QFuture<Result<QString>> LocalEndpointService::createFolder(const Endpoint &endpoint)
+{
+    return m_runner.run([this, endpoint]() -> Result<QString> {
+        if (endpoint.kind != Endpoint::Kind::Folder)
+            return Error{ErrorCode::Invalid, u"%1 is not a folder"_s.arg(endpoint.address)};
+        ASSIGN_OR_RETURN(const QString local,
+                         m_parts.workspace.pathMap().toLocal(pathOfFolder(endpoint)));
+        if (!QDir().mkpath(local))
+            return Error{ErrorCode::Io, u"The folder %1 cannot be created"_s.arg(local)};
+        return local;
+    });
+}
+
+QFuture<Result<void>> LocalEndpointService::pollOnce(const ChannelId &id)
+{
+    return m_runner.runAudited(
+        {u"Poll source"_s, {{u"channelId"_s, id}}}, [this, id]() -> Result<void> {
+            const std::shared_ptr<Channel> channel = m_parts.deployments.channel(id);
+            if (!m_parts.workspace.gate().isIsolated() || !channel
+                || channel->state() != ChannelState::Started)
+                return Error{ErrorCode::Invalid,
+                             u"Only a started channel of an isolated workspace polls on request"_s};
+            return channel->compiled().source->pollOnRequest(m_runner.shutdownToken());
+        });
+}
+
+QFuture<Result<std::vector<UnisolatedCode>>> LocalEndpointService::unisolatedCode()
+{
+    return m_runner.run(
+        [this]() -> Result<std::vector<UnisolatedCode>> { return findUnisolatedCode(); });
+}
+
+std::vector<UnisolatedCode> LocalEndpointService::findUnisolatedCode() const
+{
+    if (!m_parts.workspace.gate().isIsolated())
+        return {};
+
+    std::vector<UnisolatedCode> all{
+        unisolatedGlobalCode(m_parts.compiler.savedCode({}).globalScripts, m_parts.workspace)};
+    for (const ChannelRepository::ConfigPtr &channel : m_parts.channels.all()) {
+        ChannelServices services = m_parts.compiler.servicesFor(*channel,
+                                                                m_parts.workspace.libraries());
+        // As at a deployment. Only the names of classes are taken from these files.
+        services.scriptLimits.access.limitScriptFiles(scriptFilesOfChannel(*channel));
+        all.push_back({channel->id, channel->name, planJava(*channel, services).choice.usesJvm,
+                       findDirectJavaUses(*channel, services)});
+    }
+
+    for (UnisolatedCode &code : all) {
+        if (!code.usesJvm) // The built-in classes for files and the network are isolated.
+            code.directUses.removeIf(std::not_fn(isJavaProcessClass));
+        code.hasConsent = m_parts.endpoints.hasConsent(code.channel, code.directUses);
+    }
+    std::erase_if(
+        all, [](const UnisolatedCode &code) { return !code.usesJvm && code.directUses.isEmpty(); });
+    std::ranges::stable_sort(all, {},
+                             [](const UnisolatedCode &code) { return code.directUses.isEmpty(); });
+    return all;
+}
+
+QFuture<Result<void>> LocalEndpointService::saveConsent(const std::vector<UnisolatedCode> &code)
+{
+    QStringList given;
+    QStringList withdrawn;
+    for (const UnisolatedCode &each : code)
+        (each.hasConsent ? given : withdrawn) += each.name;
+    const RequestRunner::Audit audit{
+        u"Change consent to unisolated code"_s,
+        {{u"given"_s, given.join(u", "_s)}, {u"withdrawn"_s, withdrawn.join(u", "_s)}}};
+    return m_runner.change(u"endpoints"_s, audit, [this, code]() -> Result<void> {
+        for (const UnisolatedCode &each : code)
+            RETURN_IF_ERROR(m_parts.endpoints.saveConsent(each));
+        return {};
+    });
+}
+
+} // namespace millrace

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/model/endpoint_gate.h"
+#include "engine/model/outside_call.h"
+#include "engine/store/configuration_store.h"
+
+#include <atomic>
+#include <functional>
+#include <mutex>
+
+namespace millrace {
+
+/// Stores whether a workspace is isolated, with its rules and consents, and remembers which
+/// endpoints have been used since it was opened. No import or export touches these.
+///
+/// Reads are served from memory. Writes block, and fail with Io. Thread-safe.
+class EndpointRepository final : public EndpointDirectory
+{
+public:
+    /// What the other parts of the engine know. No lock is held while these are called.
+    struct Sources
+    {
+        std::function<int()> configurationVersion; ///< Changes whenever `listeners` may.
+        std::function<std::set<Endpoint>()> listeners; ///< Those of the saved channels.
+        std::function<quint16()> brokerPort; ///< 0 unless the embedded broker listens.
+        std::function<std::optional<CallAnswer>(const ChannelId &, const OutsideCall &)> replay;
+    };
+    enum class Access { ReadWrite, ReadOnly };
+
+    /// The category of the setting that marks an isolated workspace by its mere existence.
+    static constexpr QLatin1String markCategory{"isolation"};
+    /// Marks a workspace that has just been created.
+    static Result<void> markAsIsolated(ConfigurationStore &store);
+    static Result<Isolation> readIsolation(ConfigurationStore &store);
+
+    /// `store` must outlive this object.
+    EndpointRepository(ConfigurationStore &store, Isolation isolation, const QString &dataDir,
+                       Access access, Sources sources);
+    Result<void> load();
+
+    /// Returns the folder beside an isolated workspace, or an empty string.
+    const QString &filesFolder() const { return m_filesFolder; }
+    /// Returns a row, without its rule and handling, for each endpoint that has been used.
+    std::map<Endpoint, EndpointRow> uses() const;
+    std::shared_ptr<const EndpointTable> table() const;
+    /// Returns `rule` with the saved password, if it is to keep that.
+    EndpointRule withPassword(EndpointRule rule) const;
+    /// Also fails like EndpointTable::check().
+    Result<void> saveRule(const EndpointRule &rule);
+    Result<void> saveConsent(const UnisolatedCode &code);
+
+    Isolation isolation() const override { return m_isolation; }
+    void noteUse(const Endpoint &endpoint, const EndpointUser &user, Use use) override;
+    EndpointRoute route(const Endpoint &endpoint) override;
+    int targetsVersion() const override { return m_targetsVersion; }
+    Result<HostAndPort> localAddress(const Endpoint &listener) override;
+    PathMap pathMap() const override { return table()->pathMap(m_filesFolder); }
+    bool hasConsent(const ChannelId &channel, const QStringList &directUses) const override;
+    std::optional<CallAnswer> replay(const ChannelId &channel, const OutsideCall &call) override
+    {
+        return m_sources.replay(channel, call);
+    }
+
+private:
+    Result<void> updateListeners();
+    Result<void> storeTable(EndpointTable next); ///< Requires m_saveMutex.
+
+    ConfigurationStore &m_store;
+    const Isolation m_isolation;
+    const QString m_filesFolder;
+    const Access m_access;
+    const Sources m_sources;
+    std::atomic<int> m_targetsVersion = 0;
+    std::atomic<int> m_listenersVersion = -1;
+
+    /// Serializes changes, and guards the next two. Held while writing; locked before m_mutex.
+    std::mutex m_saveMutex;
+    std::set<Endpoint> m_savedListeners;
+    std::set<Endpoint> m_startedListeners;
+
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    std::shared_ptr<const EndpointTable> m_table = std::make_shared<EndpointTable>();
+    std::map<QString, QString> m_consents; ///< As they are stored.
+    std::map<Endpoint, EndpointRow> m_uses;
+};
+
+} // namespace millrace
