@@ -31,7 +31,10 @@ std::vector<ChannelProblem> checkMissingSecrets(const ChannelConfig &channel,
             if (const auto *type = connectors.find(connector->transportName, connector->mode)) {
                 const auto spec = std::ranges::find(type->properties, key, &PropertySpec::key);
                 if (spec != type->properties.end()) {
-                    if (!isInUse(*spec, *type, connector->properties))
+                    // Only a listener uses its passwords without being redirected.
+                    const bool isSimulated = connectors.limits().gate.isIsolated()
+                        && type->replies == ConnectorType::Replies::Never;
+                    if (isSimulated || !isInUse(*spec, *type, connector->properties))
                         continue;
                     setting = spec->label;
                 }

@@ -600,7 +600,10 @@ Result<void> FileReader::reportUnreachable()
 
 Result<void> FileReader::checkPath(const QByteArray &path) const
 {
-    return m_remote ? Result<void>() : context().limits().checkPath(path);
+    const ConnectorLimits &limits = context().limits();
+    if (limits.gate.isIsolated()) // A subdirectory may be a link.
+        RETURN_IF_ERROR(limits.pathMap().toLocal(path));
+    return m_remote ? Result<void>() : limits.checkPath(path);
 }
 
 // Fails if it is known that `file` could not be moved or deleted, in which case it would be sent

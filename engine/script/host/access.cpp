@@ -10,6 +10,8 @@
 #include "engine/script/realm/java_errors.h"
 #include "engine/script/trace/tracing.h"
 
+#include <QDir>
+
 namespace millrace {
 
 namespace {
@@ -83,10 +85,16 @@ bool checkFileAccess(JSContext *context, const QByteArray &path, FileUse use)
         noteEffect(context);
     if (!checkReadAccess(context, AccessKind::Files, QString::fromUtf8(path)))
         return false;
-    if (!Host::of(context).environment().access.isProtected(path))
-        return true;
-    throwProtected(context, path);
-    return false;
+    const ScriptAccess &access = Host::of(context).environment().access;
+    if (access.isProtected(path)) {
+        throwProtected(context, path);
+        return false;
+    }
+
+    // A script takes the site's folders for granted.
+    if (use == FileUse::Change && access.pathMap().isConfined())
+        QDir().mkpath(QFileInfo(QFile::decodeName(path)).path());
+    return true;
 }
 
 JSValue throwProtected(JSContext *context, const QByteArray &what)

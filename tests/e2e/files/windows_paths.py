@@ -152,7 +152,7 @@ def work_when_mapped(box):
     database = sqlite3.connect(root / "a.db")
     database.execute("CREATE TABLE t (n)")
     box.serve()
-    assert "must be a Windows path" in run(box, "settings", "--set", "pathMappings=/a=/b")
+    assert "or Windows path" in run(box, "settings", "--set", "pathMappings=a=/b")
     run(
         box,
         "settings",
