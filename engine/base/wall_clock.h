@@ -18,15 +18,15 @@ namespace millrace {
 ///
 /// It moves only for a script that waits: by the length of each sleep, and by a millisecond for
 /// each reading after the first 10,000, so that `while (Date.now() < end) {}` ends.
-class FixedClock
+class SimulatedClock
 {
 public:
     /// An invalid `zone` stands for the system's.
-    explicit FixedClock(Timestamp time, QTimeZone zone = QTimeZone())
+    explicit SimulatedClock(Timestamp time, QTimeZone zone = QTimeZone())
         : m_zone(std::move(zone)), m_time(time)
     {}
     /// Makes a clock that follows the system's instead, apart from advance().
-    FixedClock() : m_standsStill(false) {}
+    SimulatedClock() : m_standsStill(false) {}
 
     const QTimeZone &zone() const { return m_zone; }
     bool standsStill() const { return m_standsStill; }
@@ -62,19 +62,22 @@ class ClockScope
 {
 public:
     /// Null selects the system's clock.
-    explicit ClockScope(std::shared_ptr<FixedClock> clock)
+    explicit ClockScope(std::shared_ptr<SimulatedClock> clock)
         : m_clock(std::move(clock)), m_outer(std::exchange(s_current, this))
     {}
     ~ClockScope() { s_current = m_outer; }
     Q_DISABLE_COPY_MOVE(ClockScope)
 
     /// Returns the calling thread's clock, or null if it is the system's.
-    static std::shared_ptr<FixedClock> clock() { return s_current ? s_current->m_clock : nullptr; }
+    static std::shared_ptr<SimulatedClock> clock()
+    {
+        return s_current ? s_current->m_clock : nullptr;
+    }
 
 private:
     static constinit inline thread_local ClockScope *s_current = nullptr;
 
-    const std::shared_ptr<FixedClock> m_clock;
+    const std::shared_ptr<SimulatedClock> m_clock;
     ClockScope *const m_outer;
 };
 
@@ -82,14 +85,14 @@ private:
 /// through QDateTime, as in the rest of the engine, so that a test can replace it in one place.
 inline Timestamp wallClockTime()
 {
-    const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
+    const std::shared_ptr<SimulatedClock> fixed = ClockScope::clock();
     return fixed ? fixed->read() : QDateTime::currentMSecsSinceEpoch();
 }
 
 /// Returns the zone of the calling thread's clock, or an invalid one if that is the system's.
 inline QTimeZone fixedTimeZone()
 {
-    const std::shared_ptr<FixedClock> fixed = ClockScope::clock();
+    const std::shared_ptr<SimulatedClock> fixed = ClockScope::clock();
     return fixed ? fixed->zone() : QTimeZone();
 }
 

@@ -497,10 +497,10 @@ Result<PropertyTree> OutgoingProperties::renderPath(const Setting &setting,
                                                     Diagnostics &warnings) const
 {
     std::optional<ClockScope> clock;
-    const std::shared_ptr<FixedClock> outer = ClockScope::clock();
+    const std::shared_ptr<SimulatedClock> outer = ClockScope::clock();
     const bool standsStill = outer && outer->standsStill();
     if (setting.formatsMilliseconds && scope.time && !standsStill)
-        clock.emplace(std::make_shared<FixedClock>(*scope.time));
+        clock.emplace(std::make_shared<SimulatedClock>(*scope.time));
     return renderSetting(setting, scope, &warnings);
 }
 

@@ -106,7 +106,7 @@ Result<RenderedText> traceWithUniqueTime(const UniqueTime &uniqueTime, const QBy
         return traceForScript(text, scope);
 
     scope.time = uniqueTime();
-    const ClockScope clock(std::make_shared<FixedClock>(*scope.time));
+    const ClockScope clock(std::make_shared<SimulatedClock>(*scope.time));
     return traceForScript(text, scope);
 }
 

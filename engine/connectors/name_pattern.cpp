@@ -24,7 +24,7 @@ RenderedText renderTrial(const QByteArray &pattern, const NameTrial &trial,
 {
     const QDateTime morning(QDate(2021, 1, 12), QTime(9, 10, 10), QTimeZone::utc());
     const Timestamp time = morning.toMSecsSinceEpoch() + trial.later.count();
-    const ClockScope clock(std::make_shared<FixedClock>(time, QTimeZone::utc()));
+    const ClockScope clock(std::make_shared<SimulatedClock>(time, QTimeZone::utc()));
 
     const QString own = QString::number(trial.messageId).repeated(36);
     ConnectorMessage message;

@@ -98,7 +98,7 @@ QString scriptNotRunText(const ScriptPosition &script, const ChannelConfig &chan
         .arg(script.toString(channel));
 }
 
-bool PreviewResult::isOfMissingReply(const ScriptPosition &error) const
+bool PreviewResult::isCausedByMissingReply(const ScriptPosition &error) const
 {
     const auto isItsReply = [&error](const BlockedCall &call) {
         return call.reason == BlockedCall::Reason::NoReply

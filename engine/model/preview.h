@@ -79,7 +79,7 @@ struct PreviewSetup
     /// The text of a CallRecording, which answers calls before the saved ones do.
     QByteArray calls = {};
     SavedCalls savedCalls = SavedCalls::Replayed;
-    std::optional<Timestamp> clock = {}; ///< If set, the time stands still; see FixedClock.
+    std::optional<Timestamp> clock = {}; ///< If set, the time stands still; see SimulatedClock.
     /// Entries that the maps have before the deploy scripts run, and again before the first input.
     ValueMap globalMap = {};
     ValueMap globalChannelMap = {};
@@ -275,7 +275,7 @@ struct PreviewResult
     DiagnosticLevels levels = {}; ///< The channel's, for the checks that are made on this result.
 
     /// Returns whether `error` is in a response transformer that had no reply to work on.
-    bool isOfMissingReply(const ScriptPosition &error) const;
+    bool isCausedByMissingReply(const ScriptPosition &error) const;
 };
 
 /// Identifies a debugger session of an engine.

@@ -27,11 +27,11 @@ ChannelConfig storingEverything(ChannelConfig config)
     return config;
 }
 
-std::shared_ptr<FixedClock> fixedClockOf(const PreviewSetup &setup)
+std::shared_ptr<SimulatedClock> simulatedClockOf(const PreviewSetup &setup)
 {
     if (!setup.clock) // Scripts really sleep if their calls are real.
-        return setup.allowed || setup.recorded ? nullptr : std::make_shared<FixedClock>();
-    return std::make_shared<FixedClock>(*setup.clock, testTimeZone(setup.timeZone));
+        return setup.allowed || setup.recorded ? nullptr : std::make_shared<SimulatedClock>();
+    return std::make_shared<SimulatedClock>(*setup.clock, testTimeZone(setup.timeZone));
 }
 
 QByteArray publishedTextOf(const ChannelConfig &channel, const std::vector<CodeTemplate> &templates)
@@ -179,7 +179,7 @@ ChannelPreview::ChannelPreview(const PreviewSetup &setup, const Workspace &works
                                Observation observation, const std::stop_token &stop)
     : m_setup(setup), m_workspace(workspace),
       m_published(publishedTextOf(setup.channel, workspace.services.codeTemplates)),
-      m_clock(fixedClockOf(setup)), m_stop(stop),
+      m_clock(simulatedClockOf(setup)), m_stop(stop),
       m_replies{repliesFor(setup, workspace.services.connectors)},
       m_connectors(simulatedConnectors(setup.channel, workspace.services.connectors,
                                        workspace.services.dataTypes, m_replies)),
@@ -293,7 +293,7 @@ bool ChannelPreview::restart(const PreviewSetup &setup)
 
     m_trace->calls().restart(std::move(calls));
     m_replies.chosen = repliesFor(setup, m_connectors);
-    m_clock = fixedClockOf(setup);
+    m_clock = simulatedClockOf(setup);
     const ClockScope clock(m_clock);
     deploy(setup);
     return true;

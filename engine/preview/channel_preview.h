@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-class FixedClock;
+class SimulatedClock;
 
 /// A channel that runs the real pipeline with its own store, its own global maps, simulated
 /// connectors and restricted scripts. See docs/reference/preview.md.
@@ -107,7 +107,7 @@ private:
     const PreviewSetup m_setup; ///< The first one.
     const Workspace m_workspace;
     const QByteArray m_published; ///< See CallSession::Options.
-    std::shared_ptr<FixedClock> m_clock; ///< Null for the system's.
+    std::shared_ptr<SimulatedClock> m_clock; ///< Null for the system's.
     const std::stop_token m_stop;
     SimulatedReplies m_replies;
     const ConnectorRegistry m_connectors;

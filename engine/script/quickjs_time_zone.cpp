@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Gives JavaScript's Date the time zone of a FixedClock. QuickJS has no setting for that: it asks
-// localtime_r() for each offset. Changing the variable TZ would affect the deployed channels too,
-// so the linker redirects that call here; see CMakeLists.txt.
+// Gives JavaScript's Date the time zone of a SimulatedClock. QuickJS has no setting for that: it
+// asks localtime_r() for each offset. Changing the variable TZ would affect the deployed channels
+// too, so the linker redirects that call here; see CMakeLists.txt.
 #include "engine/base/wall_clock.h"
 
 #include <ctime>

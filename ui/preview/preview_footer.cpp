@@ -73,7 +73,7 @@ void PreviewFooter::refresh(PreviewSession *session, std::optional<MetaDataId> d
         const ScriptPosition steps{m_destination, {CodeContext::ResponseTransformer}};
         const ReplyChoice::Kind kind = session->reply(*replying).kind;
         const bool isMissing = kind == ReplyChoice::Kind::Ack && session->lastRun()
-            && session->lastRun()->result.isOfMissingReply(steps);
+            && session->lastRun()->result.isCausedByMissingReply(steps);
         m_reply->setChoice(isMissing ? tr("Reply: none") : replyName(kind));
     }
 }

@@ -24,7 +24,7 @@ void excuseGaps(PreviewRun &run)
         run.gap = *gap;
 
     const auto isExcused = [&result](const PreviewScriptError &error) {
-        return result.isOfMissingReply(error.position);
+        return result.isCausedByMissingReply(error.position);
     };
     for (const PreviewScriptError &error : result.errors) {
         if (isExcused(error))
@@ -43,7 +43,7 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
     run.channel.removeContentOnCompletion = false;
     std::erase_if(run.result.elements, [&run](const ElementOutcome &element) {
         return element.verdict == ElementOutcome::Verdict::Failed
-            && run.result.isOfMissingReply(element.position);
+            && run.result.isCausedByMissingReply(element.position);
     });
     for (const ElementOutcome &element : run.result.elements) {
         run.changes.push_back(element.before == element.after

@@ -115,7 +115,8 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
         const CodeContext context = error.position.location.context;
         const bool isOfNoFile = context == CodeContext::Deploy
             || context == CodeContext::GlobalDeploy;
-        if ((isOfNoFile || result.outputs.size() < 2) && !result.isOfMissingReply(error.position))
+        if ((isOfNoFile || result.outputs.size() < 2)
+            && !result.isCausedByMissingReply(error.position))
             print(error.position, error.text);
     }
 

@@ -182,7 +182,7 @@ JSValue sleep(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const std::chrono::microseconds duration(
         qint64(std::clamp(std::isnan(millis) ? 0 : millis, 0.0, 1e12) * 1000));
     const auto end = std::chrono::steady_clock::now() + duration;
-    if (const std::shared_ptr<FixedClock> clock = ClockScope::clock())
+    if (const std::shared_ptr<SimulatedClock> clock = ClockScope::clock())
         clock->advance(std::chrono::ceil<std::chrono::milliseconds>(duration));
 
     // A real peer may need the pause, whereas a simulated one has nothing to wait for.

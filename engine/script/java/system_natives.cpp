@@ -56,7 +56,7 @@ JSValue nanoTime(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     std::chrono::nanoseconds time = std::chrono::steady_clock::now().time_since_epoch();
     ScriptTrace *trace = traceOf(Host::of(context));
-    const std::shared_ptr<FixedClock> clock = ClockScope::clock();
+    const std::shared_ptr<SimulatedClock> clock = ClockScope::clock();
     if (clock && trace && !trace->calls().hasRealEffects())
         time += clock->advanced();
     return JS_NewInt64(context, time.count());

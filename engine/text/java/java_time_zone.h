@@ -13,7 +13,7 @@ namespace millrace {
 
 /// Returns the system's zone without looking at the disk each time, as Qt does. A change of the
 /// variable TZ has an effect at once, and a change of the system's setting within a second.
-/// During a test, it is the zone of its FixedClock instead.
+/// During a test, it is the zone of its SimulatedClock instead.
 QTimeZone defaultTimeZone();
 /// Returns the ID of the system's zone in the same way.
 QByteArray defaultTimeZoneId();
