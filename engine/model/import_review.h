@@ -63,8 +63,8 @@ struct ChannelAccess
     };
 
     Kind kind = Kind::Connects;
-    QString target; ///< An address, a path, or an excerpt of a script.
-    QString where; ///< The connector, script or code template.
+    QString target; ///< An address, a path, or a class or function that a script uses.
+    QString where; ///< The channel with its connector or script, or shared code.
 
     bool operator==(const ChannelAccess &) const = default;
 };

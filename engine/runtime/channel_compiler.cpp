@@ -344,9 +344,15 @@ std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
 std::vector<ChannelReview> ChannelCompiler::review(const std::vector<ChannelId> &ids) const
 {
     std::vector<ChannelReview> reviews;
+    const auto analyses = std::make_shared<AnalysisCache>();
     for (const ChannelId &id : ids) {
-        if (const auto config = m_repository.find(id); config && m_repository.needsReview(id))
-            reviews.push_back({config->name, findChannelAccesses(*config, servicesFor(*config))});
+        const auto config = m_repository.find(id);
+        if (!config || !m_repository.needsReview(id))
+            continue;
+
+        ChannelServices services = servicesFor(*config);
+        services.analyses = analyses;
+        reviews.push_back({config->name, findChannelAccesses(*config, services)});
     }
     return reviews;
 }

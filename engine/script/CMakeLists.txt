@@ -18,6 +18,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         analysis/element_check.cpp
         analysis/java_uses.cpp
         analysis/name_uses.cpp
+        analysis/outside_uses.cpp
         analysis/script_check.cpp
         analysis/script_tokens.cpp
         built_in_classes.cpp

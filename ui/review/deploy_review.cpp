@@ -19,11 +19,37 @@
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
+#include <map>
+#include <set>
+
 namespace millrace::ui {
 
 namespace {
 
 using Review = Result<DeploymentReview>;
+
+// One row of the review, for all channels.
+struct ReviewedTarget
+{
+    std::set<QString> targets; // Several only for the ports of one address.
+    std::set<QString> places;
+};
+
+std::map<std::pair<ChannelAccess::Kind, QString>, ReviewedTarget> reviewedTargets(
+    const std::vector<ChannelReview> &reviews)
+{
+    std::map<std::pair<ChannelAccess::Kind, QString>, ReviewedTarget> rows;
+    for (const ChannelReview &review : reviews) {
+        for (const ChannelAccess &use : review.accesses) {
+            const bool isPort = use.kind == ChannelAccess::Kind::Listens;
+            ReviewedTarget &row =
+                rows[{use.kind, isPort ? use.target.section(u':', 0, -2) : use.target}];
+            row.targets.insert(use.target);
+            row.places.insert(use.where);
+        }
+    }
+    return rows;
+}
 
 class DeployReviewDialog : public QDialog
 {
@@ -166,25 +192,28 @@ private:
         tree->setHeaderLabels({tr("Access"), tr("Target"), tr("Used in")});
         tree->setUniformRowHeights(true);
         tree->setColumnWidth(0, scaled(230, this));
-        tree->setColumnWidth(1, scaled(400, this));
-        for (const ChannelReview &review : reviews) {
-            auto *channel = new QTreeWidgetItem(tree, QStringList{review.name});
-            channel->setFont(0, semibold(font()));
-            if (review.accesses.empty())
-                channel->addChild(new QTreeWidgetItem(QStringList{tr("No access found")}));
-            for (const ChannelAccess &use : review.accesses) {
-                auto *row = new QTreeWidgetItem(
-                    channel, QStringList{kindLabel(use.kind), use.target, use.where});
-                row->setToolTip(1, u"<p>%1</p>"_s.arg(use.target.toHtmlEscaped()));
-                if (use.kind <= ChannelAccess::Kind::MovesFiles)
-                    row->setIcon(0, icon(u"warning"_s, Token::Warning));
+        tree->setColumnWidth(1, scaled(320, this));
+        for (const auto &[key, reviewed] : reviewedTargets(reviews)) {
+            const auto &[targets, places] = reviewed;
+            const QString target = QStringList(targets.begin(), targets.end()).join(u", "_s);
+            const QString users = places.size() == 1 ? *places.begin()
+                                                     : tr("%1 places").arg(places.size());
+            auto *row = new QTreeWidgetItem(tree, QStringList{kindLabel(key.first), target, users});
+            for (const int column : {1, 2})
+                row->setToolTip(column, u"<p>%1</p>"_s.arg(row->text(column).toHtmlEscaped()));
+            if (key.first <= ChannelAccess::Kind::MovesFiles)
+                row->setIcon(0, icon(u"warning"_s, Token::Warning));
+            if (places.size() == 1)
+                continue;
+
+            for (const QString &place : places) {
+                auto *child = new QTreeWidgetItem(row, QStringList{{}, {}, place});
+                child->setToolTip(2, u"<p>%1</p>"_s.arg(place.toHtmlEscaped()));
             }
         }
 
-        // Each of these calls lays out the rows that were added since the previous one.
-        for (int row = 0; row < tree->topLevelItemCount(); ++row)
-            tree->topLevelItem(row)->setFirstColumnSpanned(true);
-        tree->expandAll();
+        if (tree->topLevelItemCount() == 0)
+            tree->addTopLevelItem(new QTreeWidgetItem(QStringList{tr("No access found")}));
         return tree;
     }
 };

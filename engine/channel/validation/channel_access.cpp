@@ -3,8 +3,12 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/java/java_plan.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/channel/validation/channel_scripts.h"
 #include "engine/model/credentials.h"
+#include "engine/script/analysis/element_check.h"
+#include "engine/script/analysis/outside_uses.h"
 
 #include <QRegularExpression>
 
@@ -18,7 +22,9 @@ namespace {
 class AccessFinder
 {
 public:
-    explicit AccessFinder(const PathMap &paths) : m_paths(paths) {}
+    AccessFinder(const QString &channelName, const ChannelServices &services)
+        : m_channelName(channelName), m_services(services)
+    {}
 
     void addResource(const ConnectorResource &resource)
     {
@@ -26,7 +32,7 @@ public:
             return;
         m_found.push_back({kindOf(resource.use.kind),
                            targetOf(resource) + mappingOf(resource.use.target),
-                           describeConnector(*resource.connector)});
+                           inChannel(describeConnector(*resource.connector))});
     }
 
     void addLibrary(const QString &path)
@@ -34,53 +40,34 @@ public:
         m_found.push_back({Kind::HiddenCode, path, u"Resources"_s});
     }
 
-    void addScript(const QString &script, const QString &where)
+    void addScriptFile(const QString &path)
     {
-        constexpr qsizetype excerptLead = 60;
-        constexpr qsizetype excerptLength = 240;
-        for (const QString &line : script.split(u'\n', Qt::SkipEmptyParts)) {
-            for (const auto &[kind, pattern] : m_patterns) {
-                const QRegularExpressionMatch match = pattern.match(line);
-                if (!match.hasMatch())
-                    continue;
-                const qsizetype start = std::max<qsizetype>(0, match.capturedStart() - excerptLead);
-                m_found.push_back({kind, line.mid(start, excerptLength).simplified(), where});
-            }
-        }
+        m_found.push_back(
+            {Kind::HiddenCode, path + mappingOf(path), inChannel(u"External Script"_s)});
     }
 
-    // Searches all text, because the fields of most rules and steps are JavaScript too.
-    void addTree(const PropertyTree &tree, const QString &where)
+    void addScript(const ChannelScript &script)
     {
-        if (tree.name == "name" || tree.name == "inboundTemplate"
-            || tree.name == "outboundTemplate")
-            return;
-        if (tree.name == "scriptPath") {
-            const QString path = QString::fromUtf8(tree.text);
-            m_found.push_back({Kind::HiddenCode, path + mappingOf(path.trimmed()), where});
-        }
-        addScript(QString::fromUtf8(tree.text), where);
-        for (const PropertyTree &child : tree.children)
-            addTree(child, where);
+        const QString where = script.location.isInChannel() ? inChannel(script.where)
+                                                            : script.where;
+        const bool hasLines = !script.element || hasOwnScript(*script.element);
+        const auto uses = AnalysisCache::get(m_services.analyses,
+                                             script.text.value_or(QByteArray()), findOutsideUses);
+        for (const OutsideUse &use : *uses)
+            m_found.push_back(
+                {use.kind, use.name,
+                 hasLines ? u"%1, line %2"_s.arg(where, QString::number(use.line)) : where});
     }
 
-    void addConnector(const ConnectorConfig &connector)
+    // On the JVM, a template can reach any class by its name.
+    void addTemplates(const PropertyTree &settings, const ConnectorConfig &connector)
     {
-        const QString where = describeConnector(connector);
-        addTree(connector.properties, where);
-        addTree(connector.transformer.inbound.properties, where); // Holds the batch script.
-        addElements(connector.filter.rules, where + u", filter"_s);
-        addElements(connector.transformer.steps, where + u", transformer"_s);
-        if (connector.responseTransformer)
-            addElements(connector.responseTransformer->steps, where + u", response transformer"_s);
-    }
-
-    void addScripts(const ChannelScripts &scripts, const QString &owner)
-    {
-        addScript(scripts.deploy, owner + u" deploy script"_s);
-        addScript(scripts.undeploy, owner + u" undeploy script"_s);
-        addScript(scripts.preprocessing, owner + u" preprocessor"_s);
-        addScript(scripts.postprocessing, owner + u" postprocessor"_s);
+        static const QRegularExpression loadsClass(uR"(\$!?\{?[\w.()]+\.(forName|loadClass)\()"_s);
+        if (const auto match = loadsClass.match(QString::fromUtf8(settings.text)); match.hasMatch())
+            m_found.push_back(
+                {Kind::HiddenCode, match.captured(1), inChannel(describeConnector(connector))});
+        for (const PropertyTree &child : settings.children)
+            addTemplates(child, connector);
     }
 
     std::vector<ChannelAccess> take()
@@ -117,10 +104,17 @@ private:
         const ExternalResource &use = resource.use;
         if (!use.host.isEmpty() && use.port != 0)
             return u"%1:%2"_s.arg(use.host, QString::number(use.port));
+        if (use.kind == ExternalResource::Kind::SendsTo)
+            return resource.connector->transportName;
+
         const PropertyTree &properties = resource.connector->properties;
         QString setting = properties.trimmed(use.key);
         if (use.kind == ExternalResource::Kind::Connects)
             setting = QString::fromUtf8(maskedUrl(setting.toUtf8()));
+        const bool isLocalFolder = !use.target.isEmpty() && use.target == setting;
+        if (isLocalFolder)
+            return setting;
+
         const QString summary = resource.type->summary ? resource.type->summary(properties)
                                                        : QString();
         return summary.contains(setting) && use.kind != ExternalResource::Kind::MovesFiles
@@ -131,44 +125,14 @@ private:
     // Returns the text to append to a Windows path that is mapped, and nothing for anything else.
     QString mappingOf(const QString &path) const
     {
-        const Result<QString> local = m_paths.toLocal(path);
+        const Result<QString> local = m_services.scriptLimits.access.pathMap().toLocal(path);
         return local && *local != path ? u" → %1"_s.arg(*local) : QString();
     }
 
-    void addElements(const std::vector<ScriptElement> &elements, const QString &where)
-    {
-        for (const ScriptElement &element : elements) {
-            if (element.enabled)
-                addTree(element.properties, where);
-        }
-    }
+    QString inChannel(const QString &place) const { return u"%1: %2"_s.arg(m_channelName, place); }
 
-    // Addresses and paths match on their own, since scripts often keep them in variables.
-    const std::vector<std::pair<Kind, QRegularExpression>> m_patterns{
-        {Kind::RunsPrograms,
-         QRegularExpression(uR"(\b(Runtime|getRuntime|ProcessBuilder)\b|\.exec\(\[?['"])"_s)},
-        {Kind::HiddenCode,
-         QRegularExpression(uR"(\beval\b|\b(Function|forName|constructor)\s*\(|)"
-                            uR"(\b(Packages|java|lang|io|net|globalThis)\s*\[)"_s)},
-        {Kind::DeletesFiles,
-         QRegularExpression(uR"(\b(delete(File|Quietly|Directory|IfExists|OnExit)|)"
-                            uR"(forceDelete|cleanDirectory)\b|[.'"]delete\b['"\]]*\()"_s)},
-        {Kind::UsesFiles,
-         QRegularExpression(uR"(\b(FileUtils?|Files|Paths)[.\[]|\bio\.File|)"
-                            uR"(\b(File(Reader|Writer|InputStream|OutputStream)?|)"
-                            uR"(RandomAccessFile|PrintWriter)\(|)"
-                            uR"(['"](/[\w.-]++/|[A-Za-z]:[\\/]|file:))"_s)},
-        {Kind::UsesDatabase,
-         QRegularExpression(uR"(\b(DatabaseConnectionFactory|DriverManager)\b|\bjdbc:)"_s)},
-        {Kind::Connects,
-         QRegularExpression(uR"(\b(URL|Socket)\(|\b(SMTPConnection|HttpClient)|)"
-                            uR"(\bopen(Connection|Stream)\b|)"
-                            uR"(['"](https?|s?ftp|smb)://(?!www\.w3\.org/))"_s)},
-        {Kind::UsesChannels,
-         QRegularExpression(uR"(\brouteMessage|)"
-                            uR"(\b(start|stop|pause|resume|halt|(un)?deploy)Channel\b)"_s)},
-    };
-    const PathMap &m_paths;
+    const QString m_channelName;
+    const ChannelServices &m_services;
     std::vector<ChannelAccess> m_found;
 };
 
@@ -177,17 +141,24 @@ private:
 std::vector<ChannelAccess> findChannelAccesses(const ChannelConfig &config,
                                                const ChannelServices &services)
 {
-    AccessFinder finder(services.scriptLimits.access.pathMap());
+    AccessFinder finder(config.name, services);
     for (const ConnectorResource &resource : connectorResources(config, services.connectors))
         finder.addResource(resource);
     for (const ConnectorConfig *connector : runningConnectors(config))
-        finder.addConnector(*connector);
-    for (const QString &setting : config.attachmentHandler.properties)
-        finder.addScript(setting, u"Attachment handler"_s);
-    finder.addScripts(config.scripts, u"Channel"_s);
-    finder.addScripts(services.globalScripts, u"Global"_s);
+        finder.addTemplates(connector->properties, *connector);
+
+    for (const ChannelScript &script :
+         scriptsOfChannel(config, services.connectors, services.scriptLimits.access))
+        finder.addScript(script);
+    if (const std::optional<ChannelScript> script = batchScriptOf(config))
+        finder.addScript(*script);
+    for (const ChannelScript &script : globalScriptsOf(services.globalScripts))
+        finder.addScript(script);
     for (const CodeTemplate &codeTemplate : services.codeTemplates)
-        finder.addScript(QString::fromUtf8(codeTemplate.code), codeTemplate.name);
+        finder.addScript(scriptOfTemplate(codeTemplate));
+
+    for (const QString &path : scriptFilesOfChannel(config))
+        finder.addScriptFile(path);
     if (const std::optional<ClassPath> jvm = planJava(config, services).jvm) {
         for (const QString &path : jvm->files)
             finder.addLibrary(path);

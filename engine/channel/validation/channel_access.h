@@ -9,7 +9,7 @@ namespace millrace {
 /// Lists what the channel's enabled connectors, its scripts, its code templates and the global
 /// scripts use, sorted by kind. Runs nothing and cannot fail. Thread-safe.
 ///
-/// Scripts are searched as text, so the list informs the user but is no security boundary: it
+/// The list informs the user but is no security boundary: it
 /// includes code that never runs, and a script can hide what it does.
 std::vector<ChannelAccess> findChannelAccesses(const ChannelConfig &config,
                                                const ChannelServices &services);

@@ -507,8 +507,8 @@ void tst_MainWindow::reviewCoversFoldersAndLibraries()
         targets[use.kind] += use.target;
     QVERIFY(targets[ChannelAccess::Kind::DeletesFiles].contains(u"${inbox}"_s));
     QCOMPARE(targets[ChannelAccess::Kind::MovesFiles], u"C:\\done → /srv/c/done"_s);
-    QVERIFY(targets[ChannelAccess::Kind::UsesDatabase].contains(u"postgresql:lab"_s));
-    QVERIFY(targets[ChannelAccess::Kind::Connects].contains(u"URL(b)"_s));
+    QVERIFY(!targets.contains(ChannelAccess::Kind::UsesDatabase));
+    QVERIFY(targets[ChannelAccess::Kind::Connects].contains(u"URL"_s));
     QVERIFY(!targets.contains(ChannelAccess::Kind::RunsPrograms));
 }
 
