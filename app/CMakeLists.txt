@@ -24,6 +24,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/channels.cpp
         cli/commands/connector_action.cpp
         cli/commands/console.cpp
+        cli/commands/endpoints.cpp
         cli/commands/engine_access.cpp
         cli/commands/events.cpp
         cli/commands/examples.cpp

@@ -152,6 +152,7 @@ CommandParser::CommandParser()
     commands::addLookupCommands(*this);
     commands::addConnectorActionCommands(*this);
     commands::addMessageReportCommands(*this);
+    commands::addEndpointCommands(*this);
     commands::addWarningCommands(*this);
     commands::addMessageJobCommands(*this);
     commands::addPreviewCommands(*this);

@@ -8,13 +8,14 @@ Every *.xml below FOLDER that holds a channel (alone, in a group or in a backup)
 A file counts where all its channels do. Round trip: the export equals the <channel> as canonical XML, but for indentation
 and the order within sets. A reason is the first that millrace met; there may be more behind it.
 Prints the reasons by count of files, the figures of each subfolder, and closes with 'N files, N import, N deploy, N round-trip'.
-Windows paths are mapped to local folders, as the import suggests. No message is sent: that a channel deploys does not say that its scripts run.
+Windows paths are mapped to local folders, as the import suggests. Without --send, no message is sent: that a channel deploys does not say that its scripts run.
 
 Other people's channels call real hosts, delete the files they read and run commands. So all runs in Linux namespaces of its own: no
 network but loopback, all files read-only but a scratch folder, no process left behind, and as `nobody` where root started it.
 Where that can't be had, nothing is run (exit 2). Needs Linux 5.12 and util-linux; standard library only.
 """
 import argparse
+import base64
 import collections
 import ctypes
 import fcntl
@@ -29,6 +30,7 @@ import struct
 import subprocess
 import sys
 import tempfile
+import time
 import xml.etree.ElementTree as ET
 
 STAGES = ["import", "deploy", "round-trip"]
@@ -40,6 +42,12 @@ SETS = {
     "dependencyIds",
     "delegate",
 }  # their order is chance
+SAMPLES = {
+    "HL7V2": b"MSH|^~\\&|A|B|C|D|20260101120000||ADT^A01|1|P|2.5\rPID|1||7||Doe^Jane||19800229|F\r",
+    "XML": b"<a><b>1</b></a>",
+    "JSON": b'{"a":1}',
+    "DELIMITED": b"a,b,c\n",
+}
 NOBODY = 65534
 TIMEOUT = 30
 CONTROL_CHARACTER = re.compile(
@@ -98,7 +106,8 @@ def seal(scratch, outer_network):
 class Millrace:
     """An engine on an empty workspace."""
 
-    def __init__(self, binary, home, as_nobody):
+    def __init__(self, binary, home, as_nobody, isolated):
+        self.isolated = isolated
         os.chmod(home, 0o777)
         user = [f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups"] if as_nobody else []
         self.command = ["setpriv", "--no-new-privs", "--bounding-set=-all", *user, binary]
@@ -110,6 +119,11 @@ class Millrace:
         }
 
     def __enter__(self):
+        if self.isolated:
+            (self.home / "first.properties").write_text("census=1")
+            done, _, said = self.cli("import", "--isolated", "first.properties")
+            if not done:
+                sys.exit(f"census.py: no isolated workspace: {said}")
         self.process = subprocess.Popen(
             [*self.command, "serve", "--data-dir", "workspace"],
             stdout=subprocess.PIPE,
@@ -167,6 +181,28 @@ def differences(a, b, path=""):
         yield f"text of {path}"
 
 
+def send_sample(engine, name, channel):
+    """Sends the channel's inbound template or a sample, and returns why it did not finish."""
+    transformer = channel.find("sourceConnector/transformer")
+    text = transformer.findtext("inboundTemplate", "").encode()
+    if transformer.find("inboundTemplate[@encoding='base64']") is not None:
+        text = base64.b64decode(text)
+    sample = SAMPLES.get(transformer.findtext("inboundDataType"), SAMPLES["HL7V2"])
+    (engine.home / "sample").write_bytes(text.strip() or sample)
+    said = engine.cli("send", "--channel", name, "sample")[2]
+
+    for _ in range(10):  # A queue sends after the command has returned.
+        stored = [
+            json.loads(line) for line in engine.cli("messages", "--channel", name)[1].splitlines()
+        ]
+        statuses = {row["status"] for each in stored for row in each["connectorMessages"]}
+        unfinished = statuses - {"TRANSFORMED", "FILTERED", "SENT"}
+        if not unfinished or "ERROR" in unfinished:
+            break
+        time.sleep(0.1)
+    return sorted(unfinished) if stored else said or ["nothing was stored"]
+
+
 def examine(engine, xml):
     """What stands against each stage: [] where it passed, None where it was not reached."""
     (engine.home / "channel.xml").write_bytes(xml)
@@ -177,21 +213,28 @@ def examine(engine, xml):
         [channels_in(engine.cli("export", "--channel", name)[1]) for name in names] if done else []
     )
     if not exports or not all(exports):
-        return {"import": said or ["no channel came of it"], "deploy": None, "round-trip": None}
+        return dict.fromkeys(STAGES) | {"import": said or ["no channel came of it"]}
     result = {
         "import": [],
         "deploy": [],
+        "message": [],
         "round-trip": [d for c, e in zip(channels, exports) for d in differences(c, e[0])],
     }
     # The import prints a command that maps Windows paths, which a user would run next.
-    if mappings := re.search(r"'(pathMappings=.*)'", "\n".join(said)):
-        engine.cli("settings", "--set", mappings[1])
-    for name in names:
+    for mapping in re.findall(r"--map '([^']*)'", "\n".join(said)):
+        engine.cli("endpoints", "--map", mapping)
+    for line in engine.cli("consent")[1].splitlines():  # The namespaces contain such code.
+        engine.cli("consent", "--give", json.loads(line)["name"])
+    for name, channel in zip(names, channels):
         done, _, said = engine.cli("deploy", "--channel", name, "--enable")
         if done:
+            if "message" in STAGES:
+                result["message"] += send_sample(engine, name, channel)
             engine.cli("undeploy", "--channel", name)  # the next one may want its port
         else:
             result["deploy"] += said or ["no reason was given"]
+    if result["deploy"]:
+        result["message"] = None
     return result
 
 
@@ -242,9 +285,13 @@ def main():
     p.add_argument(
         "--json", default=os.devnull, help="write there what was said of each file, in full"
     )
+    p.add_argument("--isolated", action="store_true", help="use isolated workspaces")
+    p.add_argument("--send", action="store_true", help="also count those that finish a message")
     p.add_argument("--inside", nargs=4, help=argparse.SUPPRESS)
     p.add_argument("folder", type=pathlib.Path)
     a = p.parse_args()
+    if a.send:
+        STAGES.append("message")
     if not a.folder.is_dir():
         p.error(f"{a.folder} is no folder")
     if not a.inside:
@@ -264,7 +311,7 @@ def main():
         if b"<sourceConnector" in xml:
             with (
                 tempfile.TemporaryDirectory(dir=scratch) as home,
-                Millrace(binary, home, uid == "0") as engine,
+                Millrace(binary, home, uid == "0", a.isolated) as engine,
             ):
                 results[str(file.relative_to(a.folder))] = examine(engine, xml)
     with open(int(details), "w") as out:

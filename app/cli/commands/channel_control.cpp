@@ -103,6 +103,12 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         if (!problem.isEmpty())
             json.insert(u"storageProblem"_s, problem);
     }
+
+    if (services.isolation == Isolation::Isolated) {
+        json.insert(u"isolated"_s, true);
+        if (printsText(line))
+            printOut("This workspace is isolated. See: millrace endpoints\n");
+    }
     Listing(line, printJson).print(json);
     return ExitCode::Done;
 }

@@ -20,6 +20,7 @@ void addLookupCommands(CommandList &list);
 void addConnectorActionCommands(CommandList &list);
 void addMessageJobCommands(CommandList &list);
 void addMessageReportCommands(CommandList &list);
+void addEndpointCommands(CommandList &list);
 void addWarningCommands(CommandList &list);
 void addPreviewCommands(CommandList &list);
 void addTestingCommands(CommandList &list);

@@ -120,6 +120,8 @@ Result<EngineOptions> workspaceOptions(const CommandLine &line)
     options.database = line.value(u"--database"_s);
     options.keyFile = line.value(u"--key-file"_s);
     options.keyring = line.keyring;
+    if (line.has(u"--isolated"_s))
+        options.isolation = Isolation::Isolated;
     return options;
 }
 

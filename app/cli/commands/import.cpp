@@ -234,13 +234,14 @@ void printPathCommand(const CommandLine &line, const EngineServices &services,
         channels, known ? *known : PathMap(), services.dataDir);
     if (proposal.mappings.isEmpty())
         return;
-    QString command = u"millrace settings"_s;
+    QString command = u"millrace endpoints"_s;
     for (const QString &option :
          {u"--data-dir"_s, u"--key-file"_s, u"--ssh"_s, u"--remote-program"_s}) {
         if (line.has(option))
             command += u" %1 %2"_s.arg(option, shellWord(line.value(option)));
     }
-    command += u" --set "_s + shellWord(u"pathMappings="_s + proposal.addedTo(current));
+    for (const QString &mapping : proposal.mappings)
+        command += u" --map "_s + shellWord(mapping);
     printError(u"To map the Windows paths to local folders, run: "_s + command, LogLevel::Warning);
 }
 
@@ -286,6 +287,11 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     }
 
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Create));
+    if (line.has(u"--isolated"_s) && services.isolation != Isolation::Isolated) {
+        return Error{
+            ErrorCode::Invalid,
+            u"nothing was imported, because this workspace is not isolated. Name a new folder with --data-dir"_s};
+    }
     if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
         return failed(resolved.error());
 
@@ -313,7 +319,8 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
     printMigrationSummary(migrated);
     for (const Error &error : leftOut)
         code = failed({error.code, u"not imported: "_s + error.message});
-    printPathCommand(line, services, imported);
+    if (services.isolation == Isolation::Ordinary)
+        printPathCommand(line, services, imported);
     if (!imported.empty() && printsText(line))
         printError(u"scripts are not checked by an import; see: millrace validate"_s,
                    LogLevel::Info);
@@ -328,6 +335,7 @@ void addImportCommands(CommandList &list)
     list.add(Topic::Channel, "import", importFiles,
              "Import OIE files, or a folder of them, of mirthSync or of Millrace",
              {" FILE|DIR...", 1, fileList.max})
+        .flag("--isolated", "Create a workspace whose channels do not reach their real systems")
         .flag("--replace", "Replace channels that have the same ID or name, or existing parts")
         .flag("--copy", "Import channels that have a known ID or name as copies")
         .exclusive("--replace", "--copy")

@@ -71,6 +71,13 @@ const std::vector<CommandTables> &commandTables()
             {"JOB", "id", Number}, {"STARTED", "created", Time}, {"STATE", "state"},
             {"CHANNEL", "channel"}, {"HANDLED", "handled", Number}, {"TOTAL", "total", Number},
             {"RESULTS", "summary"}}, "jobs"}}},
+        {"endpoints", "", {{{
+            {"ROLE", "role"}, {"ADDRESS", "address"}, {"HANDLING", "handling"}, {"HERE", "here"},
+            {"BEHAVIOR", "behavior"}, {"WAITING", "waiting", Number},
+            {"UNANSWERED", "unanswered", Number}, {"MISSING", "missing"}, {"USED BY", "usedBy"}}}}},
+        {"consent", "", {{{
+            {"NAME", "name"}, {"CONSENT", "consent"}, {"JVM", "jvm"},
+            {"USES DIRECTLY", "directUses"}}}}},
         {"warnings", "--all", {{{
             {"CODE", "code"}, {"CATEGORY", "category"}, {"DEFAULT", "defaultLevel"},
             {"MEANING", "meaning"}}}}},

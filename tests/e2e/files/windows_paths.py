@@ -173,7 +173,7 @@ def work_when_mapped(box):
 def import_prints_the_command_that_maps_them(box):
     said = box.run("import", *channels(box)).stderr.decode()
     command = shlex.split(said.partition("local folders, run: ")[2])
-    expect(command[:2], ["millrace", "settings"])
+    expect(command[:2], ["millrace", "endpoints"])
     subprocess.run([box.binary, *command[1:]], check=True, capture_output=True)
     assert "Windows path" not in box.run("import", "--replace", *channels(box)).stderr.decode()
     box.serve(box.folder / "writer.xml")
@@ -187,7 +187,9 @@ def import_into_a_running_engine_adds_to_its_mappings(box):
     box.serve()
     box.run("settings", "--set", "pathMappings=Z:=/srv/z")
     command = box.run("import", *channels(box)).stderr.decode().partition("local folders, run: ")[2]
-    assert "Z:=/srv/z" in command and f"C:={box.folder}/data-files/C" in command, command
+    subprocess.run([box.binary, *shlex.split(command)[1:]], check=True, capture_output=True)
+    mappings = box.json("settings")[0]["pathMappings"]
+    assert "Z:=/srv/z" in mappings and f"C:={box.folder}/data-files/C" in mappings, mappings
 
 
 @check
