@@ -141,6 +141,7 @@ add_e2e_test(security/key_rotation --shim $<TARGET_FILE:kill_shim>)
 add_e2e_test(security/marked_values)
 add_e2e_test(security/peer_tokens)
 add_e2e_test(security/privacy)
+add_e2e_test(security/isolation)
 add_e2e_test(security/untrusted_imports)
 add_e2e_test(sources/bad_input)
 add_e2e_test(sources/batches)
@@ -162,7 +163,7 @@ add_e2e_test(warnings/problem_noise)
 add_e2e_test(warnings/resolving_warnings)
 # The AS4 example takes the first free port, which another test could take at the same moment.
 set_tests_properties(query_plans PROPERTIES RUN_SERIAL ON)
-set_tests_properties(failover read_only_folders setup_scripts PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(failover isolation read_only_folders setup_scripts PROPERTIES SKIP_RETURN_CODE 77)
 
 add_script_test(postgres_faults e2e tools/postgres_faults.py --only admin_
     --cells pg_dump:remove_all,table_lock:new_column)
