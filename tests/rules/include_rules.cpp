@@ -159,6 +159,7 @@ const std::vector<Module> modules = {
              "theme widgets core review commands viewer "
              "messages/browser admin"),
     uiModule("servers", "theme widgets core review admin"),
+    uiModule("endpoints", "theme widgets core viewer admin"),
     uiModule("history", "theme widgets core document review"),
     uiModule("search", "theme widgets core document code problems steps"),
     uiModule("start", "theme widgets core commands"),

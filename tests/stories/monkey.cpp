@@ -291,14 +291,14 @@ void Monkey::typeText()
 
 void Monkey::goSomewhere()
 {
-    static const QStringList ofAll{u"dashboard"_s,       u"start"_s,         u"keys"_s,
-                                   u"globalScripts"_s,   u"codeTemplates"_s, u"configurationMap"_s,
-                                   u"certificates"_s,    u"resources"_s,     u"alerts"_s,
-                                   u"events"_s,          u"testPeer"_s,      u"history"_s,
-                                   u"files"_s,           u"search"_s,        u"settings"_s,
-                                   u"scriptReference"_s, u"broker"_s,        u"as4"_s,
-                                   u"queues"_s,          u"connections"_s,   u"globalMaps"_s,
-                                   u"threads"_s,         u"timings"_s};
+    static const QStringList ofAll{u"dashboard"_s,     u"start"_s,           u"keys"_s,
+                                   u"globalScripts"_s, u"codeTemplates"_s,   u"configurationMap"_s,
+                                   u"certificates"_s,  u"resources"_s,       u"endpoints"_s,
+                                   u"alerts"_s,        u"events"_s,          u"testPeer"_s,
+                                   u"history"_s,       u"files"_s,           u"search"_s,
+                                   u"settings"_s,      u"scriptReference"_s, u"broker"_s,
+                                   u"as4"_s,           u"queues"_s,          u"connections"_s,
+                                   u"globalMaps"_s,    u"threads"_s,         u"timings"_s};
     static const QList<NavigationTarget> ofChannels{
         {PageId::Messages},
         {PageId::Messages},

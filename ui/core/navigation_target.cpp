@@ -43,6 +43,7 @@ constexpr std::array pageNames{"",
                                "alerts",
                                "events",
                                "settings",
+                               "endpoints",
                                "configurationMap",
                                "certificates",
                                "resources",
@@ -81,6 +82,7 @@ struct PlaceWriter
 
     QStringList operator()(std::monostate) const { return {}; }
     QStringList operator()(const PushPlace &) const { return {}; }
+    QStringList operator()(const EndpointPlace &) const { return {}; }
     QStringList operator()(const ItemPlace &place) const { return {place.id}; }
     QStringList operator()(const TemplatePlace &place) const
     {

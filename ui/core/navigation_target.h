@@ -47,6 +47,7 @@ enum class PageId {
     Alerts, ///< ItemPlace with an alert's ID.
     Events,
     Settings, ///< ItemPlace with the object name of a field or section.
+    Endpoints, ///< EndpointPlace.
     ConfigurationMap,
     Certificates,
     Resources,
@@ -196,10 +197,19 @@ struct PushPlace
     bool operator==(const PushPlace &) const = default;
 };
 
+/// An endpoint that a connector or its scripts have used. It is not saved.
+struct EndpointPlace
+{
+    ChannelId channel;
+    MetaDataId connector = sourceMetaDataId;
+    QString address = {}; ///< Empty if it is not known.
+    bool operator==(const EndpointPlace &) const = default;
+};
+
 /// A place in a page. std::monostate leaves the page where it is.
 using Place = std::variant<std::monostate, ItemPlace, TemplatePlace, HelpPlace, SummaryPlace,
                            ConnectorPlace, ScriptPlace, StepPlace, MessagesPlace, ComparePlace,
-                           TestsPlace, HistoryPlace, TabPlace, PushPlace>;
+                           TestsPlace, HistoryPlace, TabPlace, PushPlace, EndpointPlace>;
 
 /// Identifies a position in the UI, much like a URL. Links, the locator, the history and the saved
 /// session all use it, so pages need not know each other. For example,

@@ -29,6 +29,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         millrace_ui_broker
         millrace_ui_as4
         millrace_ui_servers
+        millrace_ui_endpoints
         millrace_ui_history
         millrace_ui_search
         millrace_ui_start

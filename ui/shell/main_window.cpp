@@ -611,7 +611,14 @@ void MainWindow::makeCorners()
         button->setFocusPolicy(Qt::TabFocus);
         left->addWidget(button);
     }
+
     QHBoxLayout *right = makeCorner();
+    if (m_services.isolation == Isolation::Isolated) {
+        auto *badge = new IsolatedBadge(right->parentWidget());
+        connect(badge, &IsolatedBadge::clicked, this, [this] { navigateTo({PageId::Endpoints}); });
+        right->addWidget(badge);
+        right->addSpacing(scaled(12, this));
+    }
     right->addWidget(m_locator);
     right->addSpacing(scaled(6, this));
     m_pages->panes()->setCornerWidgets(left->parentWidget(), right->parentWidget());
@@ -633,6 +640,8 @@ void MainWindow::addEnvironmentLabel()
         label->showSettings(settings, place);
         if (!label->text().isEmpty())
             name = u"%1 (%2)"_s.arg(label->text(), name);
+        if (m_services.isolation == Isolation::Isolated)
+            name = tr("%1 – Isolated").arg(name);
         setWindowTitle(tr("%1 – Millrace").arg(name));
     };
     connect(&m_services.configuration, &ConfigurationService::workspaceChanged, label, refresh);
@@ -1095,3 +1104,4 @@ void MainWindow::closeEvent(QCloseEvent *event)
 } // namespace millrace::ui
 
 #include "moc_main_window.cpp"
+#include "ui/endpoints/isolated_badge.h"

@@ -18,6 +18,7 @@
 #include "ui/core/undelivered_feed.h"
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
+#include "ui/endpoints/endpoints_page.h"
 #include "ui/help/help_page.h"
 #include "ui/history/files_page.h"
 #include "ui/history/history_page.h"
@@ -233,6 +234,21 @@ Page *makeResources(const NavigationTarget &, const PageContext &context, QWidge
     return new ResourcesPage(context.services.configuration, parent);
 }
 
+Page *makeEndpoints(const NavigationTarget &, const PageContext &context, QWidget *parent)
+{
+    auto *page = new EndpointsPage(context.services.endpoints, context.services.messages,
+                                   context.channels, context.services.isolation, parent);
+    QObject::connect(page, &EndpointsPage::sendRequested, &context.commands,
+                     &ChannelCommands::sendRequested);
+    QObject::connect(page, &EndpointsPage::recordedCallsRequested, &context.previews,
+                     &Previews::recordedCallsRequested);
+    QObject::connect(page, &EndpointsPage::searchRequested, page,
+                     [page](const QString &filter, const std::vector<ChannelId> &ids) {
+                         Q_EMIT page->navigationRequested(targetForSearch(filter, ids));
+                     });
+    return page;
+}
+
 Page *makeAlerts(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
     auto *page = new AlertsPage(context.services.configuration, context.services.monitor,
@@ -411,6 +427,7 @@ const std::vector<PageType> &pageTypes()
          [] { return ConfigurationPage::tr("Configuration map"); }},
         {PageId::Certificates, makeCertificates,
          [] { return CertificatesPage::tr("Certificates"); }},
+        {PageId::Endpoints, makeEndpoints, [] { return EndpointsPage::tr("Endpoints"); }},
         {PageId::Resources, makeResources, [] { return ResourcesPage::tr("Resources"); }},
         {PageId::Connections, makeConnections, [] { return PageArea::tr("Connections"); }, "Alt+3"},
         {PageId::Queues, makeQueues, [] { return PageArea::tr("Queues"); }, "Alt+4"},

@@ -27,7 +27,7 @@ const std::vector<RailGroup> &railGroups()
          {Queues, Connections, GlobalMaps, Threads, Timings, Alerts, Events}},
         {[] { return PageRail::tr("Settings"); },
          "settings",
-         {Settings, ConfigurationMap, Certificates, Resources, Keys}},
+         {Settings, Endpoints, ConfigurationMap, Certificates, Resources, Keys}},
     };
     return groups;
 }

@@ -88,6 +88,7 @@ private Q_SLOTS:
             {u"channel"_s, {u"source"_s}, u"reference/connectors/tcp.md#tcp-listener"_s},
             {u"channel"_s, {u"scripts"_s}, u"reference/scripting.md"_s},
             {u"certificates"_s, {}, u"reference/tls.md#the-certificate-store"_s},
+            {u"endpoints"_s, {}, u"reference/endpoints.md#the-endpoints-page"_s},
             {u"resources"_s, {}, u"reference/java.md#resources"_s},
             {u"settings"_s, {}, u"reference/workspace.md#workspace-settings"_s}};
         for (const auto &[page, subpath, expected] : expectations) {

@@ -583,8 +583,8 @@ void tst_FrameLook::pseudoLocale()
     const ChannelId id = addQueue();
     for (const char *page :
          {"dashboard", "globalScripts", "lookupTables", "codeTemplates", "configurationMap",
-          "certificates", "resources", "alerts", "events", "testPeer", "broker", "as4", "history",
-          "files", "search", "settings", "queues", "globalMaps"}) {
+          "certificates", "resources", "endpoints", "alerts", "events", "testPeer", "broker", "as4",
+          "history", "files", "search", "settings", "queues", "globalMaps"}) {
         m_window->navigateTo(targetAt(QLatin1String(page)));
         inspect(QLatin1String(page));
     }

@@ -115,6 +115,7 @@ private Q_SLOTS:
                            u"keys"_s,
                            u"settings"_s,
                            u"resources"_s,
+                           u"endpoints"_s,
                            u"certificates"_s,
                            u"configurationMap"_s,
                            u"globalScripts"_s,

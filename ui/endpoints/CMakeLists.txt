@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_ui_endpoints AUTOMOC COLD
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_search
+        millrace_api
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_core
+        millrace_ui_viewer
+        millrace_ui_admin
+    SOURCES
+        endpoint_dialogs.cpp
+        endpoint_labels.cpp
+        endpoint_tree.cpp
+        endpoints_page.cpp
+        isolated_badge.cpp
+)
