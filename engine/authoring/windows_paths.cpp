@@ -79,12 +79,6 @@ std::pair<QString, QString> rootOf(QString path)
 
 } // namespace
 
-QString PathProposal::addedTo(const QString &current) const
-{
-    return (current.trimmed().isEmpty() ? mappings : QStringList(current.trimmed()) + mappings)
-        .join(u"; "_s);
-}
-
 PathProposal proposePathMappings(const std::vector<ChannelConfig> &channels, const PathMap &known,
                                  const QString &dataDir)
 {
@@ -108,7 +102,7 @@ PathProposal proposePathMappings(const std::vector<ChannelConfig> &channels, con
     }
 
     proposal.mappings.removeDuplicates();
-    if (const Result<PathMap> added = PathMap::parse(proposal.addedTo({}))) {
+    if (const Result<PathMap> added = PathMap::parse(proposal.mappings.join(u';'))) {
         for (const QString &folder : std::as_const(paths.folders)) {
             if (const Result<QString> local = added->toLocal(folder);
                 local && !known.toLocal(folder))

@@ -17,9 +17,6 @@ struct PathProposal
 {
     QStringList mappings; ///< Such as `C:=/home/ann/lab-files/C`. Empty if none is needed.
     QStringList folders; ///< The local folders that they and the channels' connectors refer to.
-
-    /// Returns the setting `current` with the mappings added.
-    QString addedTo(const QString &current) const;
 };
 
 /// Maps each drive and share that `channels` use, and that `known` does not cover, to a new folder

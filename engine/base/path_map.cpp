@@ -66,8 +66,7 @@ Result<PathMap> PathMap::parse(const QString &text)
             || startsWithDrive(folder)) {
             return Error{ErrorCode::Invalid,
                          u"The path mapping \"%1\" must be an absolute or Windows path, \"=\" and "
-                         u"an absolute "
-                         "local path, as in C:\\hl7=/srv/hl7."_s.arg(entry.trimmed())};
+                         "an absolute local path, as in C:\\hl7=/srv/hl7."_s.arg(entry.trimmed())};
         }
         map.add(prefix, folder);
     }
@@ -165,9 +164,10 @@ Result<QString> PathMap::translate(const QString &path) const
     }
     if (!isOfWindows)
         return path;
-    return Error{ErrorCode::Invalid,
-                 u"%1 is a Windows path; change it, or map it to a local folder with the "
-                 "workspace setting pathMappings"_s.arg(path)};
+    return Error{
+        ErrorCode::Invalid,
+        u"%1 is a Windows path; change it, or map it to a local folder in the list of endpoints"_s
+            .arg(path)};
 }
 
 Result<QByteArray> PathMap::toLocal(const QByteArray &path) const

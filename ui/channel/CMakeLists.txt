@@ -38,7 +38,6 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         edited_channel.cpp
         editor_problems.cpp
         java_mode_field.cpp
-        mapped_path_line.cpp
         outline_rows.cpp
         raw_settings_view.cpp
         route_node.cpp

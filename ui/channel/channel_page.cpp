@@ -67,12 +67,11 @@ void insertIntoTabOrder(QWidget *container, QWidget *made)
 
 ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                          ConfigurationService &configurationService, ChannelList &channels,
-                         ProblemList &problems, const PathMappings &pathMappings,
-                         const Place &place, QWidget *parent)
+                         ProblemList &problems, const Place &place, QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_messageService(messageService),
       m_configurationService(configurationService), m_channels(channels), m_problems(problems),
-      m_pathMappings(pathMappings), m_types(authoring::connectorTypes()),
-      m_bar(new MessageBar(this)), m_views(new QStackedWidget(this))
+      m_types(authoring::connectorTypes()), m_bar(new MessageBar(this)),
+      m_views(new QStackedWidget(this))
 {
     setObjectName(u"channelPage"_s);
     m_bar->setObjectName(u"editorBar"_s);
@@ -258,7 +257,7 @@ void ChannelPage::loadWorkspaceNames()
 void ChannelPage::connectPane(ConnectorPane *pane)
 {
     loadWorkspaceNames();
-    pane->setPathMappings(m_pathMappings);
+    pane->setConfiguration(m_configurationService);
     pane->addActions({m_showHelp, m_importConnector, m_exportConnector});
     pane->setHelpShown(m_showHelp->isChecked());
     connect(m_showHelp, &QAction::toggled, pane, &ConnectorPane::setHelpShown);

@@ -6,7 +6,6 @@
 #include "engine/api/message_service.h"
 #include "engine/authoring/connector_types.h"
 #include "ui/core/page.h"
-#include "ui/core/path_mappings.h"
 
 #include <map>
 #include <memory>
@@ -39,8 +38,7 @@ public:
     /// and `problems` must outlive this object.
     ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                 ConfigurationService &configurationService, ChannelList &channels,
-                ProblemList &problems, const PathMappings &pathMappings, const Place &place = {},
-                QWidget *parent = nullptr);
+                ProblemList &problems, const Place &place = {}, QWidget *parent = nullptr);
     ~ChannelPage() override;
 
     NavigationTarget location() const override;
@@ -91,7 +89,6 @@ private:
     ConfigurationService &m_configurationService;
     ChannelList &m_channels;
     ProblemList &m_problems;
-    const PathMappings m_pathMappings;
     const std::vector<ConnectorTypeInfo> m_types;
     QString m_title;
     MessageBar *m_bar;

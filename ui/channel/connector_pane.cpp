@@ -8,7 +8,6 @@
 #include "engine/settings/property_values.h"
 #include "ui/channel/connector_action_button.h"
 #include "ui/channel/data_types_dialog.h"
-#include "ui/channel/mapped_path_line.h"
 #include "ui/channel/raw_settings_view.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/inline_or_async.h"
@@ -243,7 +242,6 @@ void ConnectorPane::rebuild()
     if (isKnown)
         addActionButtons(*type);
     addTextPageLinks();
-    addMappedPaths();
     markFields();
     if (!groups.empty() && !groups.front().specs.empty())
         m_help->setField(groups.front().specs.front());
@@ -312,23 +310,10 @@ void ConnectorPane::addTextPageLinks()
     }
 }
 
-void ConnectorPane::setPathMappings(const PathMappings &mappings)
+void ConnectorPane::setConfiguration(const ConfigurationService &service)
 {
-    m_pathMappings = mappings;
-    addMappedPaths();
+    m_configuration = &service;
     updateVariables();
-}
-
-void ConnectorPane::addMappedPaths()
-{
-    for (const PropertySpec &spec : m_specs) {
-        const bool isPath = spec.kind == PropertyKind::Folder || spec.kind == PropertyKind::File;
-        if (isPath && m_pathMappings && m_form->field(propertiesPrefix + spec.key))
-            m_form->addBelow(
-                propertiesPrefix + spec.key,
-                new MappedPathLine(m_document, m_id, spec.key, *m_pathMappings,
-                                   m_form->field(propertiesPrefix + spec.key)->parentWidget()));
-    }
 }
 
 FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,
@@ -429,8 +414,8 @@ void ConnectorPane::markFields()
 void ConnectorPane::updateVariables()
 {
     VariableSources texts = variableSources(m_document.channel());
-    if (m_pathMappings) {
-        for (const ConfigurationEntry &entry : m_pathMappings->configuration().configurationMap())
+    if (m_configuration) {
+        for (const ConfigurationEntry &entry : m_configuration->configurationMap())
             texts.configurationKeys << entry.key;
     }
     if (texts == m_variableSources)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/configuration_service.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 #include "engine/base/latest_request.h"
 #include "engine/model/channel_problem.h"
-#include "ui/core/path_mappings.h"
 #include "ui/forms/template_variables.h"
 
 #include <QWidget>
@@ -53,8 +53,8 @@ public:
     PropertyForm *form() const { return m_form; }
     /// Sets what the fields that name an item of the workspace offer.
     void setWorkspaceNames(const WorkspaceNames &names);
-    /// Shows the local folders of Windows paths below their fields.
-    void setPathMappings(const PathMappings &mappings);
+    /// Offers the keys of the configuration map as variables. `service` must outlive the pane.
+    void setConfiguration(const ConfigurationService &service);
     /// Marks the engine's errors and warnings at the fields they refer to.
     void setProblems(const std::vector<ChannelProblem> &problems);
     /// Returns the connector, current field and any problem, for the status bar.
@@ -89,7 +89,6 @@ private:
     void rebuild();
     void addActionButtons(const ConnectorTypeInfo &type);
     void addTextPageLinks();
-    void addMappedPaths();
     void updateVariables();
     void offerVariables();
     void offerItemNames();
@@ -106,7 +105,7 @@ private:
     MetaDataId m_id = -1;
     Shape m_shape;
     WorkspaceNames m_workspaceNames;
-    std::optional<PathMappings> m_pathMappings;
+    const ConfigurationService *m_configuration = nullptr;
     std::vector<ChannelProblem> m_found;
     bool m_isRebuilding = false;
     QByteArray m_currentKey;

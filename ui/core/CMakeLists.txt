@@ -19,7 +19,6 @@ millrace_add_module(millrace_ui_core AUTOMOC COLD
         message_text.cpp
         navigation_target.cpp
         page.cpp
-        path_mappings.cpp
         save_bar.cpp
         script_target.cpp
         source_map_editor.cpp

@@ -438,10 +438,6 @@ void SettingsPage::makeEnvironmentSection(QVBoxLayout *page)
         addColor(m_color, colorName, QColor(color.red, color.green, color.blue).name());
     connect(m_color, &QComboBox::currentIndexChanged, this, &SettingsPage::edited);
     form->addRow(fieldLabel(m_color->accessibleName(), m_color), m_color);
-
-    QLineEdit *paths = addLine(form, u"pathMappings"_s, tr("Windows path mappings"));
-    paths->setPlaceholderText(uR"(C:\hl7=/srv/hl7; \\nas\lab=/mnt/lab)"_s);
-    m_lines.emplace_back(paths, &WorkspaceSettings::pathMappings);
 }
 
 void SettingsPage::makeWorkspaceSection(QVBoxLayout *page)

@@ -33,12 +33,13 @@ namespace millrace::ui {
 
 ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &channels,
                                ChannelCommands &commands, ChannelMaker &maker,
-                               ChannelDocuments &documents, Previews &previews,
-                               const PathMappings &pathMappings, const Bars &bars, QWidget *window)
+                               ChannelDocuments &documents, Previews &previews, const Bars &bars,
+                               QWidget *window)
     : QObject(window), m_channelService(services.channels), m_messageService(services.messages),
       m_configurationService(services.configuration), m_folderService(services.folder),
       m_monitorService(services.monitor), m_channels(channels), m_commands(commands),
-      m_documents(documents), m_previews(previews), m_pathMappings(pathMappings),
+      m_documents(documents), m_previews(previews), m_endpointService(services.endpoints),
+      m_dataDir(services.dataDir), m_isolation(services.isolation),
       m_importer(services.channels, window), m_notice(bars.notice), m_question(bars.question),
       m_importQuestion(bars.importQuestion), m_window(window)
 {
@@ -328,7 +329,7 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
             imported.push_back(*channel);
     }
 
-    const authoring::PathProposal paths = m_pathMappings.proposalFor(imported);
+    const authoring::PathProposal paths = proposePaths(imported);
     const NavigationTarget dashboard{PageId::Dashboard};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
@@ -364,11 +365,11 @@ void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &prob
     case ProblemRemedy::Kind::OpenLocation: break;
     case ProblemRemedy::Kind::MapPaths:
         if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id)) {
-            const authoring::PathProposal paths = m_pathMappings.proposalFor({*channel});
+            const authoring::PathProposal paths = proposePaths({*channel});
             if (!paths.mappings.isEmpty())
                 return mapPaths(paths, {id});
         }
-        target = {PageId::Settings, {}, ItemPlace{u"pathMappings"_s}};
+        target = {PageId::Endpoints};
         break;
     case ProblemRemedy::Kind::UpdateTable:
         Q_EMIT navigationRequested(target);
@@ -462,18 +463,43 @@ void ChannelDialogs::askCsvHeader(const ChannelId &id)
                     (recorded ? done : recorded).error().message);
 }
 
-void ChannelDialogs::mapPaths(const authoring::PathProposal &proposal,
-                              const std::vector<ChannelId> &deployable)
+authoring::PathProposal ChannelDialogs::proposePaths(
+    const std::vector<ChannelConfig> &channels) const
 {
-    m_pathMappings.apply(proposal, m_window, [=, this](const Result<void> &saved) {
-        if (!saved)
-            return showFailure(tr("The Windows paths were not mapped."), saved.error().message);
-        std::vector<MessageBar::Link> links;
-        if (!deployable.empty())
-            links.push_back(deployLink(deployable));
-        m_notice->show(MessageBar::Kind::Good, tr("The Windows paths are mapped."),
-                       proposal.mappings.join(u'\n').replace(u'=', u" → "_s), std::move(links));
-    });
+    if (m_isolation == Isolation::Isolated) // All of its folders are local.
+        return {};
+    const auto known = PathMap::parse(m_configurationService.workspaceSettings().pathMappings);
+    return authoring::proposePathMappings(channels, known ? *known : PathMap(), m_dataDir);
+}
+
+void ChannelDialogs::mapPaths(const authoring::PathProposal &proposal,
+                              const std::vector<ChannelId> &deployable, qsizetype done)
+{
+    const auto folder = [](const QString &path) {
+        return Endpoint::ofFolder(path, Endpoint::Role::Destination);
+    };
+    const auto next = [=, this](const auto &outcome) {
+        if (!outcome)
+            return showFailure(tr("Not all Windows paths were mapped."), outcome.error().message);
+        mapPaths(proposal, deployable, done + 1);
+    };
+
+    if (done < proposal.folders.size())
+        return whenReady(this, m_endpointService.createFolder(folder(proposal.folders[done])),
+                         next);
+    const QString mapping = proposal.mappings.value(done - proposal.folders.size());
+    if (!mapping.isEmpty()) {
+        const EndpointRule rule{folder(mapping.section(u'=', 0, 0)), mapping.section(u'=', 1)};
+        return whenReady(this, m_endpointService.saveRule(rule, WaitingMessages::Undecided), next);
+    }
+
+    std::vector<MessageBar::Link> links;
+    if (!deployable.empty())
+        links.push_back(deployLink(deployable));
+    links.push_back(
+        {tr("Show endpoints"), [this] { Q_EMIT navigationRequested({PageId::Endpoints}); }});
+    m_notice->show(MessageBar::Kind::Good, tr("The Windows paths are mapped."),
+                   proposal.mappings.join(u'\n').replace(u'=', u" → "_s), std::move(links));
 }
 
 void ChannelDialogs::openSendDialog(const ChannelId &channelId)
@@ -743,4 +769,5 @@ void ChannelDialogs::showFailure(const QString &lead, const QString &reason)
 
 } // namespace millrace::ui
 
+#include "engine/api/endpoint_service.h"
 #include "moc_channel_dialogs.cpp"

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
+#include "engine/authoring/windows_paths.h"
 #include "engine/model/attention.h"
 #include "engine/model/message_jobs.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/commands/importer.h"
 #include "ui/core/navigation_target.h"
-#include "ui/core/path_mappings.h"
 #include "ui/problems/problem_model.h"
 #include "ui/widgets/message_bar.h"
 
@@ -43,7 +43,7 @@ public:
     /// outlive this object.
     ChannelDialogs(const EngineServices &services, ChannelList &channels, ChannelCommands &commands,
                    ChannelMaker &maker, ChannelDocuments &documents, Previews &previews,
-                   const PathMappings &pathMappings, const Bars &bars, QWidget *window);
+                   const Bars &bars, QWidget *window);
 
     /// Asks for files and imports them.
     void chooseImport();
@@ -74,8 +74,10 @@ private:
                      const TableChange &change);
     void askMeantItem(const ChannelId &id, const ChannelProblem &problem);
     void askCsvHeader(const ChannelId &id);
-    void mapPaths(const authoring::PathProposal &proposal,
-                  const std::vector<ChannelId> &deployable);
+    authoring::PathProposal proposePaths(const std::vector<ChannelConfig> &channels) const;
+    /// Creates the folders and then saves the rules, one at a time, after the first `done` of them.
+    void mapPaths(const authoring::PathProposal &proposal, const std::vector<ChannelId> &deployable,
+                  qsizetype done = 0);
     MessageBar::Link deployLink(const std::vector<ChannelId> &ids);
     void askReaddress(const std::vector<OutdatedQueue> &queues);
     void confirmReplace(const std::vector<ChannelId> &ids);
@@ -113,7 +115,9 @@ private:
     ChannelCommands &m_commands;
     ChannelDocuments &m_documents;
     Previews &m_previews;
-    const PathMappings m_pathMappings;
+    EndpointService &m_endpointService;
+    const QString m_dataDir;
+    const Isolation m_isolation;
     Importer m_importer;
     MessageBar *m_notice;
     MessageBar *m_question;

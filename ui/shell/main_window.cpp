@@ -138,8 +138,7 @@ MainWindow::MainWindow(const EngineServices &services,
                     m_notice->show(MessageBar::Kind::Warning, tr("Alert"), text);
             });
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
-                                   m_previews, {services.configuration, services.dataDir},
-                                   {m_notice, m_question, m_importQuestion}, this);
+                                   m_previews, {m_notice, m_question, m_importQuestion}, this);
     auto *problems = m_bottom->findChild<ProblemsPanel *>();
     connect(problems, &ProblemsPanel::remedyRequested, m_dialogs, &ChannelDialogs::applyRemedy);
     connect(m_dialogs, &ChannelDialogs::problemsImported, problems,

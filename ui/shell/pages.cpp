@@ -154,7 +154,6 @@ Page *makeChannel(const NavigationTarget &location, const PageContext &context, 
 
     auto *page = new ChannelPage(std::move(document), context.services.messages,
                                  context.services.configuration, context.channels, context.problems,
-                                 {context.services.configuration, context.services.dataDir},
                                  location.place, parent);
     page->follow(context.services.channels, context.undelivered);
     return withPreview(page, context);

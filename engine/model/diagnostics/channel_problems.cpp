@@ -237,7 +237,7 @@ std::vector<DiagnosticType> errorRows()
          .choice = LevelChoice::None,
          .traits = {ProblemTrait::DependsOnMachine, ProblemTrait::ShownAtDeployment},
          .meaning = "A setting has a Windows path that is not mapped to a local folder.",
-         .remedy = "Change it, or add it to the workspace setting `pathMappings`.",
+         .remedy = "Change it, or map it in Settings > Endpoints or with `endpoints --map`.",
          .texts = {{"", "%1."}, {"script-file", "%1"}}},
     };
 }
@@ -802,7 +802,7 @@ std::vector<DiagnosticType> scriptWarningRows()
          .traits = ProblemTrait::DependsOnMachine,
          .meaning = "A script or resource has a Windows path that is not mapped to a local "
                     "folder.",
-         .remedy = "Change it, or add it to the workspace setting `pathMappings`.",
+         .remedy = "Change it, or map it in Settings > Endpoints or with `endpoints --map`.",
          .texts = {{"", "%1."}, {"jvm", "%1. Classes on the JVM ignore that setting."}}},
         {.code = "unquoted-text",
          .meaning = "The value of a step or rule is an undefined name.",

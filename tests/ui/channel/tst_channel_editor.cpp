@@ -99,7 +99,7 @@ private:
     {
         m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().messages(),
                                                m_workspace->engine().configuration(), *m_channels,
-                                               *m_problems, pathMappings());
+                                               *m_problems);
         const EditedChannel::Sources sources{m_workspace->engine().channels(), *m_documents,
                                              *m_channels, *m_problems};
         m_page->layout()->setMenuBar(new ChannelHeader(sources, *m_commands, m_id, m_page.get()));
@@ -177,11 +177,6 @@ private:
             return;
         QVERIFY(waitForIdle());
         m_page->grab().save(u"%1/editor-%2.png"_s.arg(folder, name));
-    }
-
-    PathMappings pathMappings() const
-    {
-        return {m_workspace->engine().configuration(), m_workspace->engine().dataDir()};
     }
 
 private Q_SLOTS:
@@ -466,7 +461,7 @@ private Q_SLOTS:
             auto *layout = new QVBoxLayout(window.get());
             auto *page = new ChannelPage(
                 document(), m_workspace->engine().messages(), m_workspace->engine().configuration(),
-                *m_channels, *m_problems, pathMappings(),
+                *m_channels, *m_problems,
                 ui::test::targetAt(u"channel"_s, {}, {shown.front()}).place, window.get());
             layout->addWidget(page);
             auto *behind = new QLineEdit(window.get());
@@ -513,7 +508,7 @@ private Q_SLOTS:
     {
         m_page = std::make_unique<ChannelPage>(document(), m_workspace->engine().messages(),
                                                m_workspace->engine().configuration(), *m_channels,
-                                               *m_problems, pathMappings(), SummaryPlace());
+                                               *m_problems, SummaryPlace());
         QVERIFY(!destinations());
         const auto command = [this](const char *name) {
             return m_page->findChild<QAction *>(u"page."_s + QLatin1String(name));

@@ -8,7 +8,6 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QFileInfo>
-#include <QLabel>
 #include <QLineEdit>
 #include <QTableView>
 #include <QTreeView>
@@ -86,7 +85,7 @@ private Q_SLOTS:
         channel.set("deployScript",
                     "logger.info($cfg('billing.facility'));\nformatName();\nnobody();");
         QVERIFY(open(window, writeProperties(channel)));
-        QCOMPARE(window.find<MessageBar>("notice")->text().count(u"pathMappings"_s), 0);
+        QCOMPARE(window.find<MessageBar>("notice")->text().count(u"is a Windows path"_s), 0);
 
         auto *view = window.find<QTreeView>("problemsTree");
         QVERIFY(view->isVisible());
@@ -129,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(QDir(window.engine().services().dataDir + u"-files"_s).removeRecursively());
     }
 
-    void mapsWindowsPathsAfterAnImportAndAtTheField()
+    void mapsWindowsPathsAfterAnImportAndOnTheEndpointsPage()
     {
         ExampleWindow window;
         const QString base = window.engine().services().dataDir + u"-files/"_s;
@@ -141,8 +140,12 @@ private Q_SLOTS:
         window->navigateTo(targetAt(u"channel"_s, id, {u"destinations"_s}));
         QVERIFY(waitForIdle());
         QVERIFY(!window.find("saveAndDeploy")->isEnabled());
-        QVERIFY(window.click(window.find("map.host")));
-        QCOMPARE(window.find<QLabel>("local.host")->text(), u"Mapped to %1nas/lab"_s.arg(base));
+        QVERIFY(window.open(u"endpoints"_s) && window.clickLink(u"Map a folder…"_s));
+        window.find<QLineEdit>("endpointFolder")->setText(u"\\\\nas"_s);
+        window.find<QLineEdit>("endpointTarget")->setText(base + u"nas"_s);
+        QVERIFY(window.click(window.find("formSubmit")));
+        window->navigateTo({PageId::Channel, id});
+        QVERIFY(waitForIdle());
         QVERIFY(window.find("saveAndDeploy")->isEnabled());
         QCOMPARE(window.engine().configuration().workspaceSettings().pathMappings,
                  u"C:=%1C; \\\\nas=%1nas"_s.arg(base));
