@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_core AUTOMOC COLD
         diagnostic_menu.cpp
         dock_table.cpp
         export_notice.cpp
+        isolation.cpp
         message_text.cpp
         navigation_target.cpp
         page.cpp

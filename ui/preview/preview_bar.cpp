@@ -42,7 +42,7 @@ void PreviewBar::offerRecording(PreviewSession &session, const BlockedCall &call
     setDismissable(!session.allowed());
     present(session, Kind::Info, blockedText(call, mask).left(160),
             tr("Recording runs the channel once with real queries, requests and routing."),
-            {{tr("Record"), [&session] { session.record(); }}});
+            {{tr("Record"), [this, &session] { session.record(this); }}});
 }
 
 void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,

@@ -8,6 +8,7 @@
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/text.h"
 
+#include <QPointer>
 #include <QSettings>
 
 #include <algorithm>
@@ -363,6 +364,14 @@ std::optional<PreviewRequest> PreviewSession::prepare()
     return previewRequest(std::move(setup), *in, m_connector);
 }
 
+void PreviewSession::record(QWidget *asker)
+{
+    whenRecordingConfirmed(asker, [self = QPointer(this)] {
+        if (self)
+            self->start(recordableEffects);
+    });
+}
+
 void PreviewSession::start(SideEffects recorded)
 {
     if (m_state != State::Running) // Otherwise this is the second try of a template.
@@ -533,3 +542,4 @@ bool PreviewSession::isFresh() const
 } // namespace millrace::ui
 
 #include "moc_preview_session.cpp"
+#include "ui/core/isolation.h"

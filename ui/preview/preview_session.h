@@ -90,7 +90,8 @@ public:
 
     void run() { start({}); }
     /// Runs once with real reads, and keeps them in unsavedCalls().
-    void record() { start(recordableEffects); }
+    /// `asker` is the parent of the question; see whenRecordingConfirmed().
+    void record(QWidget *asker);
     /// Returns the text of a CallRecording that is replayed until the window closes.
     const QByteArray &unsavedCalls() const { return m_unsavedCalls; }
     void discardUnsavedCalls();

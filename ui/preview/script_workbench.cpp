@@ -128,7 +128,7 @@ void ScriptWorkbench::connectCommands()
 
     on(m_commands.run, [this] { m_session->run(); });
     on(m_commands.saveAsTest, [this] { Q_EMIT m_previews.testRequested(m_session->channelId()); });
-    on(m_commands.record, [this] { m_session->record(); });
+    on(m_commands.record, [this] { m_session->record(this); });
     on(m_commands.recordedCalls,
        [this] { Q_EMIT m_previews.recordedCallsRequested(m_session->channelId()); });
     on(m_commands.debug, [this] { debug(DebugStep::Continue); });

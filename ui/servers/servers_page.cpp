@@ -492,8 +492,10 @@ void ServersPage::runProof(const ProofRequest &request)
             if (!request.recorded && std::ranges::any_of(m_proofs, lacksRecording)) {
                 ProofRequest recording = request;
                 recording.recorded = recordableEffects;
-                links.push_back(
-                    {tr("Read from the real peers"), [this, recording] { runProof(recording); }});
+                links.push_back({tr("Read from the real peers"), [this, recording] {
+                                     whenRecordingConfirmed(
+                                         this, [this, recording] { runProof(recording); });
+                                 }});
             }
             m_bar->show(different > 0                  ? BarKind::Error
                             : others > 0 || hasUnsaved ? BarKind::Warning
@@ -716,3 +718,4 @@ void ServersPage::showSelection()
 } // namespace millrace::ui
 
 #include "moc_servers_page.cpp"
+#include "ui/core/isolation.h"

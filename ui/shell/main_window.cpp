@@ -117,6 +117,8 @@ MainWindow::MainWindow(const EngineServices &services,
     setAcceptDrops(true);
     if (attached)
         setEngineHost(*this, attached->host);
+    if (services.isolation == Isolation::Isolated)
+        markAsIsolated(*this);
     m_commands.setDocuments(&m_documents);
     addMaskCommand(*m_registry, *statusBar());
     makeCentralWidget();
@@ -1103,4 +1105,5 @@ void MainWindow::closeEvent(QCloseEvent *event)
 } // namespace millrace::ui
 
 #include "moc_main_window.cpp"
+#include "ui/core/isolation.h"
 #include "ui/endpoints/isolated_badge.h"

@@ -197,7 +197,7 @@ void HistoryCheckView::showSummary()
     for (SideEffects *effects : {&offered.blocked, &offered.unrecorded})
         effects->setFlag(SideEffect::Channels, false); // A check never routes a message.
     std::vector<MessageBar::Link> links = permissionLinks(
-        offered, {m_request.setup.allowed, m_request.setup.recorded},
+        this, offered, {m_request.setup.allowed, m_request.setup.recorded},
         [this](RunPermission permission) { check(permission); });
     if (!report.obstacle.text.isEmpty()) {
         return m_bar->show(MessageBar::Kind::Error, tr("The check could not run."),

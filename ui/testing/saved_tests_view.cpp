@@ -276,7 +276,7 @@ void SavedTestsView::showVerdict(const Entry &entry)
     MessageBar *bar = m_result->bar();
     // A recording is made in the dialog, where the user sees what will be saved.
     std::vector<MessageBar::Link> links = permissionLinks(
-        outcome.obstacle, {m_allowed}, [this](RunPermission permission) {
+        this, outcome.obstacle, {m_allowed}, [this](RunPermission permission) {
             if (permission.recorded)
                 edit(currentKey().first, currentEntry()->test)->record(permission);
             else

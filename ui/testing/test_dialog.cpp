@@ -353,7 +353,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
         }
     }
 
-    const auto links = permissionLinks(obstacle, permission,
+    const auto links = permissionLinks(this, obstacle, permission,
                                        [this](RunPermission more) { record(more); });
     if (!obstacle.text.isEmpty()) {
         return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),

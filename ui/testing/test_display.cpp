@@ -2,6 +2,7 @@
 #include "ui/testing/test_display.h"
 
 #include "ui/core/inline_or_async.h"
+#include "ui/core/isolation.h"
 #include "ui/core/message_text.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
@@ -128,13 +129,20 @@ void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &di
     }
 }
 
-std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunPermission had,
+std::vector<MessageBar::Link> permissionLinks(QWidget *asker, const TestObstacle &obstacle,
+                                              RunPermission had,
                                               const std::function<void(RunPermission)> &run)
 {
+    const auto runWith = [asker, run](RunPermission permission) -> std::function<void()> {
+        if (!permission.recorded)
+            return std::bind(run, permission);
+        return [=] { whenRecordingConfirmed(asker, std::bind(run, permission)); };
+    };
+
     std::vector<MessageBar::Link> links;
     if (obstacle.unrecorded && !had.recorded) {
         links.push_back({TestDisplayTr::tr("Record from the real peers"),
-                         std::bind(run, RunPermission{had.allowed, recordableEffects})});
+                         runWith({had.allowed, recordableEffects})});
     }
 
     const SideEffects blocked = obstacle.blocked & ~obstacle.unrecorded;
@@ -153,7 +161,7 @@ std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunP
 
     if (!names.isEmpty()) {
         links.push_back({TestDisplayTr::tr("Run once with access to %1").arg(names.join(u", "_s)),
-                         std::bind(run, RunPermission{had.allowed | blocked, had.recorded})});
+                         runWith({had.allowed | blocked, had.recorded})});
     }
     return links;
 }

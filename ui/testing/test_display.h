@@ -41,8 +41,9 @@ struct RunPermission
 };
 
 /// Returns the links that offer to record or to allow what `obstacle` names. They call `run` with
-/// what the run before has `had`, and that permission.
-std::vector<MessageBar::Link> permissionLinks(const TestObstacle &obstacle, RunPermission had,
+/// what the run before has `had`, and that permission. `asker` is for whenRecordingConfirmed().
+std::vector<MessageBar::Link> permissionLinks(QWidget *asker, const TestObstacle &obstacle,
+                                              RunPermission had,
                                               const std::function<void(RunPermission)> &run);
 
 /// Returns the text of `obstacle`. The target of a blocked call may be built from a message.
