@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/filter_words.h"
+#include "ui/core/isolation.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/filter/filter_line.h"
 #include "ui/theme/status_chip.h"
@@ -147,6 +148,12 @@ QPushButton *createOutcomePicker(FilterLine *line)
                   outcome == MessageOutcome::Failed        ? failedTerm
                       : outcome == MessageOutcome::Waiting ? waitingTerm
                                                            : outcomeTerm(outcome, Wanted::Present));
+        if (outcome == MessageOutcome::Simulated) { // The line may not be in its window yet.
+            QObject::connect(menu, &QMenu::aboutToShow, line,
+                             [line, choice = menu->actions().constLast()] {
+                                 choice->setVisible(isInIsolatedWindow(*line));
+                             });
+        }
     }
 
     menu->addSeparator();
