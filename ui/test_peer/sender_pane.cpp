@@ -119,6 +119,9 @@ void SenderPane::fillListenerMenu(QMenu *menu, const ChannelList &channels)
         if (!protocol)
             continue;
         const QString address = QString(source.endpoint).replace(u"0.0.0.0:"_s, u"127.0.0.1:"_s);
+        // An idle source that would connect to its peer still has the site's address.
+        if (isInIsolatedWindow(*this) && !address.contains(u"127.0.0.1:"))
+            continue;
         menu->addAction(QString(channel.name).replace(u'&', u"&&"_s) + u'\t' + address, this,
                         [this, protocol, address] {
                             m_protocol->setCurrent(int(*protocol));
@@ -184,3 +187,4 @@ void SenderPane::showSending()
 } // namespace millrace::ui
 
 #include "moc_sender_pane.cpp"
+#include "ui/core/isolation.h"
