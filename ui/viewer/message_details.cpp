@@ -144,6 +144,8 @@ MessageDetails::MessageDetails(QWidget *parent)
         const auto number = size_t(link.path().toUInt());
         if (link.scheme() == QLatin1String("script") && number < m_scriptLinks.size())
             Q_EMIT scriptRequested(m_scriptLinks[number].first, m_scriptLinks[number].second);
+        else if (link.scheme() == QLatin1String("endpoint") && number < m_endpointLinks.size())
+            Q_EMIT endpointRequested(m_endpointLinks[number]);
         else if (link.scheme() == QLatin1String("copy") && number < size_t(m_wholeErrors.size()))
             QApplication::clipboard()->setText(m_wholeErrors[qsizetype(number)]);
         else if (link.scheme() == QLatin1String("warning")
@@ -248,6 +250,8 @@ void MessageDetails::insertWarnings(QTextCursor &cursor, const ConnectorMessage 
             m_warningLinks += warning;
         }
         cursor.insertText(u"[%1]"_s.arg(QString::fromUtf8(warning.code)), code);
+        if (warning.is("simulated-endpoint"_code))
+            insertEndpointLink(cursor, connector.metaDataId, warning.arguments.value(0));
 
         if (resolved) {
             const QString how = resolved->copy > 0
@@ -263,12 +267,30 @@ void MessageDetails::insertWarnings(QTextCursor &cursor, const ConnectorMessage 
     }
 }
 
+void MessageDetails::insertEndpointLink(QTextCursor &cursor, MetaDataId connector,
+                                        const QString &address)
+{
+    if (!isInIsolatedWindow(*this)
+        || !isSignalConnected(QMetaMethod::fromSignal(&MessageDetails::endpointRequested)))
+        return;
+
+    QTextCharFormat link;
+    link.setAnchor(true);
+    link.setAnchorHref(u"endpoint:%1"_s.arg(m_endpointLinks.size()));
+    link.setForeground(Tokens::of(palette())[Token::Accent]);
+    link.setFontUnderline(true);
+    cursor.insertText(u" · "_s, QTextCharFormat());
+    cursor.insertText(tr("Show endpoint"), link);
+    m_endpointLinks.push_back({m_message->channelId, connector, address});
+}
+
 void MessageDetails::fillErrors()
 {
     m_errors->clear();
     m_errorCount = 0;
     m_scriptLinks.clear();
     m_warningLinks.clear();
+    m_endpointLinks.clear();
     m_wholeErrors.clear();
     QTextCursor cursor(m_errors->document());
     const Tokens &tokens = Tokens::of(palette());
@@ -315,6 +337,11 @@ void MessageDetails::fillErrors()
                 insertWarnings(cursor, connector);
                 continue;
             }
+
+            const bool isOfSending = connector.metaDataId != sourceMetaDataId
+                && linkText(location).isEmpty();
+            if (isOfSending)
+                insertEndpointLink(cursor, connector.metaDataId, {});
 
             const auto linkTo = [&](const SourceLocation &target) {
                 m_scriptLinks.emplace_back(connector.metaDataId, target);
@@ -446,3 +473,4 @@ void MessageDetails::changeEvent(QEvent *event)
 } // namespace millrace::ui
 
 #include "moc_message_details.cpp"
+#include "ui/core/isolation.h"

@@ -4,6 +4,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/source_location.h"
+#include "ui/core/navigation_target.h"
 
 #include <QStringList>
 #include <QWidget>
@@ -66,6 +67,9 @@ Q_SIGNALS:
     /// The user clicked the code of a warning, at the global `position`. The code is a link only if
     /// this is connected.
     void warningMenuRequested(const millrace::Diagnostic &warning, const QPoint &position);
+    /// The user clicked the link from a failure to its endpoint. There are such links only in an
+    /// isolated workspace, and only if this is connected.
+    void endpointRequested(const millrace::ui::EndpointPlace &place);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -75,6 +79,7 @@ private:
     void fillMaps();
     void fillErrors();
     void insertWarnings(QTextCursor &cursor, const ConnectorMessage &connector);
+    void insertEndpointLink(QTextCursor &cursor, MetaDataId connector, const QString &address);
     void fillInfo();
 
     std::optional<Message> m_message;
@@ -83,6 +88,7 @@ private:
     int m_errorCount = 0;
     std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     Diagnostics m_warningLinks; ///< Likewise.
+    std::vector<EndpointPlace> m_endpointLinks; ///< Likewise.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
     QAction *m_maximize = nullptr;

@@ -149,6 +149,10 @@ void MessagesPage::connectEditors(ChannelService &channelService,
         menu->popup(position);
     };
     connect(m_browser, &MessageBrowser::warningMenuRequested, this, showWarningMenu);
+    connect(m_browser->panes()->details(), &MessageDetails::endpointRequested, this,
+            [this](const EndpointPlace &place) {
+                Q_EMIT navigationRequested({PageId::Endpoints, {}, place});
+            });
 
     connect(m_browser, &MessageBrowser::scriptRequested, this,
             [=](const QString &id, MetaDataId connector, const SourceLocation &location) {
