@@ -11,6 +11,7 @@ millrace_add_module(millrace_ui_endpoints AUTOMOC COLD
         millrace_ui_viewer
         millrace_ui_admin
     SOURCES
+        consent_dialog.cpp
         endpoint_dialogs.cpp
         endpoint_labels.cpp
         endpoint_tree.cpp

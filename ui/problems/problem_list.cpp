@@ -380,7 +380,11 @@ std::optional<ChannelConfig> ProblemList::config(const ChannelId &id) const
 
 QString ProblemList::blockingReason(const ChannelId &id) const
 {
-    const ChannelProblem *error = firstError(problemsOf(id));
+    // Deploying is what asks for the consent.
+    std::vector<ChannelProblem> problems = problemsOf(id);
+    std::erase_if(problems,
+                  [](const ChannelProblem &each) { return each.is("needs-consent"_code); });
+    const ChannelProblem *error = firstError(problems);
     return error ? tr("The channel can be saved, but not deployed. %1").arg(error->sentence())
                  : QString();
 }

@@ -71,6 +71,8 @@ public:
     std::vector<ChannelId> channels() const;
     QString channelName(const ChannelId &id) const;
 
+    /// Validates all channels again, after a change that the engine does not announce.
+    void checkAll();
     /// Tests the connections of the channel's destinations in the background. Failures are listed
     /// as problems until the channel changes. This causes network traffic, so call it only at the
     /// user's request.
@@ -112,7 +114,6 @@ private:
     void channelListChanged();
     void channelsChanged(const std::vector<ChannelSnapshot> &changed);
     void forget(const ChannelId &id);
-    void checkAll();
     void check(const ChannelId &id, Turn turn);
     void checkNext();
     void take(const ChannelId &id, int round, const std::vector<ChannelProblem> &problems);

@@ -149,6 +149,7 @@ MainWindow::MainWindow(const EngineServices &services,
                 problems->showChecklist(checklist);
             });
     connectParts();
+    addIsolationQuestions();
     connectNavigation();
     restoreLayout();
     if (start == Start::Safe
@@ -736,6 +737,17 @@ void MainWindow::connectParts()
     connect(m_pageRecovery, &PageRecovery::failed, this, copyFailed);
 }
 
+void MainWindow::addIsolationQuestions()
+{
+    if (m_services.isolation == Isolation::Ordinary)
+        return;
+    m_unsaved->setConsentQuestion(
+        [this](const std::vector<ChannelId> &ids, const std::function<void()> &proceed) {
+            whenConsentAsked(
+                m_services.endpoints, ids, this, [this] { m_problems.checkAll(); }, proceed);
+        });
+}
+
 void MainWindow::showFirstPage()
 {
     navigateTo(m_channels.all().empty() ? startPageTarget : dashboardTarget);
@@ -1106,4 +1118,5 @@ void MainWindow::closeEvent(QCloseEvent *event)
 
 #include "moc_main_window.cpp"
 #include "ui/core/isolation.h"
+#include "ui/endpoints/consent_dialog.h"
 #include "ui/endpoints/isolated_badge.h"

@@ -107,6 +107,7 @@ private:
                           const QString &toolTip);
     void makeMenus();
     void connectParts();
+    void addIsolationQuestions();
     void addEnvironmentLabel();
     void layOutColumns();
 

@@ -91,9 +91,17 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
 void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
                                          const ReviewedDeployment &deploy)
 {
-    const auto check = [this, channelIds, deploy] {
-        whenReviewed(m_deployment, channelIds, this, deploy,
-                     std::bind_front(whenSamplesPass, std::ref(m_previews), m_notice, channelIds));
+    const auto afterReview = [this, channelIds](const std::function<void()> &proceed) {
+        const auto runSamples = [this, channelIds, proceed] {
+            whenSamplesPass(m_previews, m_notice, channelIds, proceed);
+        };
+        if (m_askConsent)
+            m_askConsent(channelIds, runSamples);
+        else
+            runSamples();
+    };
+    const auto check = [this, channelIds, deploy, afterReview] {
+        whenReviewed(m_deployment, channelIds, this, deploy, afterReview);
     };
 
     const UnsavedPages used = [this, channelIds] {

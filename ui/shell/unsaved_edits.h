@@ -28,6 +28,12 @@ public:
     UnsavedEdits(PageArea *pages, DeploymentService &deployment, Previews &previews,
                  MessageBar *notice, QObject *parent);
 
+    /// Asks for consent to the code of these channels, and calls `proceed` unless the user cancels.
+    using ConsentQuestion = std::function<void(const std::vector<QString> &channelIds,
+                                               const std::function<void()> &proceed)>;
+    /// Sets a question that follows the review of each deployment.
+    void setConsentQuestion(ConsentQuestion question) { m_askConsent = std::move(question); }
+
     /// Saves the current page and cancels any pending whenAllIsSaved() action.
     void save();
     /// Saves all modified pages and cancels any pending whenAllIsSaved() action.
@@ -60,6 +66,7 @@ private:
     DeploymentService &m_deployment;
     Previews &m_previews;
     MessageBar *m_notice;
+    ConsentQuestion m_askConsent;
     QString m_questionText; ///< Recognizes our question, since the bar is shared.
     QPointer<QObject> m_pendingAction; ///< Deleting this connection context cancels the action.
     bool m_discardOnClose = false; ///< Set only while the confirmed action runs.
