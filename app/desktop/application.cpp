@@ -179,7 +179,8 @@ void Application::close()
     m_localFolderLock.reset();
 }
 
-Result<void> Application::openWorkspace(const QString &chosen, const QString &keyFile)
+Result<void> Application::openWorkspace(const QString &chosen, const QString &keyFile,
+                                        Isolation isolation)
 {
     const QString folder = workspaceFolderFor(chosen);
     if (folder != chosen)
@@ -187,6 +188,7 @@ Result<void> Application::openWorkspace(const QString &chosen, const QString &ke
     EngineOptions options;
     options.dataDir = folder;
     options.keyFile = keyFile;
+    options.isolation = isolation;
     options.keyring = std::make_shared<DesktopKeyring>();
     options.haltTimeout = EngineProcess::haltTimeout;
     options.onFenced = [this](const Error &error) {
@@ -206,7 +208,8 @@ Result<void> Application::openWorkspace(const QString &chosen, const QString &ke
     };
     const qint64 logBeforeOpening = Log::position();
     auto opened = openOrOfferRepair(options);
-    if (!opened && opened.error().code == ErrorCode::Busy) {
+    // An engine that is already running there need not be isolated.
+    if (!opened && opened.error().code == ErrorCode::Busy && isolation == Isolation::Ordinary) {
         const Result<void> attached = attach([folder] { return connectToEngine(folder); }, {},
                                              folder);
         // A command can hold the workspace too, and nothing can attach to that.
@@ -363,6 +366,8 @@ void Application::showWindow()
         Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::openWorkspaceRequested, this,
             &Application::openAnother, Qt::QueuedConnection);
+    connect(m_window.get(), &ui::MainWindow::isolatedWorkspaceRequested, this,
+            &Application::openIsolated, Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
             Qt::QueuedConnection);
     m_window->showWithinScreen();
@@ -377,6 +382,14 @@ void Application::openAnother(const QString &folder)
             || (!linked.isEmpty() && QDir(folder) == QDir(linked))))
         return;
     if (const auto opened = openWorkspace(QDir::cleanPath(folder)); !opened)
+        QMessageBox::warning(m_window.get(), u"Millrace"_s, opened.error().message);
+}
+
+void Application::openIsolated(const QString &folder, const ui::PendingImport &import)
+{
+    if (const Result<void> opened = openWorkspace(folder, {}, Isolation::Isolated))
+        m_window->continueImport(import);
+    else
         QMessageBox::warning(m_window.get(), u"Millrace"_s, opened.error().message);
 }
 

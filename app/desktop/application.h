@@ -19,7 +19,8 @@ namespace millrace {
 
 namespace ui {
 class MainWindow;
-}
+struct PendingImport;
+} // namespace ui
 
 /// Runs the desktop application and returns the process exit code. Requires a display. If the
 /// workspace cannot be opened, asks the user for another folder.
@@ -38,11 +39,13 @@ public:
 
     /// Opens the workspace in `chosen`, or attaches to the engine that is running it. Then closes
     /// the previous one and shows the main window. On failure, such as Busy if another user's
-    /// engine has the folder, the previous workspace stays open. `keyFile` is as in EngineOptions.
-    /// If the last start did not finish, asks whether to deploy and check the channels.
+    /// engine has the folder, the previous workspace stays open. `keyFile` and `isolation` are as
+    /// in EngineOptions. If the last start did not finish, asks whether to deploy and check the
+    /// channels.
     ///
     /// If `chosen` is a ProjectFolder, opens a workspace that is linked to it, in the user's data.
-    Result<void> openWorkspace(const QString &chosen, const QString &keyFile = {});
+    Result<void> openWorkspace(const QString &chosen, const QString &keyFile = {},
+                               Isolation isolation = Isolation::Ordinary);
     /// Like openWorkspace(), for an engine on another machine. Fails with Stopped if the user
     /// cancels.
     Result<void> attachThroughSsh(const ui::RemoteAddress &address);
@@ -51,6 +54,7 @@ private:
     Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);
     QString claimLocalFolder(const QString &first);
     void openAnother(const QString &folder);
+    void openIsolated(const QString &folder, const ui::PendingImport &import);
     void deployAndFinishStart();
     void showWindow();
     void close();

@@ -17,4 +17,5 @@ millrace_add_module(millrace_ui_endpoints AUTOMOC COLD
         endpoint_tree.cpp
         endpoints_page.cpp
         isolated_badge.cpp
+        isolation_offer.cpp
 )

@@ -115,6 +115,23 @@ void openServerDialog(ServerService &service, const ServerProfile &original, QWi
         [completed, saved](const Result<void> &) { saved(completed()); });
 }
 
+void openPasswordDialog(ServerService &service, const ServerProfile &original, QWidget *parent,
+                        const std::function<void()> &added)
+{
+    auto *dialog = new FormDialog(ServerDialogs::tr("Server %1").arg(original.name), parent);
+    ServerProfile &profile = dialog->keep(original);
+    dialog->addText(ServerDialogs::tr("User"), profile.user);
+    QLineEdit *password = dialog->addText(
+        ServerDialogs::tr("Password"), profile.password,
+        ServerDialogs::tr("Enter it again for the new workspace"));
+    password->setObjectName(u"serverPassword"_s);
+    password->setEchoMode(QLineEdit::Password);
+    password->setFocus(Qt::OtherFocusReason);
+    dialog->openFor(
+        ServerDialogs::tr("Pull"), [&service, &profile] { return service.addServer(profile); },
+        [added](const Result<void> &) { added(); });
+}
+
 void openPullDialog(const PullRequest &original, QWidget *parent,
                     const std::function<void(const PullRequest &)> &chosen)
 {

@@ -17,6 +17,10 @@ namespace millrace::ui {
 void openServerDialog(ServerService &service, const ServerProfile &profile, QWidget *parent,
                       const std::function<void(const ServerProfile &)> &saved);
 
+/// Adds the profile of another workspace, which never reveals its password.
+void openPasswordDialog(ServerService &service, const ServerProfile &original, QWidget *parent,
+                        const std::function<void()> &added);
+
 /// Asks what to pull. The channels of `request` are offered as an alternative to all.
 void openPullDialog(const PullRequest &request, QWidget *parent,
                     const std::function<void(const PullRequest &)> &chosen);

@@ -21,6 +21,7 @@
 #include <QFutureWatcher>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QProgressBar>
 
 namespace millrace::ui {
@@ -133,7 +134,7 @@ CompactRow *ServersPage::makeChannelRow()
 
     connect(pullAction, &QAction::triggered, this, [this] {
         openPullDialog({profile()->name, m_table->selectedIds()}, this,
-                       std::bind_front(&ServersPage::pull, this));
+                       std::bind_front(&ServersPage::pullIfAllowed, this, *profile()));
     });
     connect(proveAction, &QAction::triggered, this, &ServersPage::prove);
     connect(m_messages, &QAction::triggered, this, [this] {
@@ -201,7 +202,9 @@ void ServersPage::loadProfiles(const QString &current, Then then)
                       }
                       showChannels();
                       m_status->clear();
-                      if (then == Then::Connect)
+                      if (m_toPull)
+                          pull(*std::exchange(m_toPull, std::nullopt));
+                      else if (then == Then::Connect)
                           refresh();
                   }));
 }
@@ -364,6 +367,24 @@ void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
     m_bar->show(BarKind::Info, activity, {}, links);
     watcher->setFuture(job);
     showSelection();
+}
+
+void ServersPage::addAndPull(const ServerProfile &server, const PullRequest &request)
+{
+    openPasswordDialog(m_service, server, this, [this, request] {
+        m_toPull = request;
+        loadProfiles(request.server);
+    });
+}
+
+void ServersPage::pullIfAllowed(const ServerProfile &server, const PullRequest &request)
+{
+    if (!m_pullGuard || !server.pulledChannels.isEmpty())
+        return pull(request);
+    m_pullGuard(server, request, [self = QPointer(this), request] {
+        if (self)
+            self->pull(request);
+    });
 }
 
 void ServersPage::pull(const PullRequest &request)

@@ -44,6 +44,14 @@ public:
     QString iconName() const override;
     QString helpKeyword() const override;
 
+    /// Calls `proceed` if the channels are to be pulled into this workspace.
+    using PullGuard = std::function<void(const ServerProfile &server, const PullRequest &request,
+                                         const std::function<void()> &proceed)>;
+    /// Sets a function that the first pull from a server goes through.
+    void setPullGuard(PullGuard guard) { m_pullGuard = std::move(guard); }
+    /// Asks for the password of another workspace's server, adds that server, and pulls from it.
+    void addAndPull(const ServerProfile &server, const PullRequest &request);
+
 Q_SIGNALS:
     /// The user wants to see where a stored message fails. The channel's editor has been opened.
     void debuggingRequested(const QString &channelId, qint64 messageId);
@@ -63,6 +71,7 @@ private:
     template<typename T>
     void runJob(const QString &activity, const QFuture<Result<T>> &job,
                 const std::function<void(const T &)> &done, Job kind = Job::Cancelable);
+    void pullIfAllowed(const ServerProfile &server, const PullRequest &request);
     void pull(const PullRequest &request);
     void showPulled(const PullRequest &request, const PullOutcome &outcome);
     void acceptHeld(const PullRequest &request, const std::vector<HeldChange> &shown,
@@ -93,6 +102,8 @@ private:
     QFuture<void> m_job;
     QFuture<void> m_reading;
     ChannelId m_toPush; ///< The channel whose push to review once the server has been read.
+    std::optional<PullRequest> m_toPull; ///< Begins once the profiles have been read.
+    PullGuard m_pullGuard;
     QString m_lastError; ///< Of the last job.
     bool m_isBusy = false;
     LatestRequest m_latest;

@@ -152,12 +152,21 @@ void ChannelDialogs::showMade(const ChannelId &id)
     limitNotice(id, hasStopped);
 }
 
+void ChannelDialogs::importFiles(const QStringList &files)
+{
+    const auto proceed = [this, files] { m_importer.importFiles(files); };
+    if (m_importGuard)
+        m_importGuard(files, proceed);
+    else
+        proceed();
+}
+
 void ChannelDialogs::chooseImport()
 {
     const QStringList files = QFileDialog::getOpenFileNames(
         m_window, tr("Import channels"), {}, tr("Channel files (*.xml);;All files (*)"));
     if (!files.isEmpty())
-        m_importer.importFiles(files);
+        importFiles(files);
 }
 
 void ChannelDialogs::openFiles(const QStringList &fileNames)
@@ -180,7 +189,7 @@ void ChannelDialogs::openFiles(const QStringList &fileNames)
         }
     }
     if (!channelFiles.isEmpty())
-        m_importer.importFiles(channelFiles);
+        importFiles(channelFiles);
 }
 
 void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)

@@ -45,6 +45,13 @@ public:
                    ChannelMaker &maker, ChannelDocuments &documents, Previews &previews,
                    const Bars &bars, QWidget *window);
 
+    /// Calls `proceed` if `files` are to be imported into this workspace.
+    using ImportGuard =
+        std::function<void(const QStringList &files, const std::function<void()> &proceed)>;
+    /// Sets a function that every import goes through.
+    void setImportGuard(ImportGuard guard) { m_importGuard = std::move(guard); }
+
+    void importFiles(const QStringList &files);
     /// Asks for files and imports them.
     void chooseImport();
     /// Imports the channel files and opens a message file in the Send Message dialog.
@@ -119,6 +126,7 @@ private:
     const QString m_dataDir;
     const Isolation m_isolation;
     Importer m_importer;
+    ImportGuard m_importGuard;
     MessageBar *m_notice;
     MessageBar *m_question;
     MessageBar *m_importQuestion;

@@ -51,6 +51,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QMessageBox>
+#include <QMetaMethod>
 #include <QMimeData>
 #include <QScopedValueRollback>
 #include <QScreen>
@@ -239,12 +240,13 @@ void MainWindow::makeCentralWidget()
         m_unsaved->saveChannelsAndDeploy(ids, deploy);
     };
 
-    m_pages = new PageArea(
-        pageTypes(),
-        {m_services, m_theme, m_channels, m_undelivered, m_commands, m_documents, m_maker,
-         *m_registry, m_problems, m_previews, hasUnsavedEdits, saveAndDeploy,
-         std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace), m_newChannelMenu},
-        m_rows);
+    m_pages = new PageArea(pageTypes(),
+                           {m_services, m_theme, m_channels, m_undelivered, m_commands, m_documents,
+                            m_maker, *m_registry, m_problems, m_previews, hasUnsavedEdits,
+                            saveAndDeploy,
+                            std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace),
+                            m_newChannelMenu, std::bind_front(&MainWindow::offerIsolation, this)},
+                           m_rows);
     m_unsaved = new UnsavedEdits(m_pages, m_services.deployment, m_previews, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
@@ -739,6 +741,11 @@ void MainWindow::connectParts()
 
 void MainWindow::addIsolationQuestions()
 {
+    m_dialogs->setImportGuard(
+        [this](const QStringList &files, const std::function<void()> &proceed) {
+            offerIsolation({files}, proceed);
+        });
+
     if (m_services.isolation == Isolation::Ordinary)
         return;
     m_unsaved->setConsentQuestion(
@@ -746,6 +753,43 @@ void MainWindow::addIsolationQuestions()
             whenConsentAsked(
                 m_services.endpoints, ids, this, [this] { m_problems.checkAll(); }, proceed);
         });
+}
+
+void MainWindow::offerIsolation(const PendingImport &import,
+                                const std::function<void()> &importHere)
+{
+    // Examples and templates also make channels, so the answer is remembered instead.
+    const QString declinedKey = u"isolationDeclined/"_s + sessionKey().section(u'/', 1);
+    const bool isInUse = m_attached || QSettings().contains(declinedKey);
+    const bool isFirst = m_channels.all().empty() || !isInUse;
+    const bool canSwitch = isSignalConnected(
+        QMetaMethod::fromSignal(&MainWindow::isolatedWorkspaceRequested));
+    if (m_services.isolation == Isolation::Isolated || !isFirst || !canSwitch)
+        return importHere();
+
+    const bool isRemote = !engineHost(*this).isEmpty();
+    auto *offer = new IsolationOffer(
+        isRemote ? QDir::home().filePath(u"millrace"_s) : m_services.dataDir, this);
+    connect(offer, &IsolationOffer::thisWorkspaceChosen, this, [declinedKey, importHere] {
+        QSettings().setValue(declinedKey, true);
+        importHere();
+    });
+    connect(offer, &IsolationOffer::isolationChosen, this, [this, import](const QString &folder) {
+        confirmShutdown(tr("open the workspace"), [this, folder, import] {
+            Q_EMIT isolatedWorkspaceRequested(folder, import);
+        });
+    });
+    offer->open();
+}
+
+void MainWindow::continueImport(const PendingImport &import)
+{
+    if (!import.files.isEmpty())
+        return m_dialogs->importFiles(import.files);
+
+    navigateTo({PageId::Servers});
+    if (auto *page = qobject_cast<ServersPage *>(m_pages->current()))
+        page->addAndPull(import.server, import.pull);
 }
 
 void MainWindow::showFirstPage()
@@ -1120,3 +1164,4 @@ void MainWindow::closeEvent(QCloseEvent *event)
 #include "ui/core/isolation.h"
 #include "ui/endpoints/consent_dialog.h"
 #include "ui/endpoints/isolated_badge.h"
+#include "ui/servers/servers_page.h"

@@ -9,6 +9,7 @@
 #include "ui/core/navigation_target.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/document/channel_documents.h"
+#include "ui/endpoints/isolation_offer.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
 #include "ui/shell/attach_dialog.h"
@@ -71,6 +72,8 @@ public:
     /// Imports the channel files and opens a message file in the Send Message dialog. Files are
     /// classified by content; see fileKind().
     void openFiles(const QStringList &fileNames);
+    /// Carries out what another window has passed to isolatedWorkspaceRequested().
+    void continueImport(const PendingImport &import);
     /// Copies all unsaved edits now, so that the next start offers to recover them.
     void writeRecoveryCopies();
     /// Shows why the attached engine can't be reached. An empty text says that it can. With
@@ -82,6 +85,10 @@ Q_SIGNALS:
     void attachRequested(const millrace::ui::RemoteAddress &address);
     /// Asks the application to switch to the workspace in `folder`.
     void openWorkspaceRequested(const QString &folder);
+    /// Asks the application to create an isolated workspace in `folder`, and to call
+    /// continueImport() on its window. That is offered only if this signal is connected.
+    void isolatedWorkspaceRequested(const QString &folder,
+                                    const millrace::ui::PendingImport &import);
     /// Asks the application to recreate the window because the scale or language changed.
     void rebuildRequested();
 
@@ -108,6 +115,7 @@ private:
     void makeMenus();
     void connectParts();
     void addIsolationQuestions();
+    void offerIsolation(const PendingImport &import, const std::function<void()> &importHere);
     void addEnvironmentLabel();
     void layOutColumns();
 

@@ -19,6 +19,7 @@
 #include "ui/dashboard/dashboard_page.h"
 #include "ui/document/channel_documents.h"
 #include "ui/endpoints/endpoints_page.h"
+#include "ui/endpoints/isolation_offer.h"
 #include "ui/help/help_page.h"
 #include "ui/history/files_page.h"
 #include "ui/history/history_page.h"
@@ -339,6 +340,12 @@ Page *makeServers(const NavigationTarget &, const PageContext &context, QWidget 
 {
     auto *page = new ServersPage(context.services.servers, context.services.configuration,
                                  context.channels, context.hasUnsavedEdits, parent);
+    if (const auto offer = context.offerIsolation) {
+        page->setPullGuard([offer](const ServerProfile &server, const PullRequest &request,
+                                   const std::function<void()> &proceed) {
+            offer({.server = server, .pull = request}, proceed);
+        });
+    }
     QObject::connect(page, &ServersPage::debuggingRequested, page,
                      [&previews = context.previews](const QString &channel, MessageId message) {
                          previews.setCurrentChannel(channel);

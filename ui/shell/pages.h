@@ -25,6 +25,7 @@ class Previews;
 class ProblemList;
 class Theme;
 class UndeliveredFeed;
+struct PendingImport;
 
 /// The shared objects that page factories may use. All of them outlive every page.
 struct PageContext
@@ -46,6 +47,9 @@ struct PageContext
     /// Adds the commands that rename, export and delete a group of channels.
     std::function<void(QMenu *menu, const QString &groupId)> fillGroupMenu = {};
     QMenu *newChannelMenu = nullptr; ///< Lists the channel templates.
+    /// Calls `importHere`, unless the user cancels or chooses a new isolated workspace.
+    std::function<void(const PendingImport &import, const std::function<void()> &importHere)>
+        offerIsolation = {};
 };
 
 /// Describes one kind of page and how to create it.
