@@ -504,9 +504,15 @@ void ServersPage::runProof(const ProofRequest &request)
                                   saveReport(full.html);
                               });
             };
+            const auto confirmAndSave = [this, request, saveWithData] {
+                if (request.recorded) // The proof runs again.
+                    whenRecordingConfirmed(this, saveWithData);
+                else
+                    saveWithData();
+            };
             std::vector<MessageBar::Link> links{
                 {tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
-                {tr("With patient data…"), saveWithData}};
+                {tr("With patient data…"), confirmAndSave}};
             const auto lacksRecording = [](const ChannelProof &each) {
                 return bool(each.report.obstacle.unrecorded);
             };
