@@ -84,8 +84,11 @@ PagePane *PagePanes::makePane(QWidget *parent)
     connect(pane, &PagePane::menuRequested, this, &PagePanes::menuRequested);
     connect(pane, &PagePane::dropped, this, &PagePanes::drop);
     connect(pane, &PagePane::currentChanged, this, [this, pane] {
-        if (m_windows.contains(pane) && pane->current())
-            pane->window()->setWindowTitle(tr("%1 – Millrace").arg(pane->current()->title()));
+        if (m_windows.contains(pane) && pane->current()) {
+            const QString title = isInIsolatedWindow(*pane) ? tr("%1 – Isolated – Millrace")
+                                                            : tr("%1 – Millrace");
+            pane->window()->setWindowTitle(title.arg(pane->current()->title()));
+        }
         if (pane == m_active)
             Q_EMIT currentChanged();
     });
@@ -379,3 +382,4 @@ std::vector<PagePanes::State> PagePanes::state() const
 } // namespace millrace::ui
 
 #include "moc_page_panes.cpp"
+#include "ui/core/isolation.h"
