@@ -36,6 +36,35 @@ Result<void> tryHostTarget(const QString &target, const std::stop_token &stop)
     return {};
 }
 
+// Returns the spellings of a local folder with and without its links, each with a final slash.
+QStringList spellingsOfFolder(const QString &path)
+{
+    QStringList spellings{QDir::cleanPath(path), QDir(path).canonicalPath()};
+    spellings.removeAll(QString());
+    for (QString &each : spellings) {
+        if (!each.endsWith(u'/'))
+            each += u'/';
+    }
+    return spellings;
+}
+
+// A path below a target counts as local, so that folder of the site would be used as it is.
+Result<void> checkOutsideTarget(const Endpoint &original, const QString &target)
+{
+    if (original.kind != Endpoint::Kind::Folder || !original.address.startsWith(u'/'))
+        return {};
+
+    const QStringList targets = spellingsOfFolder(target);
+    for (const QString &folder : spellingsOfFolder(original.address)) {
+        if (std::ranges::any_of(targets,
+                                [&](const QString &each) { return folder.startsWith(each); }))
+            return Error{ErrorCode::Invalid,
+                         u"The target must not be or contain the original folder %1"_s.arg(
+                             original.address)};
+    }
+    return {};
+}
+
 UnisolatedCode unisolatedGlobalCode(const ChannelScripts &scripts,
                                     const WorkspaceRepository &workspace)
 {
@@ -124,6 +153,13 @@ Result<void> LocalEndpointService::mapFolder(const EndpointRule &rule)
 Result<void> LocalEndpointService::changeRule(const EndpointRule &rule, WaitingMessages waiting)
 {
     RETURN_IF_ERROR(m_parts.endpoints.table()->check(rule));
+    if (rule.endpoint.kind == Endpoint::Kind::Folder && !rule.target.isEmpty()) {
+        RETURN_IF_ERROR(checkOutsideTarget(rule.endpoint, rule.target));
+        for (const auto &[named, user] :
+             declaredEndpoints(m_parts.channels, m_parts.workspace, m_parts.connectors))
+            RETURN_IF_ERROR(checkOutsideTarget(named, rule.target));
+    }
+
     EndpointRow row;
     for (const EndpointRow &each : list().rows) {
         if (each.rule.endpoint == rule.endpoint)
