@@ -111,6 +111,10 @@ EndpointList listEndpoints(const ChannelRepository &channels, const WorkspaceRep
     EndpointRows rows;
     for (const auto &[endpoint, user] : declaredEndpoints(channels, workspace, connectors))
         addEndpointUser(rows[endpoint], user);
+    const WorkspaceSettings settings = workspace.settings();
+    if (const auto mail = HostAndPort::parse(settings.smtpHost + u':' + settings.smtpPort))
+        addEndpointUser(rows[Endpoint::ofHost(*mail, Endpoint::Role::Destination)],
+                        {EndpointUser::Kind::Alerts});
     for (const EndpointRule &rule : endpoints.table()->rules())
         addRowOfRule(rows, rule.endpoint);
     for (const auto &[folder, target] : mapped)
