@@ -18,6 +18,7 @@ millrace_add_module_tests(ui_tests
         commands
         dashboard
         document
+        endpoints
         forms
         help
         hl7

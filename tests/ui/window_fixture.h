@@ -15,7 +15,9 @@ namespace millrace::ui::test {
 class ExampleWindow
 {
 public:
-    explicit ExampleWindow(QSize size = {1440, 900}, const QString &language = u"en"_s)
+    explicit ExampleWindow(QSize size = {1440, 900}, const QString &language = u"en"_s,
+                           Isolation isolation = Isolation::Ordinary)
+        : m_workspace(isolation)
     {
         QSettings().setValue(u"language"_s, language);
         m_id = import(exampleChannel(freePort()));

@@ -22,7 +22,7 @@ using testing::freePort;
 class Workspace
 {
 public:
-    Workspace()
+    explicit Workspace(Isolation isolation = Isolation::Ordinary) : m_isolation(isolation)
     {
         useSettings(m_dir.path());
         QSettings().clear();
@@ -43,6 +43,7 @@ public:
         close();
         EngineOptions options;
         options.dataDir = m_dir.filePath(u"data"_s);
+        options.isolation = m_isolation;
         options.lowestSuggestedPort = freePort(); // For the example and the templates.
         auto opened = Engine::open(options);
         if (!opened)
@@ -64,6 +65,7 @@ public:
     }
 
 private:
+    Isolation m_isolation;
     QTemporaryDir m_dir;
     std::unique_ptr<Engine> m_engine;
 };
