@@ -127,6 +127,37 @@
     </message>
 </context>
 <context>
+    <name>ConsentDialog</name>
+    <message>
+        <source>Allow</source>
+        <translation>Erlauben</translation>
+    </message>
+    <message>
+        <source>Direct use of files, the network or programs</source>
+        <translation>Direkter Zugriff auf Dateien, Netzwerk oder Programme</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>None in its scripts; JAR files are not examined</source>
+        <translation>Keiner in den Skripten; JAR-Dateien werden nicht untersucht</translation>
+    </message>
+    <message>
+        <source>Code that can&apos;t be isolated</source>
+        <translation>Code, der sich nicht isolieren lässt</translation>
+    </message>
+    <message>
+        <source>Direct Java calls and other programs can reach the site&apos;s real systems. Without your consent, code that needs the JVM is not deployed, and scripts can&apos;t start programs.</source>
+        <translation>Direkte Java-Aufrufe und andere Programme können die echten Systeme erreichen. Ohne Zustimmung wird Code, der die JVM braucht, nicht bereitgestellt, und Skripte können keine Programme starten.</translation>
+    </message>
+    <message>
+        <source>Allow checked and deploy</source>
+        <translation>Auswahl erlauben und bereitstellen</translation>
+    </message>
+</context>
+<context>
     <name>ContentChanges</name>
     <message>
         <source>Too many differences to pair by content</source>
@@ -1199,6 +1230,10 @@
         <source>Resolved warning: %1</source>
         <translation>Erledigte Warnung: %1</translation>
     </message>
+    <message>
+        <source>Simulated</source>
+        <translation>Simuliert</translation>
+    </message>
 </context>
 <context>
     <name>PathFeed</name>
@@ -1237,13 +1272,6 @@
     <message>
         <source>Resubmitted</source>
         <translation>Erneut eingereicht</translation>
-    </message>
-</context>
-<context>
-    <name>PathMappings</name>
-    <message>
-        <source>The folder %1 can&apos;t be created.</source>
-        <translation>Der Ordner %1 kann nicht angelegt werden.</translation>
     </message>
 </context>
 <context>
@@ -4907,6 +4935,21 @@
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
+    </message>
+</context>
+<context>
+    <name>RecordingQuestion</name>
+    <message>
+        <source>Reach the site from this isolated workspace?</source>
+        <translation>Aus diesem isolierten Arbeitsbereich auf die echten Systeme zugreifen?</translation>
+    </message>
+    <message>
+        <source>For this one run, the queries, requests and file reads of scripts go to the real systems, unless you have redirected them.</source>
+        <translation>Für diesen einen Lauf gehen die Abfragen, Anfragen und lesenden Dateizugriffe der Skripte an die echten Systeme, sofern sie nicht umgeleitet sind.</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Aufzeichnen</translation>
     </message>
 </context>
 <context>
@@ -8625,10 +8668,6 @@
         <translation>Windows-Pfade zuordnen</translation>
     </message>
     <message>
-        <source>The Windows paths were not mapped.</source>
-        <translation>Die Windows-Pfade wurden nicht zugeordnet.</translation>
-    </message>
-    <message>
         <source>The Windows paths are mapped.</source>
         <translation>Die Windows-Pfade sind zugeordnet.</translation>
     </message>
@@ -8703,6 +8742,14 @@
     <message>
         <source>Which item should this row change?</source>
         <translation>Welches Element soll diese Zeile ändern?</translation>
+    </message>
+    <message>
+        <source>Not all Windows paths were mapped.</source>
+        <translation>Nicht alle Windows-Pfade wurden zugeordnet.</translation>
+    </message>
+    <message>
+        <source>Show endpoints</source>
+        <translation>Endpunkte anzeigen</translation>
     </message>
 </context>
 <context>
@@ -10871,6 +10918,10 @@
         <source>Scripts that use the old name</source>
         <translation>Skripte, die den alten Namen verwenden</translation>
     </message>
+    <message>
+        <source>%1 places</source>
+        <translation>%1 Stellen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DesktopNotifier</name>
@@ -11635,6 +11686,317 @@
     <message>
         <source>Default (UTF-8)</source>
         <translation>Standard (UTF-8)</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EndpointDialogs</name>
+    <message>
+        <source>JDBC URL</source>
+        <translation>JDBC-URL</translation>
+    </message>
+    <message>
+        <source>Local folder</source>
+        <translation>Lokaler Ordner</translation>
+    </message>
+    <message>
+        <source>Host and port</source>
+        <translation>Host und Port</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Kept unless the URL changes</source>
+        <translation>Bleibt erhalten, solange die URL gleich bleibt</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>In place of %1</source>
+        <translation>Anstelle von %1</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Do not redirect if there are any</source>
+        <translation>Nicht umleiten, falls es welche gibt</translation>
+    </message>
+    <message>
+        <source>Send them to the new target</source>
+        <translation>An die neue Adresse senden</translation>
+    </message>
+    <message>
+        <source>Take them out of their queues</source>
+        <translation>Aus den Warteschlangen nehmen</translation>
+    </message>
+    <message>
+        <source>Queued messages (%1)</source>
+        <translation>Eingereihte Nachrichten (%1)</translation>
+    </message>
+    <message>
+        <source>Sample reply of %1</source>
+        <translation>Beispielantwort von %1</translation>
+    </message>
+    <message>
+        <source>Reply</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Map a folder</source>
+        <translation>Ordner zuordnen</translation>
+    </message>
+    <message>
+        <source>In the channels</source>
+        <translation>In den Kanälen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EndpointLabels</name>
+    <message>
+        <source>Script</source>
+        <translation>Skript</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Publisher</source>
+        <translation>Publisher</translation>
+    </message>
+    <message>
+        <source>Global scripts</source>
+        <translation>Globale Skripte</translation>
+    </message>
+    <message>
+        <source>%1 channels</source>
+        <translation>%1 Kanäle</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Real</source>
+        <translation>Echt</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Not mapped</source>
+        <translation>Nicht zugeordnet</translation>
+    </message>
+    <message>
+        <source>Local</source>
+        <translation>Lokal</translation>
+    </message>
+    <message>
+        <source>Redirected</source>
+        <translation>Umgeleitet</translation>
+    </message>
+    <message>
+        <source>Mapped</source>
+        <translation>Zugeordnet</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>Leerlauf</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>Simuliert</translation>
+    </message>
+    <message>
+        <source>The path leads out of the local folders</source>
+        <translation>Der Pfad führt aus den lokalen Ordnern hinaus</translation>
+    </message>
+    <message>
+        <source>A Windows path needs a local folder</source>
+        <translation>Ein Windows-Pfad braucht einen lokalen Ordner</translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation>%1 existiert nicht</translation>
+    </message>
+    <message>
+        <source>No recorded answer to its query</source>
+        <translation>Keine aufgezeichnete Antwort auf die Abfrage</translation>
+    </message>
+    <message>
+        <source>No recorded answer to its request</source>
+        <translation>Keine aufgezeichnete Antwort auf die Anfrage</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recorded answer(s)</source>
+        <translation>
+            <numerusform>%n aufgezeichnete Antwort</numerusform>
+            <numerusform>%n aufgezeichnete Antworten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Accepts</source>
+        <translation>Nimmt an</translation>
+    </message>
+    <message>
+        <source>Refuses</source>
+        <translation>Lehnt ab</translation>
+    </message>
+    <message>
+        <source>Is down</source>
+        <translation>Ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>Gives the sample reply</source>
+        <translation>Gibt die Beispielantwort</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EndpointTree</name>
+    <message>
+        <source>Endpoints</source>
+        <translation>Endpunkte</translation>
+    </message>
+    <message>
+        <source>In the channels</source>
+        <translation>In den Kanälen</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Here</source>
+        <translation>Hier</translation>
+    </message>
+    <message>
+        <source>Sources</source>
+        <translation>Quellen</translation>
+    </message>
+    <message>
+        <source>Destinations and scripts</source>
+        <translation>Ziele und Skripte</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EndpointsPage</name>
+    <message>
+        <source>Endpoints</source>
+        <translation>Endpunkte</translation>
+    </message>
+    <message>
+        <source>Channels in this workspace reach only what you redirect. Their settings stay unchanged.</source>
+        <translation>Kanäle in diesem Arbeitsbereich erreichen nur, was umgeleitet ist. Ihre Einstellungen bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Channels in this workspace reach the real systems.</source>
+        <translation>Kanäle in diesem Arbeitsbereich erreichen die echten Systeme.</translation>
+    </message>
+    <message>
+        <source>Map a folder…</source>
+        <translation>Ordner zuordnen…</translation>
+    </message>
+    <message>
+        <source>No channel uses a host, a database or a folder yet.</source>
+        <translation>Noch kein Kanal verwendet einen Host, eine Datenbank oder einen Ordner.</translation>
+    </message>
+    <message>
+        <source>No endpoint is listed for this failure.</source>
+        <translation>Zu diesem Fehler ist kein Endpunkt aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Addresses from scripts and variables appear once they have been used since the engine started.</source>
+        <translation>Adressen aus Skripten und Variablen erscheinen, sobald sie seit dem Start der Engine verwendet wurden.</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 wartend</translation>
+    </message>
+    <message>
+        <source>Test</source>
+        <translation>Testen</translation>
+    </message>
+    <message>
+        <source>Edit reply</source>
+        <translation>Antwort ändern</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Open folder</source>
+        <translation>Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>Poll</source>
+        <translation>Abfragen</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Senden</translation>
+    </message>
+    <message>
+        <source>Change address…</source>
+        <translation>Adresse ändern…</translation>
+    </message>
+    <message>
+        <source>Redirect…</source>
+        <translation>Umleiten…</translation>
+    </message>
+    <message>
+        <source>Map…</source>
+        <translation>Zuordnen…</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>Connected to %1.</source>
+        <translation>Verbindung zu %1 hergestellt.</translation>
+    </message>
+    <message>
+        <source>The connection to %1 failed.</source>
+        <translation>Die Verbindung zu %1 ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Polling…</source>
+        <translation>Abfrage läuft…</translation>
+    </message>
+    <message>
+        <source>The poll failed.</source>
+        <translation>Die Abfrage ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>%1 has polled.</source>
+        <translation>%1 hat die Abfrage ausgeführt.</translation>
+    </message>
+    <message>
+        <source>View messages</source>
+        <translation>Nachrichten lesen</translation>
+    </message>
+    <message>
+        <source>The folder is on %1.</source>
+        <translation>Der Ordner liegt auf %1.</translation>
+    </message>
+    <message>
+        <source>The folder can&apos;t be opened.</source>
+        <translation>Der Ordner lässt sich nicht öffnen.</translation>
     </message>
 </context>
 <context>
@@ -13067,6 +13429,44 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Global scripts</source>
         <translation>Globale Skripte</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::IsolatedBadge</name>
+    <message>
+        <source>Isolated</source>
+        <translation>Isoliert</translation>
+    </message>
+    <message>
+        <source>Show the endpoints of this isolated workspace</source>
+        <translation>Endpunkte dieses isolierten Arbeitsbereichs anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::IsolationOffer</name>
+    <message>
+        <source>Open in an isolated workspace?</source>
+        <translation>In einem isolierten Arbeitsbereich öffnen?</translation>
+    </message>
+    <message>
+        <source>In this workspace, deployed channels reach the real systems that they name. In an isolated one, they run unchanged with simulated receivers, and with local ports and folders.</source>
+        <translation>In diesem Arbeitsbereich erreichen bereitgestellte Kanäle die echten Systeme, die sie nennen. In einem isolierten laufen sie unverändert mit simulierten Empfängern sowie lokalen Ports und Ordnern.</translation>
+    </message>
+    <message>
+        <source>Folder of the new workspace</source>
+        <translation>Ordner des neuen Arbeitsbereichs</translation>
+    </message>
+    <message>
+        <source>Enter the absolute path of a new or empty folder.</source>
+        <translation>Den absoluten Pfad eines neuen oder leeren Ordners eingeben.</translation>
+    </message>
+    <message>
+        <source>Create isolated workspace</source>
+        <translation>Isolierten Arbeitsbereich anlegen</translation>
+    </message>
+    <message>
+        <source>Use this workspace</source>
+        <translation>Diesen Arbeitsbereich verwenden</translation>
     </message>
 </context>
 <context>
@@ -14533,20 +14933,9 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Alert</source>
         <translation>Alarm</translation>
     </message>
-</context>
-<context>
-    <name>millrace::ui::MappedPathLine</name>
     <message>
-        <source>Map Windows paths</source>
-        <translation>Windows-Pfade zuordnen</translation>
-    </message>
-    <message>
-        <source>Map all drives and shares of this channel to new local folders</source>
-        <translation>Alle Laufwerke und Freigaben dieses Kanals neuen lokalen Ordnern zuordnen</translation>
-    </message>
-    <message>
-        <source>Mapped to %1</source>
-        <translation>Zugeordnet zu %1</translation>
+        <source>%1 – Isolated</source>
+        <translation>%1 – Isoliert</translation>
     </message>
 </context>
 <context>
@@ -15406,6 +15795,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Note: %1</source>
         <translation>Notiz: %1</translation>
     </message>
+    <message>
+        <source>Show endpoint</source>
+        <translation>Endpunkt anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -16054,6 +16447,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 – Millrace</source>
         <translation>%1 – Millrace</translation>
+    </message>
+    <message>
+        <source>%1 – Isolated – Millrace</source>
+        <translation>%1 – Isoliert – Millrace</translation>
     </message>
 </context>
 <context>
@@ -20388,6 +20785,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The server sends each ticked message to the destinations at which it has failed, or to all if it has failed at the source. After a timeout, or if the server has pruned a copy that someone else has sent, a receiver may have it already.</source>
         <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Nach einer Zeitüberschreitung, oder wenn der Server eine von anderen gesendete Kopie gelöscht hat, kann ein Empfänger sie schon haben.</translation>
     </message>
+    <message>
+        <source>Enter it again for the new workspace</source>
+        <translation>Für den neuen Arbeitsbereich erneut eingeben</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ServersPage</name>
@@ -21005,10 +21406,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The settings were changed elsewhere.</source>
         <translation>Die Einstellungen wurden anderswo geändert.</translation>
-    </message>
-    <message>
-        <source>Windows path mappings</source>
-        <translation>Zuordnung von Windows-Pfaden</translation>
     </message>
     <message>
         <source>Treat message warnings as errors</source>

@@ -111,6 +111,16 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::EndpointLabels</name>
+    <message numerus="yes">
+        <source>%n recorded answer(s)</source>
+        <translation>
+            <numerusform>%n recorded answer</numerusform>
+            <numerusform>%n recorded answers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FindBar</name>
     <message numerus="yes">
         <source>%n matches</source>
