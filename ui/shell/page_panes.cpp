@@ -117,6 +117,11 @@ PagePane *PagePanes::makeWindow(const QByteArray &geometry)
     auto *window = new QWidget;
     window->setObjectName(u"pageWindow"_s);
     window->setFont(font());
+    // It has no parent from which to inherit these.
+    setEngineHost(*window, engineHost(*this));
+    if (isInIsolatedWindow(*this))
+        markAsIsolated(*window);
+
     auto *layout = new QVBoxLayout(window);
     layout->setContentsMargins(0, 0, 0, 0);
     PagePane *pane = makePane(window);
@@ -383,3 +388,4 @@ std::vector<PagePanes::State> PagePanes::state() const
 
 #include "moc_page_panes.cpp"
 #include "ui/core/isolation.h"
+#include "ui/widgets/engine_path.h"
