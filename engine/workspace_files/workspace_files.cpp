@@ -409,6 +409,7 @@ Result<void> WorkspaceFiles::importSettings(const ImportFile &file, ImportScreen
 {
     const WorkspaceSettings original = m_workspace.settings();
     WorkspaceSettings settings = file.settings ? file.settings->workspace : original;
+    settings.pathMappings = original.pathMappings; // They belong to this machine.
     settings.clearGlobalMapAtRedeploy = file.clearGlobalMap.value_or(
         settings.clearGlobalMapAtRedeploy);
     settings.newChannelColumns = file.newChannelColumns.value_or(settings.newChannelColumns);
@@ -487,6 +488,7 @@ Result<QByteArray> WorkspaceFiles::exportWorkspace() const
     }
 
     file.settings = MillraceSettings{settings, prunerSettings};
+    file.settings->workspace.pathMappings.clear();
     return writeServerConfiguration(
         file, QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss"_s));
 }

@@ -141,6 +141,13 @@ private Q_SLOTS:
         QVERIFY(window.choose(u"/data/archive"_s, EndpointTree::HandlingColumn, u"Map…"_s));
         QVERIFY(window.submitTarget(u"/srv/a"_s));
         QCOMPARE(window.row(u"/data/archive"_s), u"Labs|Mapped|/srv/a|Open folder"_s);
+
+        const Result<QByteArray> exported = await(
+            window.engine().configuration().exportServerConfiguration());
+        QVERIFY(exported.ok() && !exported->contains("/srv/a"));
+        QVERIFY(await(window.engine().channels().importXml(*exported)).ok());
+        QVERIFY(
+            window.engine().configuration().workspaceSettings().pathMappings.endsWith(u"/srv/a"));
     }
 
     void redirectingAsksAboutQueuedMessages()
