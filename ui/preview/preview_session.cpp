@@ -3,6 +3,7 @@
 
 #include "engine/model/call_recording.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/core/isolation.h"
 #include "ui/document/channel_document.h"
 #include "ui/preview/previews.h"
 #include "ui/viewer/stage_content.h"
@@ -542,4 +543,3 @@ bool PreviewSession::isFresh() const
 } // namespace millrace::ui
 
 #include "moc_preview_session.cpp"
-#include "ui/core/isolation.h"

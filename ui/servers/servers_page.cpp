@@ -4,6 +4,7 @@
 #include "engine/api/configuration_service.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/isolation.h"
 #include "ui/core/write_file.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/servers/server_channel_table.h"
@@ -745,4 +746,3 @@ void ServersPage::showSelection()
 } // namespace millrace::ui
 
 #include "moc_servers_page.cpp"
-#include "ui/core/isolation.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
+#include "engine/api/endpoint_service.h"
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
@@ -778,5 +779,4 @@ void ChannelDialogs::showFailure(const QString &lead, const QString &reason)
 
 } // namespace millrace::ui
 
-#include "engine/api/endpoint_service.h"
 #include "moc_channel_dialogs.cpp"

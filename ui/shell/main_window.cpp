@@ -7,10 +7,14 @@
 #include "ui/commands/channel_template.h"
 #include "ui/commands/waiting_notice.h"
 #include "ui/core/command_registry.h"
+#include "ui/core/isolation.h"
+#include "ui/endpoints/consent_dialog.h"
+#include "ui/endpoints/isolated_badge.h"
 #include "ui/help/context_help.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/monitor/tail_panel.h"
 #include "ui/problems/problems_panel.h"
+#include "ui/servers/servers_page.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
 #include "ui/shell/channel_switcher.h"
@@ -1161,7 +1165,3 @@ void MainWindow::closeEvent(QCloseEvent *event)
 } // namespace millrace::ui
 
 #include "moc_main_window.cpp"
-#include "ui/core/isolation.h"
-#include "ui/endpoints/consent_dialog.h"
-#include "ui/endpoints/isolated_badge.h"
-#include "ui/servers/servers_page.h"

@@ -3,8 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "ui/channel/outline_rows.h"
+#include "ui/core/isolation.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/engine_path.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -387,5 +389,3 @@ std::vector<PagePanes::State> PagePanes::state() const
 } // namespace millrace::ui
 
 #include "moc_page_panes.cpp"
-#include "ui/core/isolation.h"
-#include "ui/widgets/engine_path.h"

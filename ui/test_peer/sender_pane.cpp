@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/isolation.h"
 #include "ui/test_peer/exchange_view.h"
 #include "ui/test_peer/peer_fields.h"
 #include "ui/theme/fonts.h"
@@ -187,4 +188,3 @@ void SenderPane::showSending()
 } // namespace millrace::ui
 
 #include "moc_sender_pane.cpp"
-#include "ui/core/isolation.h"

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/code_template.h"
 #include "engine/model/warning_state.h"
+#include "ui/core/isolation.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
@@ -473,4 +474,3 @@ void MessageDetails::changeEvent(QEvent *event)
 } // namespace millrace::ui
 
 #include "moc_message_details.cpp"
-#include "ui/core/isolation.h"

@@ -11,6 +11,7 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -143,7 +144,7 @@ private Q_SLOTS:
         QCOMPARE(window.row(u"/data/archive"_s), u"Labs|Mapped|/srv/a|Open folder"_s);
 
         const Result<QByteArray> exported = await(
-            window.engine().configuration().exportServerConfiguration());
+            window.engine().configuration().exportWorkspace());
         QVERIFY(exported.ok() && !exported->contains("/srv/a"));
         QVERIFY(await(window.engine().channels().importXml(*exported)).ok());
         QVERIFY(
@@ -288,4 +289,3 @@ MILLRACE_GUI_TEST(TestEndpointsPage)
 } // namespace tst_endpoints_page
 
 #include "tst_endpoints_page.moc"
-#include "ui/widgets/message_bar.h"
