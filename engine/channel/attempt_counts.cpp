@@ -35,6 +35,12 @@ QByteArray sourceAttemptKey(const ChannelId &channelId)
         .left(attemptKeyBytes);
 }
 
+// The checksum is too short to confirm a guess of the content.
+QByteArray inputAttemptKey(const ChannelId &channelId, const QByteArray &content)
+{
+    return sourceAttemptKey(u"%1 %2"_s.arg(channelId).arg(qChecksum(content)));
+}
+
 } // namespace
 
 Result<void> AttemptCounts::open(const QString &path)
@@ -119,6 +125,14 @@ Attempt::Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_to
     : Attempt(sourceAttemptKey(channelId), counts, std::move(halted))
 {}
 
+Attempt::Attempt(AttemptCounts &counts, const ChannelId &channelId, const QByteArray &content,
+                 std::stop_token halted)
+    : Attempt(inputAttemptKey(channelId, content), counts, std::move(halted))
+{
+    if (isLast() || isExhausted())
+        m_sourceKey = sourceAttemptKey(channelId);
+}
+
 Attempt::Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted)
     : m_counts(counts), m_key(std::move(key)), m_halted(std::move(halted))
 {
@@ -141,6 +155,8 @@ void Attempt::addWorkers(int change)
         m_workingSince = std::chrono::steady_clock::now();
     m_workers += change;
     m_counts.setCount(m_key, m_earlier + (m_workers > 0 ? 1 : 0));
+    if (!m_sourceKey.isEmpty())
+        m_counts.setCount(m_sourceKey, m_workers > 0 ? AttemptCounts::limit : 0);
 }
 
 void Attempt::detectHang()
@@ -158,6 +174,8 @@ void Attempt::end(const Result<void> &outcome)
     detectHang();
     m_ended = true;
     m_counts.setCount(m_key, outcome ? 0 : m_earlier + (m_hung ? 1 : 0));
+    if (!m_sourceKey.isEmpty())
+        m_counts.setCount(m_sourceKey, 0);
     if (isLast()) {
         --m_counts.m_lastAttempts;
         m_counts.m_lastAttemptEnded.notify_all();

@@ -41,6 +41,7 @@ public:
 
     /// Records that this engine began at `time`, after another one that did not shut down.
     void setCrashTime(Timestamp time) { m_crashTime = time; }
+    bool followsCrash() const { return m_crashTime != 0; }
     bool precedesCrash(const ConnectorMessage &message) const
     {
         return message.receivedDate < m_crashTime;
@@ -103,6 +104,10 @@ public:
     Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted);
     /// Begins an attempt that counts for a channel's source. Only one may run at a time.
     Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_token halted);
+    /// Begins an attempt that counts for a source's input with this `content`. A crash during the
+    /// last attempt exhausts the source.
+    Attempt(AttemptCounts &counts, const ChannelId &channelId, const QByteArray &content,
+            std::stop_token halted);
 
     /// Returns whether the message has used up its attempts and must not be processed.
     bool isExhausted() const { return m_earlier >= AttemptCounts::limit; }
@@ -118,6 +123,7 @@ private:
 
     AttemptCounts &m_counts;
     const QByteArray m_key;
+    QByteArray m_sourceKey; ///< Set if a crash exhausts that source.
     const std::stop_token m_halted;
     int m_earlier = 0;
     int m_workers = 0;

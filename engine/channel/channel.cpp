@@ -153,7 +153,8 @@ private:
 
 // Counts a crash during the first input after the source has started, which is when unconfirmed
 // input comes back. Recovery cannot count it if no message was stored, or too little to process it
-// again.
+// again. Other senders may be quicker, so a channel that cannot recover also counts the inputs that
+// follow, each by its content.
 class Channel::InputAttempt
 {
 public:
@@ -162,14 +163,23 @@ public:
         AttemptCounts *const counts = channel.m_compiled.attempts;
         const bool isFromSource = !input.trail
             && (admission == Admission::Source || admission == Admission::NextOfBatch);
-        if (counts && isFromSource && channel.m_awaitsFirstInput.exchange(false))
-            m_attempt = std::make_shared<Attempt>(*counts, channel.config().id,
-                                                  channel.haltToken());
+        if (!counts || !isFromSource)
+            return;
+
+        constexpr qint64 maxCountedInputs = 10'000; // Each costs a few system calls.
+        const qint64 earlier = channel.m_inputsSinceStart++;
+        const bool mayHaveCrashed = counts->followsCrash() && earlier < maxCountedInputs
+            && !input.content.isEmpty();
+        const ChannelId &id = channel.config().id;
+        if (earlier == 0)
+            m_attempt = std::make_shared<Attempt>(*counts, id, channel.haltToken());
+        else if (mayHaveCrashed && !channel.m_compiled.storage.storeRaw)
+            m_attempt = std::make_shared<Attempt>(*counts, id, input.content, channel.haltToken());
     }
     ~InputAttempt() { end(); }
     Q_DISABLE_COPY_MOVE(InputAttempt)
 
-    const std::shared_ptr<Attempt> &get() const { return m_attempt; } // Null for later input.
+    const std::shared_ptr<Attempt> &get() const { return m_attempt; } // Null if it is not counted.
     void end() const
     {
         if (m_attempt)
@@ -443,7 +453,7 @@ Result<void> Channel::startPaused()
 Result<void> Channel::startSource()
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::SourceConnector});
-    m_awaitsFirstInput = true;
+    m_inputsSinceStart = 0;
     return m_source.start();
 }
 
@@ -851,8 +861,9 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
             const auto maxWait = maxWaitOf(m_compiled.sourceSettings, options, *message.batch);
             const bool resumesAfterIt = !message.batch->inputId.isEmpty()
                 && m_compiled.storage.durable;
+            const InputAttempt ofMessage(*this, message, admission);
             auto result = dispatch(std::move(message), Admission::NextOfBatch, maxWait,
-                                   attempt.get());
+                                   attempt.get() ? attempt.get() : ofMessage.get());
             if (resumesAfterIt) // A long file that makes progress is not in a loop.
                 attempt.end();
             return result;

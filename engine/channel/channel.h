@@ -182,7 +182,7 @@ private:
     std::atomic<Timestamp> m_lastMessageDate = 0;
     std::atomic<bool> m_admitsAwaited = false; ///< Applies while starting or stopping.
     std::atomic<bool> m_isPausedByCrashes = false;
-    std::atomic<bool> m_awaitsFirstInput = false;
+    std::atomic<qint64> m_inputsSinceStart = 0;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_left;

@@ -473,6 +473,23 @@ def a_fatal_file_pauses_its_reader_without_recovery(w):
 
 
 @check
+def a_fatal_file_pauses_its_reader_behind_other_input(w):
+    good, _ = w.files(["good", "poison"])
+    reader = {"host": good.parent, "sortBy": "name", "pollOnStart": True, "checkFileAge": False}
+    source = "File Reader", "FileReceiver", reader | {"afterProcessingAction": "DELETE"}
+    metadata = {"messageStorageMode": "METADATA"}
+    w.channel_files.append(w.channel("a", source, step=hang_on_poison(w), settings=metadata))
+    for run in range(4):
+        good.write_text(f"good {run}")
+        w.launch()
+        w.reached("inside")
+        w.end(signal.SIGKILL)
+
+    w.start()
+    assert w.status("a")["state"] == "PAUSED", "the source has started"
+
+
+@check
 def a_fatal_file_pauses_its_reader_in_the_batch_script(w):
     hang = f"if (line == 'poison') {{ {w.mark('inside')} {HANG} }}"
     poison_file(
