@@ -38,6 +38,14 @@ EndpointRoute EndpointGate::route(const Endpoint &endpoint) const
 Result<EndpointRoute> EndpointGate::open(const Endpoint &endpoint) const
 {
     const EndpointRoute found = route(endpoint);
+
+    // Another workspace or program may have the port of a listener that is not running.
+    const bool followsListener = found.handling == EndpointHandling::Local
+        && endpoint.kind == Endpoint::Kind::Host;
+    if (followsListener && !m_directory->holdsPort(HostAndPort::parse(found.rule.target)->port))
+        return Error{ErrorCode::Io,
+                     u"the workspace's listener for %1 is not started"_s.arg(endpoint.address)};
+
     if (!found.isSimulated())
         return found;
     const QString name = endpoint.address.isEmpty() ? u"this address"_s : endpoint.address;

@@ -3,6 +3,8 @@
 
 #include "engine/model/endpoint_table.h"
 
+#include <memory>
+
 namespace millrace {
 
 struct CallAnswer;
@@ -25,6 +27,10 @@ public:
     virtual int targetsVersion() const = 0;
     /// Returns the local address of a listener, which gets one at its first use. Fails with Io.
     virtual Result<HostAndPort> localAddress(const Endpoint &listener) = 0;
+    /// Records that this engine listens on `port` for as long as the result exists.
+    virtual std::shared_ptr<void> holdPort(quint16 port) = 0;
+    virtual bool holdsPort(quint16 port) const = 0;
+    virtual std::shared_ptr<const EndpointTable> table() const = 0;
     virtual PathMap pathMap() const = 0;
     /// See UnisolatedCode.
     virtual bool hasConsent(const ChannelId &channel, const QStringList &directUses) const = 0;

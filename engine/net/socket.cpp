@@ -243,7 +243,10 @@ Result<Socket> Socket::connectTo(const QString &host, quint16 port, const QStrin
 Result<Socket> Socket::listenOn(const EndpointGate &gate, const QString &host, quint16 port)
 {
     ASSIGN_OR_RETURN(const HostAndPort local, gate.listenAddress({host, port}));
-    return listenOn(local.host, local.port);
+    Result<Socket> socket = listenOn(local.host, local.port);
+    if (socket && gate.isIsolated())
+        socket->m_heldPort = gate.directory().holdPort(local.port);
+    return socket;
 }
 
 Result<Socket> Socket::connectTo(const EndpointGate &gate, const QString &host, quint16 port,

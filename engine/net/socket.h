@@ -142,6 +142,7 @@ private:
     FileDescriptor m_fd;
     std::unique_ptr<TlsSession> m_tls; ///< Null for plain TCP.
     QString m_redirectedHost;
+    std::shared_ptr<void> m_heldPort; ///< See EndpointDirectory::holdPort().
     int m_error = 0;
 };
 

@@ -211,6 +211,20 @@ Result<HostAndPort> EndpointRepository::localAddress(const Endpoint &listener)
     return HostAndPort::parse(table()->rule(listener).target).value_or(HostAndPort{u"127.0.0.1"_s});
 }
 
+std::shared_ptr<void> EndpointRepository::holdPort(quint16 port)
+{
+    const auto hold = std::make_shared<quint16>(port);
+    const std::lock_guard lock(m_mutex);
+    m_heldPorts[port] = hold;
+    return hold;
+}
+
+bool EndpointRepository::holdsPort(quint16 port) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_heldPorts.contains(port) && !m_heldPorts.at(port).expired();
+}
+
 // A sender must wait for a listener that is not started yet, instead of being simulated.
 Result<void> EndpointRepository::updateListeners()
 {

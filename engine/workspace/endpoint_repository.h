@@ -43,7 +43,6 @@ public:
     const QString &filesFolder() const { return m_filesFolder; }
     /// Returns a row, without its rule and handling, for each endpoint that has been used.
     std::map<Endpoint, EndpointRow> uses() const;
-    std::shared_ptr<const EndpointTable> table() const;
     /// Returns `rule` with the saved password, if it is to keep that.
     EndpointRule withPassword(EndpointRule rule) const;
     /// Also fails like EndpointTable::check().
@@ -55,6 +54,9 @@ public:
     EndpointRoute route(const Endpoint &endpoint) override;
     int targetsVersion() const override { return m_targetsVersion; }
     Result<HostAndPort> localAddress(const Endpoint &listener) override;
+    std::shared_ptr<void> holdPort(quint16 port) override;
+    bool holdsPort(quint16 port) const override;
+    std::shared_ptr<const EndpointTable> table() const override;
     PathMap pathMap() const override { return table()->pathMap(m_filesFolder); }
     bool hasConsent(const ChannelId &channel, const QStringList &directUses) const override;
     std::optional<CallAnswer> replay(const ChannelId &channel, const OutsideCall &call) override
@@ -83,6 +85,7 @@ private:
     std::shared_ptr<const EndpointTable> m_table = std::make_shared<EndpointTable>();
     std::map<QString, QString> m_consents; ///< As they are stored.
     std::map<Endpoint, EndpointRow> m_uses;
+    std::map<quint16, std::weak_ptr<void>> m_heldPorts;
 };
 
 } // namespace millrace

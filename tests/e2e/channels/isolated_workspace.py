@@ -5,6 +5,8 @@
 import contextlib
 import http.server
 import pathlib
+import select
+import socket
 import sqlite3
 import sys
 import threading
@@ -153,6 +155,18 @@ def programs_and_the_jvm_need_consent(box):
     assert "needs-consent" in box.output("validate", code=None)
     box.run("consent", "--give", "lab")
     assert "needs-consent" not in box.output("validate", code=None)
+
+
+@check
+def a_sender_does_not_follow_a_port_that_another_program_has(box):
+    listener = box.channel("in", ("HTTP Listener", "HttpReceiver", {"port": 105}))
+    start(box, listener, sender(box, "http://localhost:105/"))
+    box.run("stop", "--channel", "in")
+    host, port = box.json("endpoints")[0]["here"].split(":")
+    with socket.create_server((host, int(port))) as other:
+        box.send("lab", b"x")
+        box.wait_for("lab", error=1)
+        expect(select.select([other], [], [], 0)[0], [])
 
 
 sys.exit(main(__doc__))
