@@ -291,7 +291,9 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     m_message.setError(ErrorKind::Response, {});
     m_message.responseTransformed.reset();
     m_message.processedResponse.reset();
-    if (transformsInQueue() || m_message.doubt == Doubt::IgnoredNack)
+    const bool isDoubtOfSend = m_message.doubt == Doubt::IgnoredNack
+        || m_message.doubt == Doubt::SimulatedReceiver;
+    if (transformsInQueue() || isDoubtOfSend)
         m_message.doubt = Doubt::None;
     if (transformsInQueue())
         removeOutdated(m_message.warnings, WarningLifetime::Transformation);

@@ -224,6 +224,10 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     };
     allowLateWarnings(context, compiled, processing, message.metaDataId);
     context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
+    context.noteSimulatedSend = [&message] {
+        if (message.doubt == Doubt::None)
+            message.doubt = Doubt::SimulatedReceiver;
+    };
     context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
         publishError(compiled, message, type, error);
     };

@@ -192,6 +192,8 @@ struct ScriptContext
     /// Returns the time, in a millisecond that no other message of the channel gets. It can block
     /// briefly. If it is null, scripts read wallClockTime().
     std::function<Timestamp()> uniqueTime = {};
+    /// Called if a destination's script sends to an endpoint that is simulated. May be null.
+    std::function<void()> noteSimulatedSend = {};
 
     void reportError(ErrorEventType type, const QString &error) const
     {

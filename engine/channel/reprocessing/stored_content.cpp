@@ -91,7 +91,7 @@ StateBeforeSend stateBeforeSend(const ConnectorMessage &row)
         StateBeforeSend{row.connectorMap, row.channelMap, row.responseMap, run.addedAttachments,
                         row.doubt, row.routes});
     state.responseMap.remove(responseMapKey(row.metaDataId));
-    if (state.doubt == Doubt::IgnoredNack)
+    if (state.doubt == Doubt::IgnoredNack || state.doubt == Doubt::SimulatedReceiver)
         state.doubt = Doubt::None;
     return state;
 }

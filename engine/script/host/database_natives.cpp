@@ -315,6 +315,8 @@ std::optional<CallAnswer> simulateStatement(JSContext *context, const Statement 
 {
     if (s.database->isClosed())
         return CallAnswer{u"The connection is closed"_s};
+
+    noteSimulatedCall(context);
     if (const QString failure = simulatedFailure(rule); !failure.isEmpty())
         return CallAnswer{failure};
     const OutsideCall call = callOfStatement(s, wanted);

@@ -81,6 +81,7 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     if (const EndpointRoute route = server->gate.route(
             Endpoint::ofHost(address, server->gate.role()));
         route.isSimulated()) {
+        noteSimulatedCall(context);
         const QString failure = simulatedFailure(route.rule);
         return failure.isEmpty() ? JS_UNDEFINED : throwMailFailure(context, failure);
     }

@@ -40,6 +40,15 @@ void noteScriptFile(JSContext *context, const QByteArray &path)
         Endpoint::ofFolder(QString::fromUtf8(path.first(end)), Endpoint::Role::Destination));
 }
 
+void noteSimulatedCall(JSContext *context)
+{
+    Host &host = Host::of(context);
+    const bool isDestination = currentPosition(host).location.context
+        == CodeContext::DestinationDispatcher;
+    if (isDestination && host.run() && host.run()->context->noteSimulatedSend)
+        host.run()->context->noteSimulatedSend();
+}
+
 std::optional<CallAnswer> recordedAnswer(JSContext *context, const Endpoint &endpoint,
                                          const OutsideCall &call)
 {

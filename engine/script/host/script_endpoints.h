@@ -16,6 +16,9 @@ EndpointGate gateOfScript(JSContext *context);
 /// Lists the folder of the file `path` as an endpoint of the running script's channel.
 void noteScriptFile(JSContext *context, const QByteArray &path);
 
+/// Makes the outcome Simulated instead of Delivered, if the running script is a destination.
+void noteSimulatedCall(JSContext *context);
+
 /// Returns the recorded answer of the simulated `endpoint`, if the channel has one.
 std::optional<CallAnswer> recordedAnswer(JSContext *context, const Endpoint &endpoint,
                                          const OutsideCall &call);

@@ -99,6 +99,7 @@ Endpoint endpointOfRequest(const HttpRequest &request)
 std::optional<CallAnswer> simulateRequest(JSContext *context, const HttpRequest &request,
                                           const EndpointRule &rule)
 {
+    noteSimulatedCall(context);
     switch (rule.behavior) {
     case EndpointRule::Behavior::Accepts: break;
     case EndpointRule::Behavior::Refuses:

@@ -169,4 +169,14 @@ def a_sender_does_not_follow_a_port_that_another_program_has(box):
         expect(select.select([other], [], [], 0)[0], [])
 
 
+@check
+def a_script_whose_update_is_skipped_has_not_delivered(box):
+    script = """DatabaseConnectionFactory.createDatabaseConnection(
+        'com.ibm.db2.jcc.DB2Driver', 'jdbc:db2://db.invalid/mpi').executeUpdate('delete from a');"""
+    writer = "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
+    start(box, box.channel("lab", destination=writer))
+    box.send("lab", b"x")
+    assert '"simulated"' in stored(box) and '"delivered"' not in stored(box), stored(box)
+
+
 sys.exit(main(__doc__))

@@ -272,7 +272,7 @@ FieldStatisticsRequest FieldsView::request(const std::vector<MessageQuery> &quer
         }
         compared.outcomes = {MessageOutcome::Failed};
         // The search that led here often asks for errors, which no delivered message has.
-        baseline.outcomes = {MessageOutcome::Delivered};
+        baseline.outcomes = {MessageOutcome::Delivered, MessageOutcome::Simulated};
         std::erase(baseline.statuses, MessageStatus::Error);
         baseline.hasError.reset();
         baseline.hasFailure.reset();
@@ -356,11 +356,16 @@ void FieldsView::openChange(const QTreeWidgetItem *item)
     const FieldChange &change =
         m_statistics.changes[item->data(0, statisticIndexRole).toULongLong()];
     const bool isBaseline = isShownByBaseline(change);
-    const QString side = comparison() == Comparison::Periods
-        ? timeTerm(isBaseline ? u"before"_s : u"after"_s, m_split->dateTime().toMSecsSinceEpoch())
+    QString side = outcomeTerm(MessageOutcome::Failed, Wanted::Present);
+    if (comparison() == Comparison::Periods) {
+        side = timeTerm(isBaseline ? u"before"_s : u"after"_s,
+                        m_split->dateTime().toMSecsSinceEpoch());
+    } else if (isBaseline) {
         // The empty terms take out those that no delivered message matches, as request() does.
-        : isBaseline ? u"has: cause: "_s + outcomeTerm(MessageOutcome::Delivered, Wanted::Present)
-                     : outcomeTerm(MessageOutcome::Failed, Wanted::Present);
+        side = u"has: cause: "_s + outcomeTerm(MessageOutcome::Delivered, Wanted::Present);
+        if (isInIsolatedWindow(*this))
+            side += u',' + outcomeName(MessageOutcome::Simulated);
+    }
     Q_EMIT filterRequested((side + u' ' + fieldChangeTerms(change)).trimmed());
 }
 
@@ -500,3 +505,4 @@ void FieldsView::openValue(int row)
 } // namespace millrace::ui
 
 #include "moc_fields_view.cpp"
+#include "ui/core/isolation.h"
