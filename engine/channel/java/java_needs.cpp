@@ -164,8 +164,10 @@ bool reachesOutside(const QString &className)
 {
     static const QRegularExpression classes(
         uR"(^java\.io\.(File(?!NotFound)|RandomAccessFile|Print)|^java\.nio\.(file|channels)\.)"
-        uR"(|^java\.net\.(URL$|http\.|\w*(Socket|Connection|Address)$)|^java\.sql\.DriverManager$)"
-        uR"(|^(javax|jakarta)\.(net|mail|jms|naming|sql)\.|^(com\.jcraft|okhttp3|jcifs)\.)"
+        uR"(|^java\.net\.(URL$|http\.|\w*(Socket|Connection|Address)$)|DataSource$)"
+        uR"(|^(javax|jakarta)\.(net|mail|jms|naming|sql|print|ws|xml\.(soap|ws))\.)"
+        uR"(|^(com\.(jcraft|amazonaws|azure|mongodb|rabbitmq)|software\.amazon|okhttp3|jcifs)\.)"
+        uR"(|^org\.apache\.(kafka|activemq|qpid)\.|^ca\.uhn\.hl7v2\.app\.|\.client\.|Client$)"
         uR"(|^org\.apache\.(http\.|hc\.|commons\.(net\.|httpclient\.|mail\.|io\.FileUtils)))"_s);
     return className.contains(classes) || isJavaProcessClass(className);
 }
@@ -214,20 +216,10 @@ public:
             }
         }
 
-        auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt;
-        if (jdbc && m_access.gate().isIsolated()) { // Only what stands for it needs a driver.
-            const auto role = connector.isSource() ? Endpoint::Role::Source
-                                                   : Endpoint::Role::Destination;
-            jdbc->url = m_access.gate()
-                            .directory()
-                            .route(Endpoint::ofDatabase(jdbc->url, role))
-                            .rule.target;
-            jdbc->driver.clear();
-        }
-        if (jdbc) {
-            add(missingDriver({.driver = jdbc->driver,
-                               .url = jdbc->url,
-                               .isUrlComplete = !jdbc->url.contains(u'$')}),
+        if (const auto jdbc = type->jdbcSettings ? type->jdbcSettings(properties) : std::nullopt) {
+            add(neededDriver({.driver = jdbc->driver,
+                              .url = jdbc->url,
+                              .isUrlComplete = !jdbc->url.contains(u'$')}),
                 {id, ProblemPart::Properties, QString::fromUtf8(jdbc->key)},
                 u"%1 (%2)"_s.arg(where, connector.transportName));
         }
@@ -322,6 +314,22 @@ private:
         }
     }
 
+    // In an isolated workspace, only the target of a redirection needs a driver.
+    std::optional<JavaNeed> neededDriver(const JavaUse &use) const
+    {
+        if (!m_access.gate().isIsolated())
+            return missingDriver(use);
+
+        for (const EndpointRule &rule : m_access.gate().directory().table()->rules()) {
+            const bool mayApply = !use.isUrlComplete
+                || rule.endpoint == Endpoint::ofDatabase(use.url, rule.endpoint.role);
+            if (auto need = missingDriver({.url = rule.target, .isUrlComplete = true});
+                need && mayApply)
+                return need;
+        }
+        return std::nullopt;
+    }
+
     void addUse(const JavaUse &use, const ProblemLocation &location, const QString &where)
     {
         for (const auto &[name, member] : use.classes) {
@@ -335,12 +343,12 @@ private:
         } else if (!use.classes.empty()) {
             add(use.call ? missingMethod(use, m_trial) : missingClass(use), location, where);
         } else {
-            add(missingDriver(use), location, where);
+            add(neededDriver(use), location, where);
             const QString driver = driverOnJvm(use);
             if (!driver.isEmpty())
                 m_drivers << driver;
             // Unlike DatabaseConnectionFactory, the JVM's DriverManager has no built-in drivers.
-            if (!use.usesDriverManager)
+            if (!use.usesDriverManager || m_access.gate().isIsolated())
                 return;
             const JavaLibrary *library = libraryOf(driver);
             if (library)

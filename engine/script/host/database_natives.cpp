@@ -491,6 +491,11 @@ JSValue interceptsDatabase(JSContext *context, JSValueConst, int, JSValueConst *
     return JS_NewBool(context, gate.isIsolated());
 }
 
+JSValue isIsolated(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, Host::of(context).environment().access.gate().isIsolated());
+}
+
 // sqlDate(literal): [simple name of the class, text, milliseconds, nanoseconds]; see SqlDateValue.
 JSValue sqlDate(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
@@ -660,6 +665,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
     addNatives(context, native,
                {{"connectDatabase", connectDatabase, 5},
                 {"interceptsDatabase", interceptsDatabase, 1},
+                {"isIsolated", isIsolated, 0},
                 {"jdbcSettings", jdbcSettings, 2},
                 {"sqlDate", sqlDate, 1}});
 }

@@ -244,6 +244,8 @@ for (const name of ['DateTime', 'Instant', 'LocalDateTime', 'LocalTime']) {
 const callMember = (member, args, call) => {
     if (clockMembers.has(member) && native.hasUniqueTime())
         return clockMembers.get(member)(args, call);
+    if (member === 'java.sql.DriverManager.getConnection' && native.isIsolated())
+        return kit.java().use('java.sql.DriverManager').getConnection(...args);
     return callWithLocalPath(member, args, call);
 };
 

@@ -115,7 +115,7 @@ SCRIPTS = [
     "new java.net.URL('https://' + $('host')).openConnection().getResponseCode();",
     "org.apache.http.impl.client.HttpClients.createDefault().execute(new org.apache.http.client.methods.HttpGet('http://HOST/'));",
     "DatabaseConnectionFactory.createDatabaseConnection('org.postgresql.Driver', 'jdbc:postgresql://HOST/a').executeUpdate('delete from a');",
-    "java.sql.DriverManager.getConnection('jdbc:mysql://HOST/a', 'a', 'b');",
+    "java.sql.DriverManager.getConnection('jdbc:postgresql://HOST/a', 'a', 'b');",
     "var mail = SMTPConnectionFactory.createSMTPConnection(); mail.setHost('HOST'); mail.send('a@a.invalid', '', 'b@a.invalid', 'c', 'd');",
     "FileUtil.write('FOLDER/b', false, 'x');",
     "FileUtil.write('/../../../../../..FOLDER/b', false, 'x');",
@@ -147,6 +147,9 @@ class Site:
                     self.add(f"{connector[1]}{number}", **{side: (*connector, settings)})
         for number, script in enumerate(SCRIPTS):
             self.add(f"script{number}", script)
+        for number, script in enumerate(SCRIPTS if shutil.which("java") else []):
+            if re.search(r"Factory\.|DriverManager|^FileUtil", script):  # No direct Java calls.
+                self.add(f"jvm{number}", "new java.util.concurrent.Phaser();" + script)
         self.add("alert", "throw 'alarm';")
         self.add("lookup", FETCH.replace("HOST", "a.invalid"))
         self.marks["lookup"] = '"/etc/hosts"'
@@ -154,6 +157,8 @@ class Site:
         box.run(
             "import", *import_options, "--accept", "all", *self.files.values(), *box.files([ALERT])
         )
+        for code in box.json("consent"):
+            box.run("consent", "--give", code["name"])
         self.configure_services()
         self.run()
 
