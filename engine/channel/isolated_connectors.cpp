@@ -76,6 +76,14 @@ QString addressHere(const std::vector<ConnectorEndpoint> &endpoints, const Endpo
     return target.isEmpty() ? first.address : target;
 }
 
+Result<void> checkIsolatedFolders(const std::vector<ConnectorEndpoint> &endpoints,
+                                  const EndpointGate &gate)
+{
+    for (const ConnectorEndpoint &each : endpoints)
+        RETURN_IF_ERROR(gate.directory().table()->checkFolder(each.endpoint));
+    return {};
+}
+
 class IsolatedSource final : public SourceConnector
 {
 public:
@@ -86,6 +94,7 @@ public:
 
     Result<void> start() override
     {
+        RETURN_IF_ERROR(checkIsolatedFolders(m_endpoints, context().limits().gate));
         RETURN_IF_ERROR(createOnce());
         if (!isIdle())
             return m_real.connector->start();
@@ -212,6 +221,7 @@ public:
     // starts with its first real send.
     Result<void> start() override
     {
+        RETURN_IF_ERROR(checkIsolatedFolders(m_endpoints, context().limits().gate));
         if (!m_hasPeer)
             RETURN_IF_ERROR(running());
         return {};

@@ -96,6 +96,22 @@ Result<void> EndpointTable::check(const EndpointRule &rule) const
     return {};
 }
 
+Result<void> EndpointTable::checkFolder(const Endpoint &endpoint) const
+{
+    const QString folder = QDir::cleanPath(u'/' + endpoint.address) + u'/';
+    for (const auto &[redirected, rule] : m_rules) {
+        const bool areFolders = endpoint.kind == Endpoint::Kind::Folder
+            && redirected.kind == endpoint.kind && !rule.target.isEmpty();
+        if (areFolders && folder.startsWith(QDir::cleanPath(rule.target) + u'/')) {
+            return Error{
+                ErrorCode::Invalid,
+                u"%1 cannot be isolated while %2 is redirected to %3. Choose another target"_s.arg(
+                    endpoint.address, redirected.address, rule.target)};
+        }
+    }
+    return {};
+}
+
 void EndpointTable::setRule(const EndpointRule &rule)
 {
     if (rule == EndpointRule{rule.endpoint})

@@ -33,6 +33,9 @@ public:
     std::vector<EndpointRule> rules() const;
     /// Fails with Invalid; see EndpointService::saveRule().
     Result<void> check(const EndpointRule &rule) const;
+    /// Fails with Invalid for a folder of a channel that lies in the target of a rule. A PathMap
+    /// takes such a path for one of its results, so the site's folder would be used as it is.
+    Result<void> checkFolder(const Endpoint &endpoint) const;
     void setRule(const EndpointRule &rule);
 
     /// Sets the listeners that exist. The rules of others only reserve their ports.

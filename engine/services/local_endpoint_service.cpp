@@ -36,6 +36,11 @@ Result<void> tryHostTarget(const QString &target, const std::stop_token &stop)
     return {};
 }
 
+bool isWithinFolder(const QString &path, const QString &folder)
+{
+    return path == folder || path.startsWith(folder + u'/') || path.startsWith(folder + u'\\');
+}
+
 // Returns the spellings of a local folder with and without its links, each with a final slash.
 QStringList spellingsOfFolder(const QString &path)
 {
@@ -61,6 +66,21 @@ Result<void> checkOutsideTarget(const Endpoint &original, const QString &target)
             return Error{ErrorCode::Invalid,
                          u"The target must not be or contain the original folder %1"_s.arg(
                              original.address)};
+    }
+    return {};
+}
+
+// A PathMap does not translate its own results, which can hide a mapping.
+Result<void> checkMappingsApply(const QString &mappings)
+{
+    const std::map<QString, QString> targets = mappedFolders(mappings);
+    for (const auto &[folder, own] : targets) {
+        for (const auto &[other, target] : targets) {
+            if (other != folder && isWithinFolder(QDir::cleanPath(target), folder))
+                return Error{
+                    ErrorCode::Invalid,
+                    u"%1 cannot be mapped while it contains the target of %2"_s.arg(folder, other)};
+        }
     }
     return {};
 }
@@ -147,6 +167,8 @@ Result<void> LocalEndpointService::mapFolder(const EndpointRule &rule)
 
     WorkspaceSettings settings = before;
     settings.pathMappings = entries.join(u"; "_s);
+    if (!rule.target.isEmpty())
+        RETURN_IF_ERROR(checkMappingsApply(settings.pathMappings));
     return m_parts.workspace.saveSettings(settings, before);
 }
 
@@ -160,19 +182,24 @@ Result<void> LocalEndpointService::changeRule(const EndpointRule &rule, WaitingM
             RETURN_IF_ERROR(checkOutsideTarget(named, rule.target));
     }
 
+    const Endpoint::Kind kind = rule.endpoint.kind;
     EndpointRow row;
+    qint64 affected = 0;
     for (const EndpointRow &each : list().rows) {
-        if (each.rule.endpoint == rule.endpoint)
+        const bool isOwn = each.rule.endpoint == rule.endpoint;
+        if (isOwn)
             row = each;
+        if (isOwn
+            || (kind == Endpoint::Kind::Folder
+                && isWithinFolder(each.rule.endpoint.address, rule.endpoint.address)))
+            affected += each.waiting;
     }
 
-    const Endpoint::Kind kind = rule.endpoint.kind;
     const bool isNewTarget = rule.target != row.rule.target;
-    const bool isReceiver = kind == Endpoint::Kind::Host || kind == Endpoint::Kind::Database;
-    if (isReceiver && isNewTarget && !rule.target.isEmpty() && row.waiting > 0
+    if (isNewTarget && !rule.target.isEmpty() && affected > 0
         && waiting == WaitingMessages::Undecided) {
         return Error{ErrorCode::Conflict,
-                     u"%1 waiting messages would be sent to the new target"_s.arg(row.waiting)};
+                     u"Waiting messages would be sent to the new target: %1"_s.arg(affected)};
     }
 
     RETURN_IF_ERROR(m_parts.endpoints.saveRule(rule));

@@ -179,4 +179,15 @@ def a_script_whose_update_is_skipped_has_not_delivered(box):
     assert '"simulated"' in stored(box) and '"delivered"' not in stored(box), stored(box)
 
 
+@check
+def a_later_channel_takes_no_file_below_a_target(box):
+    (file,) = box.files(["x"])
+    start(box, box.channel("lab"))
+    box.run("endpoints", "--map", f"/archive={file.parent}")
+    reader = {"host": file.parent, "afterProcessingAction": "DELETE", "checkFileAge": False}
+    box.run("import", box.channel("in", ("File Reader", "FileReceiver", reader | FAST_POLLING)))
+    assert b"cannot be isolated" in box.run("deploy", "--channel", "in", code=1).stderr
+    assert file.exists()
+
+
 sys.exit(main(__doc__))
