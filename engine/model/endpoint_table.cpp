@@ -22,6 +22,14 @@ quint16 portOfAddress(const QString &address)
     return HostAndPort::parse(address).value_or(HostAndPort()).port;
 }
 
+bool hasPasswordInUrl(const QString &jdbcUrl)
+{
+    static const QRegularExpression password(
+        uR"((password|pwd)\s*=|//[^/;?]*:[^/;?]*@|:(thin|oci):[^@]+@)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return jdbcUrl.contains(password);
+}
+
 bool isSameServer(const QString &one, const QString &other)
 {
     static const QRegularExpression loopback(uR"(\b(127(\.\d+){3}|0\.0\.0\.0)\b|\[::1\])"_s);
@@ -75,7 +83,7 @@ Result<void> EndpointTable::check(const EndpointRule &rule) const
         if (!target.startsWith(u"jdbc:"))
             return invalid(
                 u"The target must be a JDBC URL, such as jdbc:postgresql://localhost/test"_s);
-        if (target.contains(u"password=", Qt::CaseInsensitive))
+        if (hasPasswordInUrl(target))
             return invalid(u"Enter the password separately, since the URL is shown"_s);
         target = Endpoint::ofDatabase(target, endpoint.role).address;
         break;
