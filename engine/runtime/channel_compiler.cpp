@@ -299,13 +299,13 @@ std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &
 {
     std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
                                                                 m_services.dataTypes);
-    const PathMap paths = m_workspace.pathMap().unconfined();
+    const PathMap paths = m_workspace.pathMap();
     std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
                       std::back_inserter(problems));
-    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths, paths),
+    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths.unconfined(), paths),
                       std::back_inserter(problems));
     for (const LibraryResource &resource : m_workspace.resources()) {
-        const Result<QString> local = paths.toLocal(resource.directory);
+        const Result<QString> local = paths.unconfined().toLocal(resource.directory);
         if (!local && std::ranges::count(config.resourceIds, resource.id) > 0) {
             problems.push_back({diagnostic("unmapped-path"_code, {local.error().message}),
                                 {},

@@ -11,6 +11,12 @@ namespace millrace {
 
 Result<ActionOutcome> testFileConnection(const ActionRequest &request, ConnectorMode mode)
 {
+    if (const PathMap paths = request.context.limits().pathMap(); paths.isConfined()) {
+        ASSIGN_OR_RETURN(const QString local, paths.toLocal(request.properties.trimmed("host")));
+        return ActionOutcome{
+            .message = u"The workspace is isolated, and uses the folder %1 instead."_s.arg(local)};
+    }
+
     RETURN_IF_ERROR(checkScheme(request.properties));
     ASSIGN_OR_RETURN(const SharedTls tls, loadTls(request.context, TlsRole::Client));
     ASSIGN_OR_RETURN(RemoteLocation location,
