@@ -118,17 +118,18 @@ public:
             m_real.connector->interrupt();
     }
 
-    Result<void> pollOnRequest(const std::stop_token &) override
+    Result<void> pollOnRequest(const std::stop_token &stop) override
     {
         std::unique_lock lock(m_mutex);
         if (!m_idleRun || m_endpoints.front().endpoint.kind != Endpoint::Kind::Script)
             return SourceConnector::pollOnRequest({});
         if (std::exchange(m_isPolling, true))
             return Error{ErrorCode::Busy, u"The source is already polling"_s};
-        const std::stop_token stopped = m_idleRun->get_token();
+        std::stop_source run = *m_idleRun;
         lock.unlock();
 
-        const Result<void> polled = m_real.connector->pollOnRequest(stopped);
+        const std::stop_callback forward(stop, [&run] { run.request_stop(); });
+        const Result<void> polled = m_real.connector->pollOnRequest(run.get_token());
         lock.lock();
         m_isPolling = false;
         m_pollEnded.notify_all();
