@@ -35,6 +35,19 @@ Result<std::unique_ptr<rpc::RemoteEngine>> attachOnce(const CommandLine &line,
     return remote;
 }
 
+// Returns `services`, unless the command would leave an isolated workspace without confirmation.
+Result<EngineServices> unlessLeavingIsolation(const EngineServices &services,
+                                              const CommandLine &line)
+{
+    const bool leaves = services.isolation == Isolation::Isolated && line.has(u"--record-calls"_s);
+    if (leaves && !line.has(u"--reach-site"_s)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"the workspace is isolated, but --record-calls sends the queries and HTTP requests of scripts to the real systems, unless they are redirected. Add --reach-site to confirm that"_s};
+    }
+    return services;
+}
+
 } // namespace
 
 Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription,
@@ -47,7 +60,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
         auto attached = attachOnce(m_line, subscription, channelNames);
         if (attached) {
             m_remote = std::move(*attached);
-            return m_remote->services();
+            return unlessLeavingIsolation(m_remote->services(), m_line);
         }
         const bool isStopped = attached.error().code == ErrorCode::Stopped;
         m_isEngineMissing = usesSsh || (isStopped && need == Need::RunningEngine);
@@ -77,7 +90,7 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
     };
 
     ASSIGN_OR_RETURN(m_local, openEngine(options));
-    return m_local->services();
+    return unlessLeavingIsolation(m_local->services(), m_line);
 }
 
 Result<EngineServices> EngineAccess::openTemporary()

@@ -387,7 +387,7 @@ constexpr OieAction oieActions[] = {
      "--channel --messages --id --rate --deidentify --configuration-map --overwrite --accept",
      Need::Write, pullFromOie},
     {"prove SERVER", "Replay the pulled messages and write a report",
-     "--channel --report --patient-data --ignore --allow --record-calls", Need::Read,
+     "--channel --report --patient-data --ignore --allow --record-calls --reach-site", Need::Read,
      proveAgainstOie},
     {"push SERVER", "Review a channel; with --yes, save it there",
      "--channel --yes --accept-differences", Need::Write, pushToOie},
@@ -461,6 +461,7 @@ void addOieCommands(CommandList &list)
         .option("--ignore", "RULE", "prove: ignore these fields, such as MSH-7 (repeatable)")
         .allow()
         .flag("--record-calls", "prove: really make the reads of scripts, and skip their writes")
+        .flag("--reach-site", reachSiteHelp)
         .flag("--yes", "push: really push. deploy, finish, rollback: accept the warnings")
         .flag("--accept-differences", "push: even if messages or tests would fail or change")
         .option("--id", "N", "pull, reprocess: a message's ID on the server (repeatable)")

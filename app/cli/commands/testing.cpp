@@ -484,6 +484,7 @@ void addTestingCommands(CommandList &list)
         .option("--reply", "N=REPLY",
                 "With --record: ack, nack, timeout or @FILE for destination N (repeatable)")
         .flag("--record-calls", recordCallsHelp)
+        .flag("--reach-site", reachSiteHelp)
         .exclusive("--record-calls", "--channel-file")
         .flag("--deidentify", "With --record: replace what identifies a patient in HL7 v2")
         .exclusive("--record", "--accept")
@@ -507,6 +508,7 @@ void addTestingCommands(CommandList &list)
         .allow()
         .option("--calls", "FILE", "Replay these recorded calls before the saved ones")
         .flag("--record-calls", recordCallsHelp)
+        .flag("--reach-site", reachSiteHelp)
         .ignoreFiles()
         .example("check-history --channel-file adt.xml --last 200 --ignore MSH-7");
 }

@@ -190,4 +190,15 @@ def a_later_channel_takes_no_file_below_a_target(box):
     assert file.exists()
 
 
+@check
+def recording_needs_a_confirmation(box):
+    secret, sample = box.files(["from the site", "x"])
+    start(box, box.channel("lab", step=f"FileUtil.read('{secret}');"))
+    calls = box.folder / "calls.json"
+    record = "preview", "--channel", "lab", sample, "--calls", calls, "--record-calls"
+    assert b"--reach-site" in box.run(*record, code=None).stderr and not calls.exists()
+    box.run(*record, "--reach-site")
+    assert "from the site" in calls.read_text()
+
+
 sys.exit(main(__doc__))
