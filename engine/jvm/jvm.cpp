@@ -69,6 +69,7 @@ Result<JavaVM *> createJvm(const QString &library)
                          "-Xrs", // SIGINT, SIGTERM and SIGHUP stay ours.
                          "-Xss4m", // Java's threads may run scripts.
                          "-XX:-UsePerfData", // No file in /tmp, which nothing would remove.
+                         "-XX:+DisableAttachMechanism", // Nor a socket there.
                          "-Xlog:jni*=off", // It would warn of preventExit() on standard output.
                          "-XX:+DisplayVMOutputToStderr"};
 

@@ -6,6 +6,7 @@ import contextlib
 import http.server
 import pathlib
 import select
+import shutil
 import socket
 import sqlite3
 import sys
@@ -199,6 +200,19 @@ def recording_needs_a_confirmation(box):
     assert b"--reach-site" in box.run(*record, code=None).stderr and not calls.exists()
     box.run(*record, "--reach-site")
     assert "from the site" in calls.read_text()
+
+
+@check
+def the_driver_manager_of_the_jvm_follows_a_redirection(box):
+    url, file = "jdbc:postgresql://db.invalid/mpi", box.folder / "test.db"
+    step = "new java.util.concurrent.Phaser();" if shutil.which("java") else ""
+    step += f"java.sql.DriverManager.getConnection('{url}').createStatement().executeUpdate('create table a (b)');"
+    box.run("import", "--isolated", box.channel("lab", step=step))
+    box.run("consent", "--give", "lab", code=None)
+    box.run("endpoints", "--address", url, "--add", "--redirect", f"jdbc:sqlite:{file}")
+    box.serve(options=["--deploy-all"])
+    box.send("lab", b"x")
+    assert file.exists(), stored(box)
 
 
 sys.exit(main(__doc__))

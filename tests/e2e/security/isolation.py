@@ -148,7 +148,7 @@ class Site:
         for number, script in enumerate(SCRIPTS):
             self.add(f"script{number}", script)
         for number, script in enumerate(SCRIPTS if shutil.which("java") else []):
-            if re.search(r"Factory\.|DriverManager|^FileUtil", script):  # No direct Java calls.
+            if re.search(r"Factory\.|^FileUtil", script):  # No direct Java calls.
                 self.add(f"jvm{number}", "new java.util.concurrent.Phaser();" + script)
         self.add("alert", "throw 'alarm';")
         self.add("lookup", FETCH.replace("HOST", "a.invalid"))
@@ -169,7 +169,7 @@ class Site:
         (folder / "a").write_text("x")
         file = self.box.channel(name, step="$c('host', String(msg));" + script, **connector)
         text = file.read_text()
-        self.marks[name] = f"{folder}/" if "FOLDER" in text else f'{host}"'
+        self.marks[name] = rf'["<](/\.\.)*{folder}[/">]' if "FOLDER" in text else f'[":]{host}"'
         for word, value in ("HOST", host), ("PORT", 7000 + number), ("FOLDER", folder):
             text = re.sub(rf"\b{word}\b", str(value), text)
         file.write_text(text)
@@ -217,7 +217,7 @@ class Site:
 
     def reached(self):
         trace = self.trace()
-        return {name for name, mark in self.marks.items() if mark in trace}
+        return {name for name, mark in self.marks.items() if re.search(mark, trace)}
 
     def leaks(self, own_addresses, own_folders):
         """Yields each call that uses another address, or changes a file in another folder."""
@@ -253,7 +253,7 @@ def an_ordinary_workspace_reaches_everything(box):
             site.deployment.stderr.decode(),
         )
     leaks = "\n".join(site.leaks(set(), (str(box.data),)))
-    assert site.marks["TcpDispatcher0"] in leaks and site.marks["FileDispatcher0"] in leaks
+    assert all(re.search(site.marks[name], leaks) for name in ("TcpDispatcher0", "FileDispatcher0"))
     assert "isolated" not in box.json("status")[0]
     assert b"not isolated" in box.run("import", "--isolated", box.channel("a"), code=1).stderr
 
