@@ -8,6 +8,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
 
 namespace millrace::ui::test {
 
@@ -90,6 +91,11 @@ public:
             return false;
         QTest::mouseClick(widget, Qt::LeftButton);
         return millrace::test::waitForIdle();
+    }
+    bool closeNotice()
+    {
+        const MessageBar *notice = MessageBar::noticeOf(*m_window);
+        return notice && click(notice->findChild<QWidget *>(u"messageBarClose"_s));
     }
     bool clickLink(const QString &text)
     {

@@ -51,7 +51,6 @@ AdminPage::AdminPage(PageId page, const QString &tabsName, QWidget *parent)
     layout->addLayout(m_tabRow);
     layout->addLayout(m_commandRow);
     layout->addLayout(problemRow);
-    layout->addWidget(m_bar); // Above the tabs' content, which can be taller than the window.
     // With a notice that wraps, a layout would otherwise insist on its preferred height.
     m_bodies->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     layout->addWidget(m_bodies, 1);

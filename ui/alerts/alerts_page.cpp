@@ -71,7 +71,6 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     layout->addWidget(toolBar);
     layout->addWidget(m_splitter, 1);
     layout->addWidget(m_empty, 1);
-    layout->addWidget(m_bar);
 
     connect(m_form, &AlertForm::edited, this, [this](const Alert &alert, const QString &field) {
         m_edits->put(alert, tr("Change alert"), field);

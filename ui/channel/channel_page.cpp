@@ -78,7 +78,6 @@ ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageServi
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_bar);
     layout->addWidget(m_views, 1);
     addDestinationCommands();
     addFileCommands();

@@ -39,7 +39,6 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_bar);
     layout->addWidget(columns, 1);
 
     connect(m_workbench, &ScriptWorkbench::maximizedChanged, this, [this] {

@@ -58,7 +58,6 @@ EndpointsPage::EndpointsPage(EndpointService &service, MessageService &messages,
     column->addLayout(makeHeading());
     column->addWidget(m_status);
     column->addWidget(m_tree, 1);
-    column->addWidget(m_bar);
 
     connect(m_tree, &EndpointTree::clicked, this,
             [this](const QModelIndex &cell) { activateCell(cell.column()); });

@@ -133,7 +133,6 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(tools);
-    column->addWidget(m_bar);
     column->addWidget(m_summary);
     column->addWidget(m_issues, 1);
     column->addStretch();

@@ -83,7 +83,6 @@ HistoryPage::HistoryPage(HistoryService &history, ChannelService &channelService
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(tools);
-    column->addWidget(m_bar);
     column->addWidget(splitter, 1);
     setFocusProxy(m_table);
 

@@ -116,7 +116,6 @@ LookupTablesPage::LookupTablesPage(ConfigurationService &service, QWidget *paren
     layout->addWidget(new SaveBar(tr("Scripts read these with LookupHelper.get(table, key). Saved "
                                      "changes apply at once."),
                                   this));
-    layout->addWidget(m_bar);
     auto *splitter = new QSplitter(this);
     splitter->addWidget(buildSide());
     m_pages = new QStackedWidget(splitter);

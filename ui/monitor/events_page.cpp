@@ -87,7 +87,6 @@ EventsPage::EventsPage(MonitorService &monitor, const ChannelList &channels, QWi
     layout->addWidget(filterRow);
     layout->addWidget(m_splitter, 1);
     layout->addWidget(m_empty, 1);
-    layout->addWidget(m_bar);
     connect(m_model, &EventModel::loaded, this, &EventsPage::showResult);
 }
 

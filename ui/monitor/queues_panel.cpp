@@ -117,7 +117,6 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
     layout()->addWidget(m_outlook);
 
     m_bar->setObjectName(u"queuesBar"_s);
-    layout()->addWidget(m_bar);
     view()->setSelectionMode(QAbstractItemView::SingleSelection);
     view()->setContextMenuPolicy(Qt::ActionsContextMenu);
     followMenuClicks(view());

@@ -14,6 +14,7 @@ namespace millrace::ui {
 PreviewBar::PreviewBar(QWidget *parent) : MessageBar(parent)
 {
     setObjectName(u"previewBar"_s);
+    setRole(Role::Content);
 }
 
 QString PreviewBar::nameOf(SideEffect effect)
@@ -111,7 +112,6 @@ bool PreviewBar::offerFormat(PreviewSession &session)
                          }});
     }
     setDismissable(true);
-    setRole(Role::Content); // The warning of the tree about the same sample must not cover it.
     present(session, Kind::Info, tr("The sample looks like %1.").arg(sampleFormatText(*format)), {},
             std::move(links));
     return true;
@@ -130,7 +130,6 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
         return;
     }
 
-    setRole(Role::Banner);
     // Only the question about a blocked call can be left unanswered.
     setDismissable(false);
     if (session->obstacle() == Untrusted) {

@@ -120,8 +120,8 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeHeader(commands));
-    layout->addWidget(m_bar);
     layout->addWidget(m_pages, 1);
+    layout->addWidget(m_bar); // Above the output, it would move the lines.
     layout->addWidget(m_footer);
     m_restore = linkFor(commands.maximize, tr("Restore the page"), this);
     m_footer->layout()->addWidget(m_restore);

@@ -92,7 +92,6 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
-    layout->addWidget(m_bar);
     layout->addWidget(splitter, 1);
     setFocusProxy(m_tree);
 

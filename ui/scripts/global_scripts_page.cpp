@@ -56,7 +56,6 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
-    layout->addWidget(m_bar);
     layout->addWidget(m_scripts, 1);
     setFocusProxy(m_scripts);
     m_saved = m_configurationService.globalScripts();

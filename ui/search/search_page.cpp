@@ -48,7 +48,6 @@ SearchPage::SearchPage(ChannelService &channelService, ConfigurationService &con
     column->setSpacing(0);
     column->addLayout(makeFields());
     m_results = new SearchResults(this);
-    column->addWidget(m_bar);
     column->addWidget(m_results, 1);
     setFocusProxy(m_term);
 

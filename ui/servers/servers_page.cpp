@@ -40,7 +40,6 @@ ServersPage::ServersPage(ServerService &service, const ConfigurationService &con
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     m_bar->setObjectName(u"serversBar"_s);
-    m_bar->setRole(MessageBar::Role::Content);
     m_details->setObjectName(u"serverDetails"_s);
     m_details->setAccessibleName(tr("Details"));
     m_details->setReadOnly(true);
@@ -55,7 +54,6 @@ ServersPage::ServersPage(ServerService &service, const ConfigurationService &con
     layout->setSpacing(0);
     layout->addWidget(makeServerRow());
     layout->addWidget(makeChannelRow());
-    layout->addWidget(m_bar);
     layout->addWidget(m_progress);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);

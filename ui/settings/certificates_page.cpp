@@ -75,7 +75,6 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     layout->addWidget(row);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
-    layout->addWidget(m_bar);
 
     connect(choose, &QAction::triggered, this, [this] {
         importFiles(QFileDialog::getOpenFileNames(

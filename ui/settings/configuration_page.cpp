@@ -73,7 +73,6 @@ ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService,
     layout->addWidget(makeHeader());
     layout->addWidget(m_empty);
     layout->addWidget(m_view, 1);
-    layout->addWidget(m_bar);
 
     connect(m_model, &ConfigurationModel::edited, this,
             [this](const ConfigurationMap &map) { change(map, tr("Change configuration map")); });

@@ -55,7 +55,6 @@ ResourcesPage::ResourcesPage(ConfigurationService &service, QWidget *parent)
     column->addWidget(m_table, 2);
     column->addWidget(m_libraries, 3);
     column->addWidget(m_status);
-    column->addWidget(m_bar);
 
     connect(add, &QAction::triggered, this,
             [this] { edit({QUuid::createUuid().toString(QUuid::WithoutBraces), {}}); });

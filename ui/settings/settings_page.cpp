@@ -184,7 +184,6 @@ SettingsPage::SettingsPage(MessageService &messageService,
     connect(m_scroll->verticalScrollBar(), &QScrollBar::valueChanged, this,
             &SettingsPage::noteTopSection);
     layout->addWidget(saveBar);
-    layout->addWidget(m_bar);
     layout->addWidget(m_scroll, 1);
 
     connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);

@@ -36,11 +36,9 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     row->addStretch();
 
     m_bar->setObjectName(u"storageResult"_s);
-    m_bar->setRole(MessageBar::Role::Content);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_buttons);
-    layout->addWidget(m_bar);
 }
 
 template<typename Report, typename OnSuccess>

@@ -134,6 +134,7 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     layout->setSpacing(0);
     layout->addLayout(head);
     layout->addWidget(m_view, 1);
+    m_conflict->setRole(MessageBar::Role::Content);
     layout->addWidget(m_conflict);
     layout->addWidget(makeForm());
     setFocusProxy(m_view);

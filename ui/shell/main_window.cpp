@@ -258,23 +258,11 @@ void MainWindow::makeCentralWidget()
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_connection);
-    layout->addWidget(m_recovery);
-    layout->addWidget(m_importQuestion);
-    layout->addWidget(m_question);
     layout->addWidget(m_rows, 1);
 
-    // Notices come and go unasked. Below the pages, they do not move what the user is looking at.
-    auto *center = new QWidget(right);
-    m_notice = new MessageBar(center);
+    m_notice = new MessageBar(right);
     m_notice->setObjectName(u"notice"_s);
-    auto *centerLayout = new QVBoxLayout(center);
-    centerLayout->setContentsMargins(0, 0, 0, 0);
-    centerLayout->setSpacing(0);
-    centerLayout->addWidget(m_pages, 1);
-    centerLayout->addWidget(new WaitingNotice(m_channels, m_commands, center));
-    centerLayout->addWidget(m_notice);
-    m_rows->insertWidget(0, center);
+    new WaitingNotice(m_channels, m_commands, right);
     m_rows->setStretchFactor(0, 1);
     m_columns->setStretchFactor(1, 1);
     auto *row = new QHBoxLayout(central);
@@ -1042,11 +1030,12 @@ void MainWindow::showAbout()
 void MainWindow::focusNextPane(int step)
 {
     QWidget *outline = m_pages->panes()->active()->outline();
-    const auto targetIn = [outline](QWidget *pane) {
-        return pane == outline ? pane : focusTarget(pane);
+    QWidget *notice = MessageBar::noticeOf(*this);
+    const auto targetIn = [outline, notice](QWidget *pane) {
+        return pane == outline || pane == notice ? pane : focusTarget(pane);
     };
     QList<QWidget *> panes;
-    for (QWidget *pane : QWidgetList{m_workspace, outline, m_pages->current(), m_bottom}) {
+    for (QWidget *pane : QWidgetList{m_workspace, outline, m_pages->current(), m_bottom, notice}) {
         if (pane && pane->isVisible() && targetIn(pane))
             panes << pane;
     }
@@ -1128,14 +1117,14 @@ void MainWindow::dropEvent(QDropEvent *event)
     openFiles(files);
 }
 
-// Escape cancels an open question, unless the focused widget has a use for the key.
+// Escape closes the notice, unless the focused widget has a use for the key.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Cancel)) {
-        for (MessageBar *bar : findChildren<MessageBar *>()) {
-            if (bar->asks() && bar->cancel())
-                return;
-        }
+        // Information may be the progress of a job, with the only link that cancels it.
+        MessageBar *notice = MessageBar::noticeOf(*this);
+        if (notice && notice->kind() != MessageBar::Kind::Info && notice->cancel())
+            return;
     }
     if (!m_edit->takeKey(*event))
         QMainWindow::keyPressEvent(event);

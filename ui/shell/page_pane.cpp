@@ -188,7 +188,6 @@ PagePane::PagePane(const PageContext &context, QWidget *parent)
     layout->setSpacing(0);
     layout->addLayout(m_tabRow);
     layout->addLayout(m_headerRow);
-    layout->addWidget(m_question);
     layout->addWidget(m_columns, 1);
     connect(m_columns, &QSplitter::splitterMoved, this, [this](int width) {
         QSettings().setValue(outlineWidthKey, width * 1000 / scaled(1000, this));

@@ -188,7 +188,7 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_addTemplate->hide();
     layout->addWidget(m_addTemplate);
     layout->addWidget(m_splitter, 1);
-    layout->addWidget(m_notice);
+    m_treeWarning->setRole(MessageBar::Role::Content);
     layout->addWidget(m_treeWarning);
     m_treeWarning->setObjectName(nameOf("TreeWarning"));
     m_notice->setObjectName(nameOf("Notice"));

@@ -106,8 +106,6 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_notice);
-    layout->addWidget(m_steps->notice());
     layout->addWidget(m_columns, 1);
     addActions(m_steps->commands());
     addActions(m_step->commands());

@@ -34,6 +34,7 @@ RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &
     m_save->setEnabled(false);
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(notice);
+    m_problem->setRole(MessageBar::Role::Content);
     layout->addWidget(m_problem);
     layout->addWidget(m_text, 1);
     layout->addWidget(buttons);

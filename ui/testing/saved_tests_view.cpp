@@ -38,7 +38,7 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
                                SetupLookup lookup, const ChannelId &channel)
     : m_service(service), m_channels(channels), m_lookup(std::move(lookup)), m_channel(channel),
       m_list(makeResultTable(u"testList"_s, tr("Tests"), {tr("Test"), tr("Result")})),
-      m_result(new TestResultView), m_bar(new MessageBar), m_summary(new ElidedLabel)
+      m_result(new TestResultView), m_bar(new MessageBar(this)), m_summary(new ElidedLabel)
 {
     m_bar->setObjectName(u"testsBar"_s);
     m_summary->setObjectName(u"testSummary"_s);
@@ -58,7 +58,6 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addWidget(m_bar);
     layout->addWidget(columns, 1);
     setFocusProxy(m_list);
     addCommands();

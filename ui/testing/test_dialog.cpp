@@ -86,6 +86,7 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
     auto *layout = new QVBoxLayout(this);
     layout->addLayout(top);
     layout->addWidget(m_notice);
+    m_problem->setRole(MessageBar::Role::Content);
     layout->addWidget(m_problem);
     layout->addWidget(halves, 1);
     layout->addWidget(buttons);

@@ -98,6 +98,7 @@ AttachmentsPage::AttachmentsPage(QWidget *parent)
         each->setContentsMargins(0, 0, 0, 0);
         each->setSpacing(0);
     }
+    m_bar->setRole(MessageBar::Role::Content);
     previewLayout->addWidget(m_bar);
     previewLayout->addWidget(m_view, 1);
     row->addWidget(m_list, 1);

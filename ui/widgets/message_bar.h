@@ -2,22 +2,26 @@
 #pragma once
 
 #include <QFrame>
+#include <QPointer>
 
 #include <chrono>
 #include <functional>
 #include <vector>
 
-class QHBoxLayout;
+class QAbstractButton;
 class QLabel;
+class QScrollArea;
 class QToolButton;
 
 namespace millrace::ui {
 
-/// An inline, nonmodal replacement for a message box, with actions as links. It shows one message
-/// at a time and is hidden when it has none.
+/// A nonmodal replacement for a message box, with actions as links. It shows one message at a time
+/// and is hidden when it has none.
 ///
-/// A window shows one banner at most. The bar that appeared last covers the others, which return
-/// when it goes, and it has a button that leads to them. No operation can fail. UI thread only.
+/// Unless its role is Content, a bar is a notice and belongs in no layout. It floats over the
+/// lower right corner of the window while its owner is visible, and has another parent meanwhile.
+/// The notice that appeared last covers the others, and has a button that leads to them. A success
+/// without links ends with the next click elsewhere. No operation can fail. UI thread only.
 class MessageBar : public QFrame
 {
     Q_OBJECT
@@ -27,11 +31,11 @@ public:
     enum class Kind { Info, Good, Warning, Error };
     /// How a bar competes with the others of its window.
     enum class Role {
-        Banner,
+        Notice,
         /// Is covered only by a later warning or error that has a close button. A bar without
         /// one describes a state, and so appears unasked.
         Urgent,
-        /// Is part of a pane's content. It neither covers other bars nor is covered.
+        /// Is in the layout of a pane or dialog, whose state it describes.
         Content,
     };
     /// A link and the function that it calls when clicked.
@@ -41,7 +45,11 @@ public:
         std::function<void()> action;
     };
 
-    explicit MessageBar(QWidget *parent = nullptr);
+    /// `owner` deletes the bar. It may be null only if the role will be Content.
+    explicit MessageBar(QWidget *owner = nullptr);
+
+    /// Returns the notice that `window` shows, or null.
+    static MessageBar *noticeOf(const QWidget &window);
 
     /// Shows a message, replacing the previous one. `lead` is a bold headline before `text`. Both
     /// are plain text, and `text` may have several lines.
@@ -60,9 +68,15 @@ public:
     bool hasMessage() const { return m_hasMessage; }
     void setRole(Role role) { m_role = role; }
     /// Returns whether the bar shows a question, that is, a warning with links.
-    bool asks() const { return isVisible() && m_hasLinks && m_kind == Kind::Warning; }
+    bool asks() const { return isVisible() && !m_links.isEmpty() && m_kind == Kind::Warning; }
     /// Sets whether the bar has a close button. It has one by default.
     void setDismissable(bool dismissable);
+    /// Focuses the close button. In contrast, setFocus() focuses the first link.
+    void focusCloseButton();
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
+    int heightForWidth(int width) const override;
 
 Q_SIGNALS:
     /// Emitted when the user clicks the close button.
@@ -72,21 +86,42 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    static void showOneBanner(const QWidget *window);
+    struct Arrangement;
+
+    static void showOneNotice(QWidget *window);
+    void startFloating();
+    void stopFloating();
+    void returnFocus();
+    void followWindow(QWidget *widget, const QEvent &event);
+
+    QList<QAbstractButton *> buttons() const;
+    Arrangement arrangement(int width) const;
+    void placeParts();
+    void placeInCorner();
     void restyle();
 
+    const QPointer<QWidget> m_owner;
     Kind m_kind = Kind::Info;
-    Role m_role = Role::Banner;
+    Role m_role = Role::Notice;
     bool m_hasMessage = false;
+    bool m_isFloating = false;
     bool m_isPostponed = false; ///< The user has gone on to the next bar.
     std::chrono::steady_clock::time_point m_appeared;
-    bool m_hasLinks = false;
+    QPointer<QWidget> m_focusBefore;
+
     QString m_lead;
     QString m_rest;
+    int m_unwrappedWidth = 0; ///< Of the text.
+    int m_clearance = 0; ///< Empty pixels at the bottom, which keep new links from the pointer.
+    QList<std::pair<QString, QRect>> m_placedLinks; ///< In the parent's coordinates.
+
     QLabel *m_text;
-    QHBoxLayout *m_links;
+    QScrollArea *m_scroller = nullptr; ///< Created for the first text that is too long.
+    QList<QAbstractButton *> m_links;
     QToolButton *m_close;
     QToolButton *m_more;
 };

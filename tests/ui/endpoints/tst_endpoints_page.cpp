@@ -280,7 +280,7 @@ private Q_SLOTS:
         window.find<QLineEdit>("serverPassword")->setText(u"secret"_s);
         QVERIFY(window.click(window.find("formSubmit")));
         QCOMPARE(await(window.engine().services().servers.servers())->size(), size_t(1));
-        QVERIFY(window.page()->findChild<MessageBar *>()->text().contains(u"did not finish"_s));
+        QVERIFY(MessageBar::noticeOf(*window)->text().contains(u"did not finish"_s));
     }
 };
 

@@ -138,7 +138,8 @@ private Q_SLOTS:
         sendOrder("O53");
         QTRY_VERIFY(says(u"3 found"_s));
         browser->setFilterText(u"any:O51,O5,O6,O7,O8"_s);
-        QTRY_VERIFY(browser->findChild<MessageBar *>(u"unmatchedBar"_s)
+        QTRY_VERIFY(browser->window()
+                        ->findChild<MessageBar *>(u"unmatchedBar"_s)
                         ->text()
                         .contains(u"O5, O6, O7, O8"));
         QCOMPARE(list->fieldColumns(), QStringList{patientField});

@@ -1289,7 +1289,7 @@ void tst_MainWindow::unsavedEditsAreOffered()
     if (isRecovered) {
         // Closed without saving they are not offered again.
         QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
-        clickLink(m_window->pages()->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
+        clickLink(m_window->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
     }
     QVERIFY(ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
                              m_workspace->engine().recoveryKey())

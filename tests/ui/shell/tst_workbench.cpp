@@ -311,7 +311,39 @@ private Q_SLOTS:
         QVERIFY(window->registry()->find(u"channel.addDestination"_s)->isEnabled());
     }
 
-    void showsOneBannerAtATime()
+    void noticesShareOneCornerAndMoveNothing()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s));
+        const auto placeOf = [](const QWidget *widget) {
+            return QRect(widget->mapToGlobal(QPoint()), widget->size());
+        };
+        const QRect page = placeOf(window.page());
+        for (const char *name : {"notice", "question", "pageQuestion", "editorBar"}) {
+            auto *bar = window->findChild<MessageBar *>(QLatin1String(name));
+            bar->show(MessageBar::Kind::Error, u"Failed"_s, u"Reason\n"_s.repeated(100));
+            QVERIFY(waitForIdle() && page.contains(placeOf(bar)));
+            QCOMPARE(placeOf(window.page()), page);
+            QVERIFY((page.bottomRight() - placeOf(bar).bottomRight()).manhattanLength() < 40);
+            QVERIFY(window.closeNotice());
+        }
+
+        auto *bar = window->findChild<MessageBar *>(u"editorBar"_s);
+        bar->show(MessageBar::Kind::Info, u"Checking"_s, {}, {{u"Skip"_s, [] {}}});
+        QCursor::setPos(placeOf(bar->focusProxy()).center());
+        bar->show(MessageBar::Kind::Warning, u"Failed"_s, {}, {{u"Deploy anyway"_s, [] {}}});
+        QVERIFY(placeOf(bar).contains(QCursor::pos()));
+        QVERIFY(!placeOf(bar->focusProxy()).contains(QCursor::pos()));
+        QCursor::setPos({});
+
+        bar->show(MessageBar::Kind::Good, u"Exported"_s);
+        QVERIFY(window.click(window.page()) && !bar->hasMessage());
+        bar->show(MessageBar::Kind::Error, u"Failed"_s);
+        QVERIFY(window.click(window.page()) && bar->hasMessage());
+        QVERIFY(window.run(u"window.closeTab"_s) && !MessageBar::noticeOf(*window));
+    }
+
+    void showsOneNoticeAtATime()
     {
         ExampleWindow window;
         const auto bar = [&window](const QString &name) {

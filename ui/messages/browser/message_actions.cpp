@@ -38,7 +38,7 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
                                QWidget *browser)
     : QObject(browser), m_deploymentService(deploymentService), m_messageService(messageService),
       m_scope(std::move(scope)), m_browser(browser), m_panel(new JobPanel(messageService)),
-      m_bar(new MessageBar)
+      m_bar(new MessageBar(browser))
 {
     m_channel = channel;
     m_bar->setObjectName(u"jobBar"_s);
@@ -326,8 +326,7 @@ void MessageActions::showFailure(const Error &error)
 void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outcome)
 {
     if (outcome.failed == 0 && outcome.abortReason.isEmpty()) {
-        m_bar->show(MessageBar::Kind::Good, doneText, {},
-                    {{tr("Close"), [this] { m_bar->dismiss(); }}});
+        m_bar->show(MessageBar::Kind::Good, doneText);
         return;
     }
     constexpr size_t shown = 5;

@@ -118,12 +118,11 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_panes->setChannelLookup(
         [&channelService](const ChannelId &id) { return channelService.channelConfig(id); });
     m_loader = new MessageLoader(messageService, *m_panes, this);
-    m_newBar = new MessageBar;
-    m_newBar->setDismissable(false);
-    m_failedBar = new MessageBar;
-    m_unmatchedBar = new MessageBar;
+    m_newBar = new MessageBar(this);
+    m_failedBar = new MessageBar(this);
+    m_unmatchedBar = new MessageBar(this);
     m_unmatchedBar->setObjectName(u"unmatchedBar"_s);
-    m_sharingBar = new MessageBar;
+    m_sharingBar = new MessageBar(this);
     m_sharingBar->setObjectName(u"sharingBar"_s);
     if (m_hasSeveralChannels) {
         m_model = new SearchResultsModel(messageService, this);
@@ -140,16 +139,11 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter->addWidget(m_list);
     m_splitter->addWidget(buildViewer());
     layout->addWidget(m_searchBar);
-    layout->addWidget(m_actions->bar());
-    layout->addWidget(m_newBar);
-    layout->addWidget(m_failedBar);
-    layout->addWidget(m_unmatchedBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
     m_body->addWidget(m_splitter);
     layout->addWidget(buildFormArea(), 1);
-    layout->addWidget(m_sharingBar); // Above the list, it would move the rows under the pointer.
     buildReports();
     connect(m_splitter, &QSplitter::splitterMoved, this,
             [this](int position) { m_tableHeight = position; });
@@ -760,8 +754,7 @@ QList<QAction *> MessageBrowser::createSharingCommands()
 void MessageBrowser::exportList(const QString &path)
 {
     // Each export has a bar of its own, so that nothing takes its Cancel away.
-    auto *bar = new MessageBar;
-    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_sharingBar), bar);
+    auto *bar = new MessageBar(this);
     connect(bar, &MessageBar::dismissed, bar, &QObject::deleteLater);
 
     MessageCsv columns{{}, m_model->fieldColumns()};
@@ -1083,15 +1076,19 @@ void MessageBrowser::connectTable()
                           {{tr("Try again"), [this] { runFilter(); }}});
     });
 
-    connect(m_model, &MessageListModel::waitingCountChanged, this, [this] {
+    // A rising count must not cover other notices, or bring back one that was closed.
+    connect(m_model, &MessageListModel::waitingCountChanged, this, [this, before = 0]() mutable {
         const int count = m_model->waitingCount();
+        const QString lead = count == 1 ? tr("1 new message")
+                                        : tr("%1 new messages").arg(grouped(count));
         if (count == 0)
             m_newBar->dismiss();
+        else if (before > 0)
+            m_newBar->setLead(lead);
         else
-            m_newBar->show(MessageBar::Kind::Info,
-                           count == 1 ? tr("1 new message")
-                                      : tr("%1 new messages").arg(grouped(count)),
-                           {}, {{tr("Show"), [this] { m_model->showWaiting(); }}});
+            m_newBar->show(MessageBar::Kind::Info, lead, {},
+                           {{tr("Show"), [this] { m_model->showWaiting(); }}});
+        before = count;
     });
 
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
@@ -1176,6 +1173,14 @@ void MessageBrowser::runFilter()
         m_failedBar->dismiss();
     else
         m_failedBar->show(MessageBar::Kind::Error, queries.error().message);
+
+    // These describe the previous list. A running or failed job still needs attention.
+    if (m_filterLine->text().trimmed() != m_ranLine) {
+        m_sharingBar->dismiss();
+        if (m_actions->bar()->kind() == MessageBar::Kind::Good)
+            m_actions->bar()->dismiss();
+    }
+
     m_selectFirst = true;
     m_toKeep = 0;
     m_shownBefore = shownMessage();

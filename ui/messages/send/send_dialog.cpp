@@ -148,6 +148,7 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     body->addWidget(m_options);
     layout->addWidget(coveredWhileMasked(message), 1);
     layout->addLayout(options);
+    m_outcome->setRole(MessageBar::Role::Content);
     layout->addWidget(m_outcome);
     layout->addWidget(m_response);
     layout->addLayout(buttons);
