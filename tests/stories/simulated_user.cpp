@@ -7,6 +7,7 @@
 #include "ui/core/command_registry.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_switch.h"
 
 #include <QAbstractButton>
@@ -173,6 +174,12 @@ bool SimulatedUser::clickLink(const QString &text)
         return nullptr;
     };
     return expect(text, [&] { return find() != nullptr; }) && click(find());
+}
+
+bool SimulatedUser::closeNotice()
+{
+    return expect(u"a notice"_s, [this] { return MessageBar::noticeOf(*m_window); })
+        && click(MessageBar::noticeOf(*m_window)->findChild<QWidget *>(u"messageBarClose"_s));
 }
 
 bool SimulatedUser::clickSegment(const char *segments, const QString &text)

@@ -72,6 +72,7 @@ public:
     /// Clicks a section of the channel's outline. `path` leads to it, as in {"Source", "Filter"}.
     bool openSection(const QStringList &path);
     bool clickLink(const QString &text);
+    bool closeNotice();
     /// Clicks a segment of a SegmentedSwitch, ignoring any count after its text.
     bool clickSegment(const char *segments, const QString &text);
     bool choose(const char *comboBox, const QString &text);

@@ -216,7 +216,7 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", "")}));
         setScript("if (");
         VERIFY_CONTAINS(deploy(), u"Not deployed yet"_s);
-        QVERIFY(m_user->clickLink(u"Cancel"_s));
+        QVERIFY(m_user->closeNotice());
 
         QVERIFY(paste(withoutVisit()) && paste(admission("Fine")));
         setScript("FileUtil.read('/no/such/file');");
@@ -380,8 +380,8 @@ private Q_SLOTS:
             },
             [&] {
                 if (!deploy().isEmpty())
-                    QVERIFY(
-                        m_user->clickLink(random.bounded(2) ? u"Deploy anyway"_s : u"Cancel"_s));
+                    QVERIFY(random.bounded(2) ? m_user->clickLink(u"Deploy anyway"_s)
+                                              : m_user->closeNotice());
             }};
 
         for (int step = 0; step < (isNightly() ? 150 : 16); ++step) {
@@ -437,7 +437,7 @@ private Q_SLOTS:
         QVERIFY(paste(admission("Fine")));
         setScript(caught + " misspelled();");
         VERIFY_CONTAINS(deploy(), u"misspelled"_s);
-        QVERIFY(m_user->clickLink(u"Cancel"_s));
+        QVERIFY(m_user->closeNotice());
         setScript("FileUtil.read('/no/such/file');");
         QCOMPARE(deploy(), QString());
     }

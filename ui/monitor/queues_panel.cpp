@@ -327,8 +327,7 @@ void QueuesPanel::confirmRemoval(const QueueState &queue)
                          connectorLabel(queue.metaDataId, connectorOf(queue)->name),
                          m_channels.name(queue.channelId)),
                 tr("This destination will never send them. Other connectors keep their copies."),
-                {{tr("Remove"), [this, queue, asked] { remove(queue, asked); }},
-                 {tr("Cancel"), [this] { m_bar->dismiss(); }}});
+                {{tr("Remove"), [this, queue, asked] { remove(queue, asked); }}});
 }
 
 void QueuesPanel::remove(const QueueState &queue, Timestamp receivedBefore)

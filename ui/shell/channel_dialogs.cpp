@@ -246,8 +246,7 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
 
     m_importQuestion->show(MessageBar::Kind::Warning, lead, lines.join(QLatin1Char('\n')),
                            {{tr("Replace"), goOn(Importer::Known::Replace)},
-                            {tr("Import as copy"), goOn(Importer::Known::Copy)},
-                            {tr("Cancel"), [this] { m_importQuestion->cancel(); }}});
+                            {tr("Import as copy"), goOn(Importer::Known::Copy)}});
 }
 
 void ChannelDialogs::cancelImport()
@@ -340,7 +339,6 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
     }
 
     const authoring::PathProposal paths = proposePaths(imported);
-    const NavigationTarget dashboard{PageId::Dashboard};
     std::vector<MessageBar::Link> links;
     if (!outcome.channels.empty()) {
         if (!paths.mappings.isEmpty())
@@ -348,8 +346,6 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
                              [this, paths, deployable] { mapPaths(paths, deployable); }});
         if (!deployable.empty())
             links.push_back(deployLink(deployable));
-        links.push_back(
-            {tr("Open dashboard"), [this, dashboard] { Q_EMIT navigationRequested(dashboard); }});
     }
 
     if (!outcome.migration.isEmpty()) {
@@ -619,9 +615,7 @@ void ChannelDialogs::askDeployAll(ChannelCommands::Command command)
     };
     m_question->show(MessageBar::Kind::Warning,
                      isRedeploy ? tr("Redeploy all channels?") : tr("Deploy all enabled channels?"),
-                     text,
-                     {{isRedeploy ? tr("Redeploy all") : tr("Deploy all"), proceed},
-                      {tr("Cancel"), [this] { m_question->dismiss(); }}});
+                     text, {{isRedeploy ? tr("Redeploy all") : tr("Deploy all"), proceed}});
     m_question->setFocus(Qt::OtherFocusReason);
 }
 

@@ -47,8 +47,7 @@ public:
         m_patience.setSingleShot(true);
         m_patience.start(std::chrono::milliseconds(1200));
         connect(&m_patience, &QTimer::timeout, this, [this] {
-            present(MessageBar::Kind::Info, progressText(), {},
-                    {{tr("Cancel"), answer({})}, {tr("Skip"), skip()}});
+            present(MessageBar::Kind::Info, progressText(), {}, {{tr("Skip"), skip()}});
         });
         connect(bar, &MessageBar::dismissed, this, [this] {
             if (!m_shownText.isEmpty())
@@ -251,16 +250,18 @@ private:
         QStringList lines = m_failures.mid(0, maxListed);
         if (m_failures.size() > maxListed)
             lines << tr("%1 more are not listed.").arg(m_failures.size() - maxListed);
-        // Enter takes the first link, which must therefore not deploy.
-        std::vector<MessageBar::Link> links{{tr("Cancel"), answer({})},
-                                            {tr("Deploy anyway"), answer(m_deploy)}};
+        std::vector<MessageBar::Link> links{{tr("Deploy anyway"), answer(m_deploy)}};
         if (m_showFirst)
             links.insert(
                 links.begin(),
                 {m_harm == Harm::Failure ? tr("Show the failure") : tr("Show the messages"),
                  answer(m_showFirst)});
         present(MessageBar::Kind::Warning, questionText(), lines.join(u'\n'), std::move(links));
-        m_bar->setFocus(Qt::OtherFocusReason);
+        // Enter must not deploy.
+        if (m_showFirst)
+            m_bar->setFocus(Qt::OtherFocusReason);
+        else
+            m_bar->focusCloseButton();
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
 
@@ -290,14 +291,11 @@ private:
 
     std::function<void()> answer(const std::function<void()> &action)
     {
-        return [self = QPointer(this), focused = QPointer(QApplication::focusWidget()), action] {
+        return [self = QPointer(this), action] {
             const std::function<void()> next = action; // Closing the bar destroys this function.
-            if (focused)
-                focused->setFocus(Qt::OtherFocusReason);
             if (self)
                 self->end();
-            if (next)
-                next();
+            next();
         };
     }
 

@@ -993,8 +993,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
         };
         m_question->show(MessageBar::Kind::Warning, tr("The edits can't be saved now."),
                          tr("You can recover them when you attach to this engine again."),
-                         {{tr("Keep the edits and %1").arg(actionText), keep},
-                          {tr("Cancel"), [this] { m_question->dismiss(); }}});
+                         {{tr("Keep the edits and %1").arg(actionText), keep}});
         return;
     }
 
@@ -1010,8 +1009,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
     };
 
     m_question->show(MessageBar::Kind::Warning, tr("Channels are running."), consequence,
-                     {{tr("Stop channels and %1").arg(actionText), proceed},
-                      {tr("Cancel"), [this] { m_question->dismiss(); }}});
+                     {{tr("Stop channels and %1").arg(actionText), proceed}});
 }
 
 void MainWindow::showAbout()

@@ -279,8 +279,7 @@ void PageArea::ask(Page *page)
                     if (page)
                         page->save();
                 }},
-               {tr("Discard"),
-                [this, bar, page = QPointer(page)] {
+               {tr("Discard"), [this, bar, page = QPointer(page)] {
                     bar->dismiss();
                     if (page) {
                         discardEdits(page);
@@ -290,11 +289,9 @@ void PageArea::ask(Page *page)
                         }
                     }
                     closeNext();
-                }},
-               {tr("Cancel"), [this, bar] {
-                    bar->dismiss();
-                    m_closing.clear();
                 }}});
+    disconnect(bar, &MessageBar::dismissed, this, nullptr);
+    connect(bar, &MessageBar::dismissed, this, [this] { m_closing.clear(); });
 }
 
 void PageArea::discardEdits(Page *page)

@@ -74,8 +74,7 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
                          m_notice->dismiss();
                          saveThen([this] { return m_pages->modifiedPages(); }, then);
                      }},
-                    {tr("Discard and %1").arg(actionText),
-                     [this, then] {
+                    {tr("Discard and %1").arg(actionText), [this, then] {
                          m_notice->dismiss();
                          m_discardOnClose = true;
                          then();
@@ -83,8 +82,7 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
                          // confirmation.
                          QMetaObject::invokeMethod(
                              this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
-                     }},
-                    {tr("Cancel"), [this] { m_notice->dismiss(); }}});
+                     }}});
     m_questionText = m_notice->text();
 }
 
@@ -118,25 +116,17 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
     }
 
     delete m_pendingAction;
-    const auto close = [this, focused = QPointer(QApplication::focusWidget())] {
-        if (focused)
-            focused->setFocus(Qt::OtherFocusReason);
-        m_notice->dismiss();
-    };
-
     m_notice->show(MessageBar::Kind::Warning, tr("Not saved: %1.").arg(titlesOf(used())),
                    tr("A deployment uses only what is saved."),
                    {{tr("Save and deploy"),
-                     [this, close, used, check] {
-                         close();
+                     [this, used, check] {
+                         m_notice->dismiss();
                          saveAndDeploy(used, check);
                      }},
-                    {tr("Deploy without saving"),
-                     [close, check] {
-                         close();
+                    {tr("Deploy without saving"), [this, check] {
+                         m_notice->dismiss();
                          check();
-                     }},
-                    {tr("Cancel"), close}});
+                     }}});
     m_questionText = m_notice->text();
     m_notice->setFocus(Qt::OtherFocusReason);
 }

@@ -61,7 +61,7 @@ private Q_SLOTS:
         QFETCH(QString, script);
         ExampleWindow window;
         QVERIFY(addLibraries(window) && typeCode(window, page, script));
-        QVERIFY(window.click(window.find("saveAndDeploy")) && window.clickLink(u"Cancel"_s));
+        QVERIFY(window.click(window.find("saveAndDeploy")) && window.closeNotice());
         QCOMPARE(window.snapshot().state, ChannelState::Undeployed);
 
         QVERIFY(window.press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier)

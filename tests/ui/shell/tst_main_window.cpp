@@ -620,7 +620,7 @@ void tst_MainWindow::confirmsImportOverExisting()
     QVERIFY(waitForIdle());
     QVERIFY(isAsked());
     QVERIFY(!importQuestion()->text().contains(u"unsaved"_s));
-    clickLink(importQuestion(), u"Cancel"_s);
+    click(importQuestion()->findChild<QWidget *>(u"messageBarClose"_s));
     QVERIFY(!importQuestion()->isVisible());
     QCOMPARE(description(), QByteArray("Mine"));
     QCOMPARE(engine.channels().snapshots().size(), size_t(1));
@@ -1160,7 +1160,7 @@ void tst_MainWindow::quitPromptsForUnsavedChanges()
     QVERIFY(m_window->isVisible());
     QVERIFY2(question()->text().contains(u"Not saved: Unsaved too"_s),
              qPrintable(question()->text()));
-    clickLink(question(), u"Cancel"_s);
+    click(question()->findChild<QWidget *>(u"messageBarClose"_s));
     QVERIFY(m_window->isVisible() && page->isModified());
     m_window->close();
     clickLink(question(), u"Save all and quit"_s);

@@ -181,7 +181,7 @@ private Q_SLOTS:
         const qsizetype pages = window->pages()->pages().size();
         QVERIFY(
             editExample(window, [](PropertyTree &document) { document.set("description", "x"); }));
-        QVERIFY(window.run(u"window.closeTab"_s) && window.clickLink(u"Cancel"_s));
+        QVERIFY(window.run(u"window.closeTab"_s) && window.closeNotice());
         QCOMPARE(window->pages()->pages().size(), pages);
         QVERIFY(window.run(u"window.closeTab"_s) && window.clickLink(u"Discard"_s));
         QCOMPARE(tabs->count(), 0);
