@@ -1128,6 +1128,30 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
         QMainWindow::keyPressEvent(event);
 }
 
+// Qt also calls this when the focused control is hidden or disabled. The next one in its chain is
+// the one that was created next, which may be anywhere in the window.
+bool MainWindow::focusNextPrevChild(bool next)
+{
+    QWidget *left = focusWidget();
+    const bool hasGone = left && (!left->isVisible() || !left->isEnabled());
+    QWidget *page = hasGone ? left : nullptr;
+    while (page && !qobject_cast<Page *>(page))
+        page = page->parentWidget();
+
+    const bool hasMoved = QMainWindow::focusNextPrevChild(next);
+    if (!page || !page->isVisible() || page->isAncestorOf(focusWidget()))
+        return hasMoved;
+
+    for (QWidget *pane = left; page->isAncestorOf(pane); pane = pane->parentWidget()) {
+        if (QWidget *target = pane->isEnabled() ? focusTarget(pane) : nullptr) {
+            target->setFocus(Qt::OtherFocusReason);
+            return true;
+        }
+    }
+    page->setFocus(Qt::OtherFocusReason);
+    return true;
+}
+
 void MainWindow::closeEvent(QCloseEvent *event)
 {
     if (!commitEditedCell()) {

@@ -13,7 +13,7 @@ namespace millrace::ui {
 
 QWidget *focusTarget(QWidget *pane)
 {
-    if (QWidget *last = pane->focusWidget(); last && last->isVisible())
+    if (QWidget *last = pane->focusWidget(); last && last->isVisible() && last->isEnabled())
         return last;
     for (QWidget *child : pane->findChildren<QWidget *>()) {
         if (child->isVisible() && child->isEnabled() && child->focusPolicy() & Qt::TabFocus)
