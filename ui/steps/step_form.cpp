@@ -280,10 +280,12 @@ void StepForm::refresh()
         for (QWidget *part :
              {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
             part->setVisible(isVisible);
-        if (m_isTaking || m_isUntouched)
+        if (m_isTaking || m_isUntouched) {
             showProblem(row, std::nullopt);
-        else
+            row.quotes->hide();
+        } else {
             check(row, *shown);
+        }
     }
 
     if (m_kind == StepKind::JavaScript && !m_isScriptWaiting
@@ -303,8 +305,11 @@ void StepForm::check(Row &row, const PropertyTree &step)
     showProblem(row, problem);
     if (!problem)
         showWarning(row, step);
-    else
-        offerQuotes(row, step, invalidEntries(row.input->field(), step));
+
+    // Pressing the link leaves the field and so leads here. Hiding it briefly would end the click.
+    const StepField &field = row.input->field();
+    offerQuotes(row, step,
+                problem ? invalidEntries(field, step) : entriesWithUndefinedNames(field));
 }
 
 void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
@@ -312,7 +317,6 @@ void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
     row.problem->setKind(ErrorLine::Kind::Error);
     row.problem->setText(problem ? problem->text : QString());
     row.problem->setVisible(problem.has_value());
-    row.quotes->hide();
     row.label->setColorToken(problem ? Token::Error : Token::Text2);
     row.input->setInvalid(problem.has_value());
 }
@@ -371,14 +375,14 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
                              : tr("%1 contains an undefined name. Literal text needs quotes.")
                                    .arg(entryText(row.input->field(), step, *entries.begin())));
     row.problem->show();
-    offerQuotes(row, step, entries);
 }
 
 void StepForm::offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries)
 {
     PropertyTree tried = step;
     row.unquoted = std::move(entries);
-    row.quotes->setVisible(ui::putInQuotes(row.input->field(), tried, row.unquoted));
+    row.quotes->setVisible(!row.unquoted.empty()
+                           && ui::putInQuotes(row.input->field(), tried, row.unquoted));
 }
 
 void StepForm::putInQuotes(Row &row)
