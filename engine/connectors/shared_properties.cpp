@@ -142,12 +142,11 @@ std::vector<PropertySpec> joinSpecs(std::initializer_list<std::vector<PropertySp
 
 PropertySpec charsetSpec()
 {
-    return {
-        .key = "charsetEncoding",
-        .kind = PropertyKind::Encoding,
-        .defaultValue = "DEFAULT_ENCODING",
-        .label = SpecText::tr("Encoding"),
-        .help = SpecText::tr("The character set of the external data. DEFAULT_ENCODING is UTF-8.")};
+    return {.key = "charsetEncoding",
+            .kind = PropertyKind::Encoding,
+            .defaultValue = "DEFAULT_ENCODING",
+            .label = SpecText::tr("Encoding"),
+            .help = SpecText::tr("The character set of the external data.")};
 }
 
 PropertySpec usernameSpec(const QByteArray &flagKey)

@@ -49,7 +49,12 @@ void TemplateCommands::fillTypeMenu(QMenu *menu)
         if (!done)
             m_notice.show(MessageBar::Kind::Error, {}, done.error().message);
     });
-    connect(menu, &QMenu::aboutToShow, split, [this, split] { split->setVisible(maySplitRows()); });
+    connect(menu, &QMenu::aboutToShow, split, [this, split] {
+        split->setVisible(maySplitRows());
+        split->setCheckable(true);
+        split->setChecked(split->isVisible()
+                          && formatsOf(m_document.tree(), {}).arrival == mapping::Arrival::Split);
+    });
     menu->addAction(tr("Properties…"), this, &TemplateCommands::dataTypesRequested);
 }
 

@@ -8,6 +8,7 @@
 #include "ui/steps/typed_values.h"
 #include "ui/widgets/error_line.h"
 
+#include <QActionGroup>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
@@ -113,7 +114,8 @@ void addPickEntries(QMenu *menu, const mapping::Source &source, const FieldLooku
                     const AcceptSource &accept)
 {
     QWidget *owner = menu->parentWidget();
-    const auto mark = [](QAction *action, bool isChosen) {
+    const auto mark = [group = new QActionGroup(menu)](QAction *action, bool isChosen) {
+        group->addAction(action);
         action->setCheckable(true);
         action->setChecked(isChosen);
     };

@@ -88,7 +88,7 @@ std::vector<PropertySpec> databaseReaderSpecs()
          .kind = PropertyKind::Encoding,
          .defaultValue = "DEFAULT_ENCODING",
          .label = SpecText::tr("Encoding"),
-         .help = SpecText::tr("The character set of binary columns. DEFAULT_ENCODING is UTF-8.")},
+         .help = SpecText::tr("The character set of binary columns.")},
     };
 }
 

@@ -20,6 +20,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDialogButtonBox>
 #include <QEvent>
 #include <QFile>
 #include <QFileDialog>
@@ -132,13 +133,12 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     options->addWidget(m_carriageReturns);
     options->addStretch();
     options->addWidget(m_description);
-    auto *buttons = new QHBoxLayout;
+    auto *buttons = new QDialogButtonBox(this);
     auto *close = new QPushButton(tr("Close"), this);
     close->setObjectName(u"sendClose"_s);
     close->setAutoDefault(false);
-    buttons->addStretch();
-    buttons->addWidget(close);
-    buttons->addWidget(m_send);
+    buttons->addButton(m_send, QDialogButtonBox::AcceptRole);
+    buttons->addButton(close, QDialogButtonBox::RejectRole);
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(makeEditorHeader());
     auto *message = new QWidget(this);
@@ -151,7 +151,7 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     m_outcome->setRole(MessageBar::Role::Content);
     layout->addWidget(m_outcome);
     layout->addWidget(m_response);
-    layout->addLayout(buttons);
+    layout->addWidget(buttons);
     resize(scaled(940, this), scaled(540, this));
 
     auto *key = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_Return), this);
