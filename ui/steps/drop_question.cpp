@@ -8,10 +8,13 @@
 #include "ui/theme/fonts.h"
 
 #include <QCoreApplication>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 
 #include <algorithm>
+#include <span>
 
 namespace millrace::ui {
 
@@ -20,6 +23,37 @@ namespace {
 struct DropQuestion
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::DropQuestion)
+};
+
+// A fast typist has begun the next row before noticing the question.
+class TypeAheadMenu : public QMenu
+{
+public:
+    using QMenu::QMenu;
+
+    void passTextOn()
+    {
+        auto *line = qobject_cast<QLineEdit *>(parentWidget()->focusWidget());
+        if (line && line->text().isEmpty())
+            line->insert(m_typed);
+    }
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override
+    {
+        const QString text = event->text();
+        const bool isText = !text.isEmpty() && text.front().isPrint()
+            && !(m_typed.isEmpty() && text == u" ");
+        if (isText)
+            m_typed += text;
+        else if (event->key() == Qt::Key_Backspace)
+            m_typed.chop(1);
+        else
+            QMenu::keyPressEvent(event);
+    }
+
+private:
+    QString m_typed;
 };
 
 } // namespace
@@ -61,7 +95,10 @@ QString choiceText(const mapping::DropChoice &choice)
     // As the cells will, the question says where the value is in the output.
     const mapping::Table table = withNumbering(choice.table, mapping::Numbering::Steps);
     QStringList parts;
-    for (const mapping::Loop &loop : choice.newLoops) {
+    std::vector<mapping::Loop> around = loopsAround(table, choice.row);
+    if (const auto *own = std::get_if<mapping::Loop>(&rowAt(table, choice.row)->content))
+        around.push_back(*own);
+    for (const mapping::Loop &loop : std::span(around).last(choice.newLoops.size())) {
         const RowCells cells = *rowCells({loop}, table, CellUse::Edit);
         parts << (cells.target.isEmpty()
                       ? DropQuestion::tr("for each %1").arg(cells.source)
@@ -116,7 +153,7 @@ QString withConversionsText(const QString &text, const std::vector<mapping::Conv
 QMenu *questionMenu(const QString &question, const QStringList &texts, QWidget *parent,
                     const std::function<void(size_t)> &accept)
 {
-    auto *menu = new QMenu(parent);
+    auto *menu = new TypeAheadMenu(parent);
     menu->setObjectName(u"mappingQuestion"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(question);
@@ -129,8 +166,10 @@ QMenu *questionMenu(const QString &question, const QStringList &texts, QWidget *
     menu->setMinimumWidth(heading->width());
 
     for (qsizetype at = 0; at < texts.size(); ++at) {
-        menu->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent,
-                        [=] { accept(size_t(at)); });
+        menu->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent, [=] {
+            accept(size_t(at));
+            menu->passTextOn();
+        });
     }
     menu->addSeparator();
     menu->addAction(DropQuestion::tr("Cancel"));

@@ -172,6 +172,17 @@ void keepRepetitions(Assignment &assignment, const mapping::Table &table,
                                         rowsIn(table, {path.begin(), path.end() - 1}));
 }
 
+// Returns whether `choice` adds a loop over a list of which the `typed` target names one item.
+bool loopsOverTypedItem(const mapping::DropChoice &choice, const QString &typed)
+{
+    return std::ranges::any_of(choice.newLoops, [&](const mapping::Loop &loop) {
+        const mapping::Path &list = loop.target.empty() ? loop.source : loop.target;
+        // PID.9 is typed as PID-9.
+        const QString item = QString(list.back().name).replace(u'.', u'-') + u'[';
+        return typed.contains(item, Qt::CaseInsensitive);
+    });
+}
+
 void replacePrefix(mapping::Path &path, const mapping::Path &before, const mapping::Path &after)
 {
     if (before.empty() || !startsWith(path, before))
@@ -571,7 +582,15 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     if (assignment.sources.size() > 1 && !target.contains(u'['))
         keepRepetitions(assignment, m_steps.table(), {0});
     followTypedTarget(assignment, target, m_steps.table());
-    return offer(planTyped(assignment, source), Origin::Typing);
+    ASSIGN_OR_RETURN(Choices choices, planTyped(assignment, source));
+
+    // In a template, an index may instead say which item is to be repeated.
+    const auto isRuledOut = [&target](const mapping::DropChoice &choice) {
+        return loopsOverTypedItem(choice, target);
+    };
+    if (m_steps.table().isInPlace && !std::ranges::all_of(choices, isRuledOut))
+        std::erase_if(choices, isRuledOut);
+    return offer(choices, Origin::Typing);
 }
 
 Result<void> TableEditor::editCell(const StepPath &path, int column, const QString &text)
