@@ -12,6 +12,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -19,6 +20,7 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -187,6 +189,25 @@ void askForExpression(const Conversion *present, QWidget *parent, const AcceptCo
     dialog->ask(present, read, accept);
 }
 
+// Returns the format that `value` is written in, or else `usual`. For a value such as 3/4/1944, it
+// returns an empty text, because a wrong guess would swap day and month unnoticed.
+QString dateFormatOf(const QString &value, const QString &usual)
+{
+    static const QRegularExpression hl7(uR"(^(19|20)\d\d[01]\d[0-3]\d[\d.+-]*$)"_s);
+    if (value.contains(hl7))
+        return u"HL7"_s;
+
+    QStringList fitting;
+    for (const QString &date : {u"d.M.yyyy"_s, u"M/d/yyyy"_s, u"d/M/yyyy"_s, u"M-d-yyyy"_s,
+                                u"d-M-yyyy"_s, u"yyyy/M/d"_s}) {
+        for (const QString &time : {QString(), u" H:mm"_s, u" H:mm:ss"_s}) {
+            if (const QString format = date + time; QDateTime::fromString(value, format).isValid())
+                fitting << format;
+        }
+    }
+    return fitting.size() > 1 ? QString() : fitting.value(0, usual);
+}
+
 void askForDate(const ConversionSubject &subject, const Conversion *present, QWidget *parent,
                 const AcceptConversion &accept)
 {
@@ -208,8 +229,10 @@ void askForDate(const ConversionSubject &subject, const Conversion *present, QWi
         return isHl7Time(field.type) ? u"HL7"_s : u"ISO"_s;
     };
 
-    QComboBox *from = addFormat(ConversionTexts::tr("Inbound format"), u"dateFrom"_s,
-                                present ? present->from : usual(subject.source));
+    QComboBox *from = addFormat(
+        ConversionTexts::tr("Inbound format"), u"dateFrom"_s,
+        present ? present->from
+                : dateFormatOf(subject.source.shownValue.trimmed(), usual(subject.source)));
     QComboBox *to = addFormat(ConversionTexts::tr("Outbound format"), u"dateTo"_s,
                               present ? present->to : usual(subject.target));
     dialog->form->addRow(new QLabel(

@@ -42,6 +42,7 @@ struct FieldDrag
     bool isList = false; ///< Whether it is a list, or could be an item of one.
     bool isAbsent = false; ///< Whether only the format has it, and not the message.
     bool isRepeated = false; ///< Whether the message has several of it, or of what contains it.
+    QString shownValue = {}; ///< Set only by SamplePane::fieldAt().
 
     /// Returns the expression that reads an inbound field or names an outbound one for assignment.
     /// In XML, it reads an empty string if a repetition in the path is missing.

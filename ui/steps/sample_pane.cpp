@@ -767,7 +767,10 @@ std::optional<FieldDrag> SamplePane::currentField() const
 
 FieldDrag SamplePane::fieldAt(const mapping::Path &path) const
 {
-    return m_model->field(m_model->indexOf(path));
+    const QModelIndex index = m_model->indexOf(path);
+    FieldDrag field = m_model->field(index);
+    field.shownValue = index.siblingAtColumn(1).data().toString();
+    return field;
 }
 
 std::optional<FieldDrag> SamplePane::textIn(const FieldDrag &field) const
