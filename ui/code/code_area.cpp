@@ -544,11 +544,23 @@ QMenu *CodeArea::makeContextMenu()
         connect(action, &QAction::triggered, menu, run);
     };
 
+    const auto addWindowCommand = [this, menu](const QString &id) {
+        const QList<QAction *> commands = window()->actions();
+        const auto found = std::ranges::find(commands, id, &QAction::objectName);
+        if (found != commands.end())
+            menu->addAction(*found);
+    };
+
     const bool isEditable = !isReadOnly();
-    add("code.undo", tr("&Undo"), QKeySequence::Undo, isEditable && isUndoAvailable(),
-        [this] { undo(); });
-    add("code.redo", tr("&Redo"), QKeySequence::Redo, isEditable && isRedoAvailable(),
-        [this] { redo(); });
+    if (send(SCI_GETUNDOCOLLECTION)) {
+        add("code.undo", tr("&Undo"), QKeySequence::Undo, isEditable && isUndoAvailable(),
+            [this] { undo(); });
+        add("code.redo", tr("&Redo"), QKeySequence::Redo, isEditable && isRedoAvailable(),
+            [this] { redo(); });
+    } else { // The document has the undo stack.
+        addWindowCommand(u"edit.undo"_s);
+        addWindowCommand(u"edit.redo"_s);
+    }
     menu->addSeparator();
     add("code.cut", tr("Cu&t"), QKeySequence::Cut, isEditable && hasSelectedText(),
         [this] { cut(); });
@@ -558,6 +570,8 @@ QMenu *CodeArea::makeContextMenu()
     add("code.selectAll", tr("Select &all"), QKeySequence::SelectAll, length() > 0,
         [this] { selectAll(); });
     menu->addSeparator();
+    addWindowCommand(u"edit.definition"_s);
+    addWindowCommand(u"edit.usages"_s);
     add("code.rename", tr("Rename…"), QKeySequence(Qt::Key_F2), isEditable,
         [this] { Q_EMIT renameRequested(); });
     add("code.selectNext", tr("Select next occurrence"), QKeySequence(Qt::CTRL | Qt::Key_D),
