@@ -21,15 +21,23 @@
 #include <QSplitter>
 #include <QTreeWidget>
 
+#include <set>
+
 namespace millrace::ui {
 
 namespace {
 
 enum TestItemRole { TestChannelRole = Qt::UserRole, TestFolderRole };
 
+// A changed field is in each later stage too, but counts once.
 int failureCount(const TestOutcome &outcome)
 {
-    return int(std::ranges::count(outcome.differences, false, &TestDifference::isIgnored));
+    std::set<std::tuple<QString, std::optional<QString>, std::optional<QString>>> changes;
+    for (const TestDifference &one : outcome.differences) {
+        if (!one.isIgnored)
+            changes.emplace(one.field.isEmpty() ? one.part : one.field, one.expected, one.actual);
+    }
+    return int(changes.size());
 }
 
 } // namespace
