@@ -172,6 +172,7 @@ Page *makeTests(const NavigationTarget &location, const PageContext &context, QW
     auto *page = new TestsPage(context.services.tests, testSetupLookup(context.previews),
                                context.channels, context.documents, location.subject, parent);
     page->setFolder(context.services.folder);
+    page->setShownSample(std::bind_front(shownSampleAsTest, std::ref(context.previews)));
     QObject::connect(&context.previews, &Previews::sharedCodeChanged, page,
                      &TestsPage::scheduleRefresh);
     const auto followMask = [page] {

@@ -45,14 +45,10 @@ TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, cons
 
 void savePreviewAsTest(const PageContext &context, const ChannelId &id, Page *page, MessageBar *bar)
 {
-    const PreviewSession &session = context.previews.session(id);
-    TestDraft draft{session.draftTest()};
-    if (session.sample().kind != PreviewSample::Kind::Stored) {
-        openTestDialog(context, id, draft, page, bar);
-        return;
-    }
-    draft.test.input.clear(); // It must not be recorded without its attachments.
-    openTestDialog(context, id, draft, page, bar)->loadMessage(session.sample().message.messageId);
+    const auto [test, message] = shownSampleAsTest(context.previews, id);
+    TestDialog *dialog = openTestDialog(context, id, {test}, page, bar);
+    if (message > 0)
+        dialog->loadMessage(message);
 }
 
 void openRecordedCalls(const PageContext &context, const ChannelId &id, Page *page)
@@ -74,6 +70,17 @@ SetupLookup testSetupLookup(const Previews &previews)
             document->flush();
         return previews.editedSetup(id);
     };
+}
+
+TestOrigin shownSampleAsTest(Previews &previews, const ChannelId &id)
+{
+    const PreviewSession &session = previews.session(id);
+    TestOrigin origin{session.draftTest()};
+    if (session.sample().kind == PreviewSample::Kind::Stored) {
+        origin.test.input.clear(); // It must not be recorded without its attachments.
+        origin.message = session.sample().message.messageId;
+    }
+    return origin;
 }
 
 void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *notice)

@@ -15,6 +15,9 @@ class PageArea;
 /// Returns the lookup of what tests run: the same edits that `previews` run.
 SetupLookup testSetupLookup(const Previews &previews);
 
+/// Returns the sample that the preview of the channel shows.
+TestOrigin shownSampleAsTest(Previews &previews, const ChannelId &id);
+
 /// Registers the commands that open the tests of the selected channel, and gives the example its
 /// tests when it is created. It also connects Save as test in previews, whose success `notice`
 /// reports.

@@ -114,7 +114,13 @@ void SavedTestsView::addCommands()
         });
     });
     connect(m_stop, &QAction::triggered, this, &SavedTestsView::stop);
-    connect(m_new, &QAction::triggered, this, [this] { edit(currentKey().first, {}); });
+    connect(m_new, &QAction::triggered, this, [this] {
+        const ChannelId channel = currentKey().first;
+        const auto [test, message] = m_shownSample ? m_shownSample(channel) : TestOrigin();
+        TestDialog *dialog = edit(channel, test);
+        if (message > 0)
+            dialog->loadMessage(message);
+    });
     connect(m_edit, &QAction::triggered, this,
             [this] { edit(currentKey().first, currentEntry()->test); });
     connect(m_rename, &QAction::triggered, this, &SavedTestsView::rename);

@@ -38,6 +38,8 @@ public:
     void setPatientText(PatientText shown);
     /// Sets a function that decides whether and when a run that the user asks for begins.
     void setRunGuard(RunGuard guard) { m_runGuard = std::move(guard); }
+    /// Makes New test start with the sample that `lookup` returns.
+    void setShownSample(ShownSampleLookup lookup) { m_shownSample = std::move(lookup); }
     /// Returns the toolbar, which the owner must place.
     QWidget *tools() const { return m_tools; }
 
@@ -102,6 +104,7 @@ private:
     QAction *m_runAll = nullptr;
     QAction *m_run = nullptr;
     QAction *m_stop = nullptr;
+    ShownSampleLookup m_shownSample;
     QAction *m_new = nullptr;
     QAction *m_edit = nullptr;
     QAction *m_rename = nullptr;

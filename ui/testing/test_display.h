@@ -13,6 +13,15 @@ class QTreeWidgetItem;
 
 namespace millrace::ui {
 
+/// What a new test starts with.
+struct TestOrigin
+{
+    ChannelTest test = {};
+    MessageId message = 0; ///< The stored message that supplies the input, or 0.
+};
+/// Returns the sample that the preview of a channel shows.
+using ShownSampleLookup = std::function<TestOrigin(const ChannelId &)>;
+
 /// Whether patient data is shown or hidden by the Mask.
 enum class PatientText { Shown, Masked };
 

@@ -113,6 +113,11 @@ void TestsPage::setFolder(FolderService &folder)
     });
 }
 
+void TestsPage::setShownSample(ShownSampleLookup lookup)
+{
+    m_saved->setShownSample(std::move(lookup));
+}
+
 void TestsPage::scheduleRefresh()
 {
     m_pause->start();

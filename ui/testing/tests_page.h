@@ -44,6 +44,8 @@ public:
 
     /// Makes the runs that the user asks for read `folder` first. It must outlive the page.
     void setFolder(FolderService &folder);
+    /// Makes New test start with the sample that `lookup` returns.
+    void setShownSample(ShownSampleLookup lookup);
     /// Reports that tests, code templates or global scripts may have changed.
     void scheduleRefresh();
     /// Sets whether the Mask is on.
