@@ -238,7 +238,11 @@ void DebuggerView::loadChildren(QTreeWidgetItem *parent, int reference)
                 return;
             }
             const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
+            const QStringList generated{u"Mapping"_s, u"mappedField"_s, u"mappedIndex"_s,
+                                        u"mappedValue"_s};
             for (const DebugValue &value : *values) {
+                if (parent == m_values->invisibleRootItem() && generated.contains(value.name))
+                    continue;
                 auto *item = new QTreeWidgetItem(parent);
                 setFullValue(item, NameColumn, item->parent() ? mask.name(value.name) : value.name);
                 showValue(item, value);
