@@ -359,6 +359,16 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
     m_remove->setVisible(false);
     fitHeight();
 
+    // Enter in the last entry of a plain list starts the next one.
+    connect(m_table->itemDelegate(), &QAbstractItemDelegate::closeEditor, this,
+            [this](QWidget *, QAbstractItemDelegate::EndEditHint hint) {
+                const QTableWidgetItem *item = m_table->currentItem();
+                const bool isLastFilled = item && !item->text().isEmpty()
+                    && item->row() == m_table->rowCount() - 1;
+                if (hint == QAbstractItemDelegate::SubmitModelCache && m_table->columnCount() == 1
+                    && isLastFilled)
+                    addRow();
+            });
     connect(add, &QAbstractButton::clicked, this, &RowsField::addRow);
     connect(m_remove, &QAbstractButton::clicked, this, &RowsField::removeRow);
     connect(m_table, &QTableWidget::cellChanged, this, [this] {

@@ -82,7 +82,7 @@ public:
         if (m_codes.isEmpty())
             return editor;
         editor->setCompleter(new QCompleter(m_codes, editor));
-        editor->completer()->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+        editor->completer()->setCaseSensitivity(Qt::CaseInsensitive);
         new ClickThrough(editor->completer()->popup(), editor);
         return editor;
     }
