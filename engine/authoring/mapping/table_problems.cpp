@@ -161,6 +161,25 @@ bool hasUncheckedHeader(const PropertyTree &transformer, const Table &table)
         && !fitsColumnNames(recordedHeader(*properties), table.inbound.columnNames);
 }
 
+// Returns whether `destination` appends the output of several messages to one file. A variable in
+// the path may give each its own, unless it is the date or the name of a file that was split.
+bool appendsToSharedFile(const PropertyTree &destination, Arrival arrival)
+{
+    const PropertyTree *settings = destination.child("properties");
+    if (!settings || destination.value("transportName") != "File Writer"
+        || !destination.flag("enabled", true))
+        return false;
+
+    QString path = settings->string("host") + settings->string("outputPattern");
+    path.remove(u"${date.get("_s);
+    if (arrival == Arrival::Split)
+        path.remove(u"${originalFilename}"_s);
+    const bool appends = settings->flag("outputAppend", true)
+        && !settings->flag("errorOnExists", false) && !settings->flag("temporary", false);
+    return appends && !path.contains(u'$')
+        && settings->value("template").contains("message.encodedData");
+}
+
 class TableChecker
 {
 public:
@@ -186,6 +205,7 @@ public:
 
         checkColumns(table);
         checkRuleColumns(table);
+        checkAppendedHeader(table);
         visitGeneratedRows(table.rows, [&](const Row &row) {
             if (const std::optional<Diagnostic> problem = targetProblemOf(row, table))
                 report(*problem);
@@ -217,6 +237,23 @@ private:
             && maySplitIntoRows(m_channel, MetaDataId(m_connector.number("metaDataId", 0)))
             && (!batch || batch->trimmed("splitType", u"Record"_s) == u"Record"
                 || batch->number("batchSkipRecords", 0) > 0);
+    }
+
+    void checkAppendedHeader(const Table &table)
+    {
+        const PropertyTree *source = m_channel.child("sourceConnector");
+        const PropertyTree *destinations = m_channel.child("destinationConnectors");
+        if (!table.targetFormat().hasHeader || m_part != ProblemPart::Transformer || !source
+            || !destinations)
+            return;
+
+        for (const PropertyTree &destination : destinations->children) {
+            const PropertyTree *steps = destination.find("transformer/elements");
+            const bool sendsOutput = &destination == &m_connector
+                || (source == &m_connector && (!steps || steps->children.empty()));
+            if (sendsOutput && appendsToSharedFile(destination, arrivalAt(*source)))
+                report(diagnostic("repeated-header"_code, {destination.string("name")}));
+        }
     }
 
     void checkColumns(const Table &table)

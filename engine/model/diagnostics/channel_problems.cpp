@@ -701,6 +701,13 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "digits, or fail to convert a value, without a warning: %1. Update the "
                     "table."},
                    {"order", "the steps after \"%1\" may have no effect. Update the table."}}},
+        {.code = "repeated-header",
+         .meaning = "A mapping table writes CSV with a header, and a File Writer appends it to a "
+                    "file that several messages share.",
+         .texts =
+             {{"",
+               "\"%1\" appends to one file, which gets the CSV header again with each message. Put "
+               "${message.messageId} in its File Name, or write the CSV without a header."}}},
         {.code = "stale-helper",
          .meaning = "A helper on a built-in object is defined only once, and keeps a value "
                     "of the first message.",

@@ -1180,6 +1180,27 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count_if(checkTables(channel), &ChannelProblem::isError), 2);
     }
 
+    void warnsOfAHeaderThatIsAppended()
+    {
+        start("HL7V2", "DELIMITED", u"mrn\n"_s);
+        const auto warns = [this](const QByteArray &fileName) {
+            need(writeTable(transformer, table));
+            PropertyTree channel = inChannel();
+            const QByteArray writer = "destinationConnectors/connector/";
+            channel.set(QByteArray(writer + "transportName"), "File Writer");
+            channel.set(QByteArray(writer + "properties/template"), "${message.encodedData}");
+            channel.set(QByteArray(writer + "properties/outputPattern"), fileName);
+            const std::vector<ChannelProblem> problems = checkTables(channel);
+            return !problems.empty() && problems.front().is("repeated-header"_code);
+        };
+
+        QVERIFY(!warns("all.csv"));
+        table.outbound.hasHeader = true;
+        drop(copy("PID/PID.2", "row[0]/mrn"));
+        QVERIFY(warns("all.csv") && warns("${date.get('yyyyMMdd')}.csv"));
+        QVERIFY(!warns("${message.messageId}.csv"));
+    }
+
     void writesOnlyTheFunctionsInUse()
     {
         start("HL7V2", "JSON", u"{}"_s);
