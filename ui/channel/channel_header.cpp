@@ -180,8 +180,9 @@ void ChannelHeader::setSampleChooser(QWidget *chooser)
 void ChannelHeader::setSampleStatus(QWidget *status)
 {
     m_sampleStatus = status;
-    m_layout->insertWidget(m_layout->indexOf(m_save), status);
-    setTabOrder(m_send, status);
+    // Next to the free space, it moves no button when a result changes its width.
+    m_layout->insertWidget(m_layout->indexOf(m_edited) + 1, status);
+    setTabOrder(m_state, status);
 }
 
 void ChannelHeader::setOrigin(Origin origin)
