@@ -36,7 +36,10 @@ QString storedSampleName(const KeptSample &kept)
 QString shownProblemText(const SampleProblem &problem, const PatientMask *mask)
 {
     using Kind = SampleProblem::Kind;
-    if (!isMaskOn() || problem.kind == Kind::Filtered || problem.kind == Kind::DoubtfulOutput)
+    const bool quotesNothing = problem.kind == Kind::Filtered
+        || problem.kind == Kind::DoubtfulOutput
+        || (problem.kind == Kind::Blocked && problem.code == "no-reply");
+    if (!isMaskOn() || quotesNothing)
         return problem.text;
     // These quote values that may have been converted, so that the mask does not know them.
     if (problem.kind == Kind::InvalidFhir)
