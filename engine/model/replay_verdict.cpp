@@ -183,8 +183,9 @@ QStringList verdictLines(const QString &name, const ReplayVerdict &verdict,
     for (const HistoryDifference &difference : report.differences) {
         if ((difference.isIgnored && difference.explanation.isEmpty()) || --room < 0)
             continue;
-        lines += u"  %1: %2 messages, such as %3"_s.arg(
-            difference.field, QString::number(difference.count),
+        lines += u"  %1: %2, such as %3"_s.arg(
+            difference.field,
+            difference.count == 1 ? u"1 message"_s : u"%1 messages"_s.arg(difference.count),
             QString::number(difference.examples.front().messageId));
         if (difference.isIgnored)
             lines.last() += u" (%1)"_s.arg(difference.explanation);

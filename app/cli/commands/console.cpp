@@ -49,6 +49,12 @@ void printSuccess(const QString &text)
         printOut(escapedForTerminal(text).toUtf8());
 }
 
+QString withCount(qint64 count, QString text)
+{
+    static const QRegularExpression forms(uR"(\{([\w ]*)\|([\w ]*)\})"_s);
+    return text.replace(forms, count == 1 ? u"\\1"_s : u"\\2"_s).arg(count);
+}
+
 QString counted(qsizetype count, const QString &noun)
 {
     static const QRegularExpression finalY(u"(?<=[^aeiou])y$"_s);

@@ -22,6 +22,8 @@ void printOut(const QByteArray &text);
 void printSuccess(const QString &text);
 /// Returns `count` and the English `noun`, in its regular plural unless the count is 1.
 QString counted(qsizetype count, const QString &noun);
+/// Returns `text` with `count` for %1, and with the fitting form of each "{singular|plural}".
+QString withCount(qint64 count, QString text);
 /// Returns whether stdout is a terminal and `--json` is not given.
 bool printsText(const CommandLine &line);
 /// Prints `object` on one line. On a terminal, all control characters are escaped.

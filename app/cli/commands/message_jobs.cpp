@@ -166,7 +166,8 @@ Result<ExitCode> finishReprocessing(const CommandLine &line,
         printError(u"%1; \"reprocess --resume %2\" sends the rest"_s.arg(
             outcome->abortReason, QString::number(outcome->jobId)));
     } else if (outcome && outcome->endedInError > 0) {
-        printError(u"warning: %1 messages have ended in an error"_s.arg(outcome->endedInError),
+        printError(withCount(outcome->endedInError,
+                             u"warning: %1 {message has|messages have} ended in an error"_s),
                    LogLevel::Warning);
     }
     return finishJob(line, job);
@@ -627,7 +628,7 @@ Result<ExitCode> importMessages(const CommandLine &line, EngineAccess &engine)
     const auto job = services.messages.importMessages(channel, files, *password);
     ASSIGN_OR_RETURN(const JobOutcome outcome, resultWithProgress("Importing", job));
     if (outcome.skipped > 0)
-        printError(u"%1 messages had been imported before"_s.arg(outcome.skipped),
+        printError(withCount(outcome.skipped, u"%1 {message|messages} had been imported before"_s),
                    LogLevel::Warning);
     if (outcome.missingAttachments > 0) {
         printError(

@@ -143,8 +143,11 @@ Result<ExitCode> listFieldStatistics(const CommandLine &line, EngineAccess &engi
                      resultWithProgress("Reading", services.messages.fieldStatistics(request)));
     engine.flushEvents();
     if (statistics.hasMore)
-        printError(u"warning: only the newest %1 messages were read; see --limit"_s.arg(*limit),
-                   LogLevel::Warning);
+        printError(
+            withCount(
+                *limit,
+                u"warning: only the newest %1 {message was|messages were} read; see --limit"_s),
+            LogLevel::Warning);
     if (compares && std::min(statistics.messages, statistics.baselineMessages) == 0) {
         printError(u"warning: nothing was compared, because no message matches %1"_s.arg(
                        statistics.messages == 0 ? u"--query"_s : u"--baseline"_s),

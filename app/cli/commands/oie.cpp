@@ -255,7 +255,7 @@ Result<ExitCode> proveAgainstOie(const OieCall &call)
         checked += channel.report.checked;
         hasFailed = hasFailed || channel.verdict.isFailure();
     }
-    printOieLine(u"%1 messages checked. The report is in %2"_s.arg(checked).arg(path));
+    printOieLine(u"%1 checked. The report is in %2"_s.arg(counted(checked, u"message"_s), path));
     return checked > 0 && !hasFailed ? ExitCode::Done : ExitCode::Failed;
 }
 

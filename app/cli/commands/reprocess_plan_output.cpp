@@ -191,7 +191,7 @@ QString forMessages(qint64 count, const QString &fact)
 void warnOfCount(qint64 count, const QString &text)
 {
     if (count > 0)
-        printError(u"warning: "_s + text.arg(count), LogLevel::Warning);
+        printError(u"warning: "_s + withCount(count, text), LogLevel::Warning);
 }
 
 } // namespace
@@ -236,7 +236,8 @@ QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,
         const auto channel = findItemBy(channels, &ChannelSnapshot::id, target);
         const QString name = channel ? u"\"%1\""_s.arg(channel->name)
                                      : u"channels that do not have them stored"_s;
-        facts += u"scripts that run again had routed %1 messages to "_s.arg(count) + name;
+        facts += withCount(count, u"scripts that run again had routed %1 {message|messages} to "_s)
+            + name;
     }
 
     for (const auto &[id, count] : plan.skippedEarlier) {
@@ -267,57 +268,58 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
         request.alreadyResent == ReprocessRequest::AlreadyResent::LeaveOut
             ? plan.alreadyResent.count
             : 0,
-        u"%1 messages are left out because an unfinished job has sent them, or is sending them; --include-resent repeats them"_s);
+        u"%1 {message is|messages are} left out because an unfinished job has sent {it|them}, or is sending {it|them}; --include-resent repeats {it|them}"_s);
     warnOfCount(
         plan.uncompared.count,
-        u"%1 messages are left out because their output cannot be compared; --dry-run lists them"_s);
+        u"%1 {message is|messages are} left out because {its|their} output cannot be compared; --dry-run lists {it|them}"_s);
     warnOfCount(
         plan.dropped.count,
-        u"%1 messages are left out because they would now be filtered or fail; --dry-run lists them"_s);
+        u"%1 {message is|messages are} left out because {it|they} would now be filtered or fail; --dry-run lists {it|them}"_s);
     warnOfCount(
         plan.isDeployScriptBlocked ? plan.messages : 0,
-        u"%1 messages differ, but a deploy script could not run completely in the comparison"_s);
+        u"%1 {message differs|messages differ}, but a deploy script could not run completely in the comparison"_s);
     for (const auto &[result, group] : plan.groups) {
         const QString name = sendResultName(result);
         if (!request.results.contains(result))
             warnOfCount(group.count,
-                        u"%1 messages with the result "_s + name + u" are left out; --include "_s
-                            + name + u" sends them"_s);
+                        u"%1 {message|messages} with the result "_s + name
+                            + u" {is|are} left out; --include "_s + name + u" sends {it|them}"_s);
     }
     warnOfCount(
         plan.routed,
-        u"%1 messages are left out because another channel, AS4 or the publisher has taken them over"_s);
+        u"%1 {message is|messages are} left out because another channel, AS4 or the publisher has taken {it|them} over"_s);
     const bool sendsOutdated = request.outdated == ReprocessRequest::Outdated::Send;
     warnOfCount(plan.outdated.count,
-                u"for %1 messages, a newer one with the same "_s + plan.keyColumn
+                u"for %1 {message|messages}, a newer one with the same "_s + plan.keyColumn
                     + u" has been delivered or queued since; "_s
-                    + (sendsOutdated ? u"--leave-out-outdated would leave them out"_s
-                                     : u"they are left out"_s));
+                    + (sendsOutdated ? u"--leave-out-outdated would leave {it|them} out"_s
+                                     : u"{it is|they are} left out"_s));
     if (!sendsOutdated)
         warnOfCount(
             plan.unchecked,
-            u"%1 messages are sent without a check for newer ones, because they name no patient"_s);
+            u"%1 {message is|messages are} sent without a check for newer ones, because {it names|they name} no patient"_s);
 
     const ReprocessWay way = plan.isRepair ? *request.way : ReprocessWay::ProcessAgain;
     for (const QString &fact : factsAgainst(way, plan, channels))
         printError(u"warning: "_s + fact, LogLevel::Warning);
     warnOfCount(
         plan.skippedBehindRoute,
-        u"%1 messages are repaired in a later channel, which does not run the filtered destinations or the postprocessor of this one; --resend would"_s);
+        u"%1 {message is|messages are} repaired in a later channel, which does not run the filtered destinations or the postprocessor of this one; --resend would"_s);
 
     if (request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack) {
         for (const auto &[reason, count] : plan.replacementReasons) {
             warnOfCount(
                 count,
-                u"%1 messages are held back, because "_s + reasonText(reason).because
-                    + u"; --dry-run lists them, and --include possibly-replaced sends them"_s);
+                u"%1 {message is|messages are} held back, because "_s + reasonText(reason).because
+                    + u"; --dry-run lists {it|them}, and --include possibly-replaced sends {it|them}"_s);
         }
     }
     warnOfCount(
         plan.corrected.count,
-        u"%1 messages have since been edited and resent, and now go without that correction; --dry-run lists them"_s);
-    warnOfCount(plan.imported,
-                u"%1 imported messages are left out; name them with --id, or pass --resend"_s);
+        u"%1 {message has|messages have} since been edited and resent, and now {goes|go} without that correction; --dry-run lists {it|them}"_s);
+    warnOfCount(
+        plan.imported,
+        u"%1 imported {message is|messages are} left out; name {it|them} with --id, or pass --resend"_s);
 }
 
 void warnOfEmptyRepair(const ReprocessPlan &plan)
@@ -327,18 +329,14 @@ void warnOfEmptyRepair(const ReprocessPlan &plan)
 
     warnOfCount(
         plan.waiting.count,
-        u"%1 messages are waiting in a queue; \"--include waiting --process-again\" runs them again in their places, and the command take-out ends their attempts"_s);
+        u"%1 {message is|messages are} waiting in a queue; \"--include waiting --process-again\" runs {it|them} again in {its place|their places}, and the command take-out ends {its|their} attempts"_s);
     warnOfCount(
         plan.filtered,
-        plan.filtered == 1
-            ? u"%1 message was filtered, and has no open failure; after a filter is corrected, --only-changed sends it once to the destinations that lack it"_s
-            : u"%1 messages were filtered, and have no open failure; after a filter is corrected, --only-changed sends them once to the destinations that lack them"_s);
+        u"%1 {message was|messages were} filtered, and {has|have} no open failure; after a filter is corrected, --only-changed sends {it|them} once to the destinations that lack {it|them}"_s);
     const qint64 settled = plan.delivered - plan.filtered + plan.resolved;
     warnOfCount(
         settled,
-        settled == 1
-            ? u"%1 message has no open failure; --resend would send it again, even if it is delivered or queued"_s
-            : u"%1 messages have no open failure; --resend would send them again, even if they are delivered or queued"_s);
+        u"%1 {message has|messages have} no open failure; --resend would send {it|them} again, even if {it is|they are} delivered or queued"_s);
 }
 
 void warnOfVersions(const ReprocessRequest &request, const std::vector<ReprocessPlan> &plans,
@@ -356,8 +354,10 @@ void warnOfVersions(const ReprocessRequest &request, const std::vector<Reprocess
         }
         if (plan.channelId != request.messages.query.channelId) {
             printError(
-                u"warning: %1 messages have failed in \"%2\", and are repaired there with what it received then; --resend applies a change of this channel"_s
-                    .arg(QString::number(plan.messages), channel->name),
+                withCount(
+                    plan.messages,
+                    u"warning: %1 {message has|messages have} failed in \"%2\", and {is|are} repaired there with what it received then; --resend applies a change of this channel"_s)
+                    .arg(channel->name),
                 LogLevel::Warning);
         }
     }

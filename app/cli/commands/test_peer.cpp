@@ -117,7 +117,8 @@ ExitCode printExchanges(const CommandLine &line, TestPeerService &peer, qint64 c
             }
         }
         if (missed > 0)
-            printError(u"warning: %1 messages arrived too fast to be printed"_s.arg(missed));
+            printError(
+                u"warning: %1 arrived too fast to be printed"_s.arg(counted(missed, u"message"_s)));
         last = *news;
     }
     return ExitCode::Done;

@@ -248,10 +248,10 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
     constexpr size_t shownExamples = 3;
     QStringList lines;
     for (const HistoryDifference &group : report.differences) {
-        lines += u"%1 %2: %3 of %4 messages, in %5"_s.arg(
-            group.isIgnored ? u"IGNORED"_s : u"CHANGED"_s, group.field,
-            QString::number(group.count), QString::number(report.checked),
-            group.parts.join(u", "_s));
+        lines += u"%1 %2: %3 of %4, in %5"_s.arg(group.isIgnored ? u"IGNORED"_s : u"CHANGED"_s,
+                                                 group.field, QString::number(group.count),
+                                                 counted(report.checked, u"message"_s),
+                                                 group.parts.join(u", "_s));
         if (!group.explanation.isEmpty())
             lines.last() += u" (%1)"_s.arg(group.explanation);
         for (size_t at = 0; !group.isIgnored && at < std::min(shownExamples, group.examples.size());

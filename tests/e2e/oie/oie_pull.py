@@ -388,7 +388,7 @@ def a_proof_can_make_reads_and_skip_writes(box):
     box.add_server()
     box.do("pull", *FAST)
     assert "add --record-calls" in box.do("prove", code=1)
-    assert "1 messages checked" in box.do("prove", "--record-calls")
+    assert "1 message checked" in box.do("prove", "--record-calls")
     assert not log.exists()
 
 

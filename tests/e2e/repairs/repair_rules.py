@@ -37,7 +37,7 @@ def equal_bodies_for_other_resources_are_other_messages(box):
     said = warnings(box)
     expect(peer.received, [each.encode() for each in requests[1:]])
     expect(outcomes(box), ["failed"] + ["delivered"] * 4)
-    assert "1 messages are held back" in said, said
+    assert "1 message is held back" in said, said
     reprocess(box, "--include", "possibly-replaced")
     expect(outcomes(box), ["delivered"] * 5)
 
@@ -235,7 +235,7 @@ def a_correction_holds_back_a_repair_and_warns_a_resend(box):
     expect((reprocess(box)["done"], held_back(box)), (0, [1]))
     expect(reprocess(box, "--resend", "--dry-run")["possiblyReplaced"]["messageIds"], [1])
     said = warnings(box, "--resend", "--include", "possibly-replaced")
-    assert "1 messages have since been edited" in said, said
+    assert "1 message has since been edited" in said, said
 
 
 @check

@@ -179,7 +179,7 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
     result, warnings = repair(box, "--stored-content", name="in")
     expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 3))
-    assert '3 messages have failed in "out"' in warnings and "1 messages have ended in" in warnings
+    assert '3 messages have failed in "out"' in warnings and "1 message has ended in" in warnings
     assert "for 3 messages, the content was made before the channel was edited" in warnings
     for name in "in", "out":
         repair(box, "--include", "may-have-arrived", name=name)
@@ -307,7 +307,7 @@ def a_repair_warns_of_newer_messages_for_the_same_patient(box):
     box.run("reprocess", "--channel", "out", "--all", "--key-column", "WARD", code=1)
 
     peer.received = []
-    assert "for 1 messages, a newer one with the same MRN" in repair(box, "--leave-out-outdated")[1]
+    assert "for 1 message, a newer one with the same MRN" in repair(box, "--leave-out-outdated")[1]
     expect(peer.received, [b"d2", b"e3", b"f"])
     expect(outcomes(box)[1], "failed")
 

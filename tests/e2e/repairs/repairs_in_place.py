@@ -361,7 +361,7 @@ def a_repair_says_if_it_does_not_apply_a_correction(box):
     for text in (
         '"out" has changed since',
         'have failed in "out"',
-        "1 messages have ended in an error",
+        "1 message has ended in an error",
     ):
         assert text in said, said
 

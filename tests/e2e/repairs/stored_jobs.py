@@ -273,7 +273,7 @@ def only_changed_output_is_sent_again(box):
 
     billing.received.clear()
     archive.received.clear()
-    assert "1 messages are left out because their output cannot" in reprocess(box, *options)[1]
+    assert "1 message is left out because its output cannot" in reprocess(box, *options)[1]
     expect(reprocess(box, *options)[0]["done"], 0)
     expect([each.split()[0] for each in billing.received], [b"wrong", b"missing"])
     expect(archive.received, [])
