@@ -16,6 +16,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QCompleter>
 #include <QLineEdit>
 #include <QTableWidget>
@@ -474,6 +475,26 @@ private Q_SLOTS:
         QVERIFY(
             m_user->answer(m_user->question().filter(u"for each"_s, Qt::CaseInsensitive).value(0)));
         QCOMPARE(output(twoOrders).count("|X\r"), 3);
+    }
+
+    void questionsRespectWhatIsTyped()
+    {
+        start(u"HL7V2"_s, twoOrders);
+        QVERIFY(typeTarget(u"PID-9[1].1"_s) && m_user->enter(u"X\n"_s));
+        QCOMPARE(m_user->question(), QStringList());
+
+        QVERIFY(m_user->enter(u"OBX-11\nX\n"_s) && !m_user->question().isEmpty());
+        QTest::keyClicks(QApplication::activePopupWidget(), u"PID-"_s);
+        QVERIFY(m_user->acceptDefault() && m_user->enter(u"8\nU\n"_s));
+        QVERIFY(output(twoOrders).contains("|U|X"));
+    }
+
+    void proposesTheDateFormatOfTheSample()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|11.02.1944\r");
+        QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"PID-1\n"_s));
+        QVERIFY(m_user->open(u"PID-8"_s, ConversionColumn) && m_user->answer(u"Date…"_s));
+        QCOMPARE(m_user->see<QComboBox>("dateFrom")->currentText(), u"d.M.yyyy"_s);
     }
 
     void leavingTakesACellAndWaitsForARefusedRow()

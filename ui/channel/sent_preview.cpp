@@ -147,8 +147,8 @@ SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const Cha
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_header);
-    layout->addWidget(m_bar);
     layout->addWidget(m_text, 1);
+    layout->addWidget(m_bar);
     setFolded(!QSettings().value(sentPreviewKey, true).toBool());
     connect(m_toggle, &LinkButton::clicked, this, [this] {
         QSettings().setValue(sentPreviewKey, m_isFolded);

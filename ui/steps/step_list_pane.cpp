@@ -135,7 +135,7 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
       m_view(new StepView(this)), m_target(new QLineEdit(this)), m_targetSpace(new QWidget(this)),
       m_header(new PaneHeader(tr("Steps"), this)), m_emptyText(new QLabel(m_view->viewport())),
-      m_notice(new MessageBar(this)), m_addMenu(new QMenu(this)),
+      m_notice(new MessageBar(parent ? parent : this)), m_addMenu(new QMenu(this)),
       m_oieMenu(new QMenu(tr("OIE step"), m_addMenu))
 {
     makeView();

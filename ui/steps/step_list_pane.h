@@ -24,7 +24,7 @@ class PaneHeader;
 /// TableEditor changes.
 ///
 /// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
-/// import or export changes nothing and is reported in notice(). UI thread only.
+/// import or export changes nothing and is reported in a notice. UI thread only.
 class StepListPane : public QWidget, public TypedInput
 {
     Q_OBJECT
@@ -91,8 +91,6 @@ public:
     /// Returns the height that shows all rows.
     int contentHeight() const;
     PaneHeader *header() const { return m_header; }
-    /// Returns the bar for errors. The owner must place it, because the list has no room to spare.
-    MessageBar *notice() const { return m_notice; }
     /// Adds commands for the current step to the context menu.
     void setStepCommands(const QList<QAction *> &commands) { m_stepCommands = commands; }
 

@@ -92,9 +92,9 @@ private Q_SLOTS:
                 return false;
             window.find<QAbstractButton>("group-delivered")->click();
             return waitForIdle() && window.click(window.find("jobStart"))
-                && window.clickLink(answer);
+                && (answer.isEmpty() ? window.closeNotice() : window.clickLink(answer));
         };
-        QVERIFY(deployAndReprocess(u"Cancel"_s));
+        QVERIFY(deployAndReprocess({}));
         QCOMPARE(window.snapshot().statistics.lifetime.received, 1);
 
         QVERIFY(deployAndReprocess(u"Save and deploy"_s));

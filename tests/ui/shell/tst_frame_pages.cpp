@@ -189,6 +189,8 @@ void tst_FramePages::answer(const QString &text) const
 {
     MessageBar *bar = pane()->question();
     QVERIFY(bar->isVisible());
+    if (text == u"Cancel")
+        return QTest::mouseClick(bar->findChild<QWidget *>(u"messageBarClose"_s), Qt::LeftButton);
     for (LinkButton *link : bar->findChildren<LinkButton *>()) {
         if (link->text() == text) {
             QTest::mouseClick(link, Qt::LeftButton);
