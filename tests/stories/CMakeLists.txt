@@ -1,8 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_story_inspector COLD
+    DEPENDS
+        millrace_layout_flaws
+    SOURCES
+        story_inspector.cpp
+)
+target_link_options(millrace_story_inspector INTERFACE
+    "LINKER:--wrap=_ZNK12QFontMetrics10elidedTextERK7QStringN2Qt13TextElideModeEii")
+
 millrace_add_module_tests(stories_tests
     DEPENDS
         millrace_attachable
         millrace_layout_flaws
+        millrace_story_inspector
         millrace_ui_shell
         millrace_services
         Qt6::Network

@@ -2,6 +2,7 @@
 #include "tests/stories/simulated_user.h"
 
 #include "engine/base/literals.h"
+#include "tests/stories/story_inspector.h"
 #include "tests/support/idle.h"
 #include "tests/ui/drop.h"
 #include "ui/core/command_registry.h"
@@ -60,14 +61,22 @@ QPoint clickPoint(const QWidget *widget)
     return isBox ? QPoint(8, widget->height() / 2) : widget->rect().center();
 }
 
+void inspectAllStories()
+{
+    startStoryInspector();
+    observeIdle(inspectStory);
+}
+
 } // namespace
+
+Q_COREAPP_STARTUP_FUNCTION(inspectAllStories)
 
 SimulatedUser::SimulatedUser(Engine &engine)
 {
     if (keepsScreens())
         QSettings().setValue(u"theme"_s, qEnvironmentVariable("MILLRACE_THEME", u"light"_s));
     m_window = std::make_unique<MainWindow>(engine.services());
-    m_window->resize(1440, 900);
+    m_window->resize(askedSize({1440, 900}));
     m_window->show();
     m_window->activateWindow();
     if (!QTest::qWaitForWindowActive(m_window.get(), millrace::test::pollTimeoutMs))

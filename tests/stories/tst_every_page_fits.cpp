@@ -415,8 +415,10 @@ class EveryPageFitsTest : public QObject
     // Inspects and cancels the dialog or menu that is open. Returns false if there is none.
     bool closeDialog(const QString &screen)
     {
-        if (QWidget *popup = QApplication::activePopupWidget())
+        if (QWidget *popup = QApplication::activePopupWidget()) {
+            inspect(*popup, screen);
             return popup->close();
+        }
         for (QWidget *window : QApplication::topLevelWidgets()) {
             auto *dialog = qobject_cast<QDialog *>(window);
             if (!dialog || !dialog->isVisible())

@@ -50,6 +50,8 @@ public:
         return false;
     }
 
+    std::function<void()> observer;
+
 protected:
     bool eventFilter(QObject *receiver, QEvent *event) override
     {
@@ -138,7 +140,16 @@ void trackEngine(Engine &engine)
 
 bool waitForIdle()
 {
-    return IdleTracker::instance().wait();
+    IdleTracker &tracker = IdleTracker::instance();
+    const bool isIdle = tracker.wait();
+    if (isIdle && tracker.observer)
+        tracker.observer();
+    return isIdle;
+}
+
+void observeIdle(std::function<void()> observer)
+{
+    IdleTracker::instance().observer = std::move(observer);
 }
 
 } // namespace millrace::test

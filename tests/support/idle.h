@@ -6,6 +6,8 @@
 
 #include "tests/support/wait.h"
 
+#include <functional>
+
 namespace millrace {
 class Engine;
 }
@@ -29,5 +31,8 @@ void trackEngine(Engine &engine);
 /// It does not wait for repeating timers, or for work that a channel does on its own, such as
 /// sending queued messages. After waitTimeout, logs what is pending and returns false.
 bool waitForIdle();
+
+/// Makes waitForIdle() call `observer` whenever the UI has become idle.
+void observeIdle(std::function<void()> observer);
 
 } // namespace millrace::test

@@ -20,8 +20,6 @@
 
 namespace millrace::ui::test {
 
-namespace {
-
 QString identify(const QWidget *widget)
 {
     const QWidget *named = widget;
@@ -31,6 +29,8 @@ QString identify(const QWidget *widget)
         QLatin1String(widget->metaObject()->className()).toString().section(u':', -1),
         named == widget ? QString() : u"in "_s, named->objectName());
 }
+
+namespace {
 
 bool isControl(const QWidget *widget)
 {

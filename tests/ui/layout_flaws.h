@@ -20,6 +20,9 @@ enum class LayoutCheck {
     Everything,
 };
 
+/// Returns the class and the name of `widget`, or the name of its nearest named ancestor.
+QString identify(const QWidget *widget);
+
 /// Returns one line for each flaw in the layout of the visible parts of `window`. UI thread only.
 QStringList layoutFlaws(const QWidget &window, LayoutCheck check, const QStringList &names = {});
 
