@@ -707,7 +707,7 @@ std::vector<DiagnosticType> scriptWarningRows()
          .texts =
              {{"",
                "\"%1\" appends to one file, which gets the CSV header again with each message. Put "
-               "${message.messageId} in its File Name, or write the CSV without a header."}}},
+               "${message.messageId} in its File name, or write the CSV without a header."}}},
         {.code = "stale-helper",
          .meaning = "A helper on a built-in object is defined only once, and keeps a value "
                     "of the first message.",
