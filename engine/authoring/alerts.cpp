@@ -25,14 +25,14 @@ Alert newAlert(const QString &name)
                       .value();
     alert.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     alert.name = name;
-    alert.trigger.types = {ErrorEventType::Any};
+    alert.conditions.maxAttentionMinutes = 10;
     alert.trigger.channels.newChannelSource = alert.trigger.channels.newChannelDestination = true;
 
     // The text of an error may quote a message, so it is sent only if the user adds it.
     alert.actionGroups.push_back(
         {{},
          u"${alertName}: ${channelName}"_s,
-         u"${errorType} error in ${channelName}, ${connectorName}\nMessage ${messageId}, ${date}"_s});
+         u"${errorType} in ${channelName}, ${connectorName}\nMessage ${messageId}, ${date}"_s});
     return withUpdatedDocument(std::move(alert));
 }
 

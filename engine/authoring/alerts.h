@@ -10,7 +10,8 @@
 
 namespace millrace::authoring {
 
-/// Returns a disabled alert with a new ID that matches any error of any channel and has no actions.
+/// Returns a disabled alert with a new ID and no actions. It fires when anything has needed
+/// attention for ten minutes.
 Alert newAlert(const QString &name);
 /// Returns `alert` with a document that reflects its other members. Groups and actions may have
 /// been changed or appended, but not removed.

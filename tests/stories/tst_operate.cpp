@@ -63,6 +63,7 @@ private Q_SLOTS:
         QVERIFY(m_user->click("tool.alerts.new"));
         m_user->type(u"Lab errors"_s);
         QVERIFY(m_user->click("alertEnabled"));
+        QVERIFY(m_user->clickLink(u"Also fire on each error…"_s));
         QVERIFY(toggle("alertErrorTypes", u"Transformer"_s));
         QVERIFY(toggle("alertChannels", u"[New channels]"_s));
         QVERIFY(toggle("alertChannels", u"Other"_s));

@@ -213,7 +213,6 @@ private:
     {
         Alert alert = authoring::newAlert(name);
         alert.enabled = alert.notifiesDesktop = true;
-        alert.trigger.types.clear();
         if (!channels.empty())
             alert.trigger.channels = {false, false, channels, {}, {}};
         alert.conditions = conditions;

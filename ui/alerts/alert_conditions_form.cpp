@@ -47,6 +47,7 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     layout->addWidget(m_quietWeekends, row, 3);
     for (QTimeEdit *time : {m_quietFrom, m_quietUntil}) {
         time->setDisplayFormat(u"HH:mm"_s);
+        time->setMinimumWidth(scaled(80, this));
         time->setToolTip(
             tr("In the engine's time zone. If both times are equal, no hour is quiet."));
         connect(time, &QTimeEdit::timeChanged, this, [this, time] { report(time); });

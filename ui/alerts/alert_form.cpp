@@ -105,28 +105,61 @@ AlertForm::AlertForm(const ConfigurationService &configuration, const ChannelLis
 QWidget *AlertForm::makeTrigger(const ChannelList &channels)
 {
     auto *trigger = new QWidget(this);
-    m_types = new QListWidget(trigger);
+    m_conditions = new AlertConditionsForm(trigger);
+    auto *all = new LinkButton(tr("Select all"), trigger);
+    auto *none = new LinkButton(tr("Select none"), trigger);
+    m_channels = new AlertChannelTree(channels, trigger);
+    auto *showErrors = new LinkButton(tr("Also fire on each error…"), trigger);
+    m_showErrors = showErrors;
+    m_errors = makeErrors(trigger);
+
+    for (LinkButton *link : {all, none}) {
+        connect(link, &LinkButton::clicked, this, [this, isOn = link == all] {
+            edit({}, [isOn](Alert &alert) { alert.trigger.channels = {isOn, isOn, {}, {}, {}}; });
+        });
+    }
+    connect(showErrors, &LinkButton::clicked, this, [this] {
+        m_errors->show();
+        m_types->setFocus(Qt::OtherFocusReason);
+        m_showErrors->hide();
+    });
+
+    auto *heading = new QHBoxLayout;
+    heading->addWidget(fieldHeading(tr("Channels"), m_channels), 1);
+    heading->addWidget(all);
+    heading->addWidget(none);
+    auto *layout = new QVBoxLayout(trigger);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(scaled(6, this));
+    layout->addWidget(fieldHeading(tr("Conditions"), m_conditions));
+    layout->addWidget(m_conditions);
+    layout->addLayout(heading);
+    layout->addWidget(m_channels, 1);
+    layout->addWidget(m_showErrors, 0, Qt::AlignLeft);
+    layout->addWidget(m_errors, 1);
+    return trigger;
+}
+
+QWidget *AlertForm::makeErrors(QWidget *parent)
+{
+    auto *errors = new QWidget(parent);
+    m_types = new QListWidget(errors);
     m_types->setObjectName(u"alertErrorTypes"_s);
     m_types->setItemDelegate(new SmallRowDelegate(m_types));
     m_types->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_types->addItems(errorTypeLabels());
-    m_channels = new AlertChannelTree(channels, trigger);
-    m_regex = new QLineEdit(trigger);
+    m_regex = new QLineEdit(errors);
     m_regex->setObjectName(u"alertRegex"_s);
     m_regex->setPlaceholderText(tr("Optional. Must occur in the text of the error."));
-    m_conditions = new AlertConditionsForm(trigger);
-    auto *layout = new QGridLayout(trigger);
+
+    auto *layout = new QVBoxLayout(errors);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
-    layout->addWidget(fieldHeading(tr("Errors"), m_types), 0, 0);
-    layout->addWidget(fieldHeading(tr("Channels"), m_channels), 0, 1);
-    layout->addWidget(m_types, 1, 0);
-    layout->addWidget(m_channels, 1, 1);
-    layout->addWidget(fieldHeading(tr("Regular expression"), m_regex), 2, 0, 1, 2);
-    layout->addWidget(m_regex, 3, 0, 1, 2);
-    layout->addWidget(fieldHeading(tr("Conditions"), m_conditions), 4, 0, 1, 2);
-    layout->addWidget(m_conditions, 5, 0, 1, 2);
-    return trigger;
+    layout->addWidget(fieldHeading(tr("Errors"), m_types));
+    layout->addWidget(m_types, 1);
+    layout->addWidget(fieldHeading(tr("Regular expression"), m_regex));
+    layout->addWidget(m_regex);
+    return errors;
 }
 
 QWidget *AlertForm::makeActions(const ChannelList &channels)
@@ -277,6 +310,11 @@ void AlertForm::setAlert(const Alert &alert)
 {
     const QScopedValueRollback showing(m_isShowing, true);
     const int group = alert.id == m_alert.id ? m_group->currentIndex() : 0;
+    const bool showsErrors = !alert.trigger.types.empty() || !alert.trigger.regex.isEmpty()
+        || (alert.id == m_alert.id && !m_errors->isHidden());
+    m_errors->setVisible(showsErrors);
+    m_showErrors->setVisible(!showsErrors);
+
     m_alert = alert;
     showFieldText(m_name, alert.name);
     m_enabled->setChecked(alert.enabled);

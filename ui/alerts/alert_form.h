@@ -46,6 +46,7 @@ Q_SIGNALS:
 
 private:
     QWidget *makeTrigger(const ChannelList &channels);
+    QWidget *makeErrors(QWidget *parent);
     QWidget *makeActions(const ChannelList &channels);
     void connectFields();
     void edit(const QString &field, const std::function<void(Alert &)> &change);
@@ -60,6 +61,8 @@ private:
     QCheckBox *m_enabled;
     ErrorLine *m_warnings;
     QWidget *m_trigger = nullptr;
+    QWidget *m_errors = nullptr; ///< The types and the regular expression. Hidden while unused.
+    QWidget *m_showErrors = nullptr;
     QListWidget *m_types = nullptr;
     AlertChannelTree *m_channels = nullptr;
     QLineEdit *m_regex = nullptr;

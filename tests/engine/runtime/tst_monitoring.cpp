@@ -304,6 +304,7 @@ private Q_SLOTS:
         deploy({.name = "alarms"});
         deploy({.name = "in", .step = "throw 'bad';"});
         Alert alert = authoring::newAlert(u"Errors"_s);
+        alert.trigger.types = {ErrorEventType::Any};
         alert.enabled = true;
         alert.actionGroups[0].actions.push_back({u"Channel"_s, u"alarms"_s});
         alert.actionGroups[0].bodyTemplate = u"${%1}"_s.arg(
