@@ -12,6 +12,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
@@ -79,9 +80,18 @@ void Style::polish(QWidget *widget)
         widget->setAccessibleName(view->accessibleName());
 }
 
-// Scrolling a page must not change the controls that pass under the pointer.
 bool Style::eventFilter(QObject *watched, QEvent *event)
 {
+    // A spin box would reject a digit that is typed into a text such as "No limit".
+    auto *box = event->type() == QEvent::KeyPress ? qobject_cast<QAbstractSpinBox *>(watched)
+                                                  : nullptr;
+    if (box && box->text() == box->specialValueText()) {
+        const QString typed = static_cast<QKeyEvent *>(event)->text();
+        if (!typed.isEmpty() && typed.front().isDigit())
+            box->selectAll();
+    }
+
+    // Scrolling a page must not change the controls that pass under the pointer.
     if (event->type() != QEvent::Wheel || static_cast<QWidget *>(watched)->hasFocus())
         return QProxyStyle::eventFilter(watched, event);
     event->ignore();
