@@ -29,6 +29,7 @@
 #include <QPlainTextEdit>
 #include <QScopeGuard>
 #include <QSettings>
+#include <QSpinBox>
 #include <QTableView>
 #include <QTextBrowser>
 #include <QTreeWidget>
@@ -110,6 +111,28 @@ private Q_SLOTS:
         open(u"tools.events"_s);
         QCOMPARE(eventDetails(u"Alert Dispatched"_s),
                  u"Lab · Lab errors · TRANSFORMER: ${errorMessage}"_s);
+    }
+
+    void watchesOneChannelForSilence()
+    {
+        deploy({.name = "Lab"});
+        deploy({.name = "Other"});
+        QVERIFY(waitForIdle());
+        m_user->window()->navigateTo({PageId::Channel, u"Lab"_s});
+        open(u"channel.alertWhenQuiet"_s);
+        m_user->type(u"30"_s);
+        auto *backlog = m_user->see<QSpinBox>("alertMaxWaiting");
+        backlog->setFocus(Qt::MouseFocusReason);
+        QTest::keyClicks(backlog, u"25"_s);
+        look("alerts-quiet");
+        QVERIFY(m_user->click("pageSave") && waitForIdle());
+
+        const Alert alert = alerts().at(0);
+        QCOMPARE(alert.conditions.maxSilentMinutes, 30);
+        QCOMPARE(alert.conditions.maxWaiting, 25);
+        QVERIFY(alert.enabled && alert.trigger.types.empty());
+        QVERIFY(alert.trigger.channels.select(u"Lab"_s, 0));
+        QVERIFY(!alert.trigger.channels.select(u"Other"_s, 0));
     }
 
     void eventsNameWhatWasSavedOrImported()

@@ -6,6 +6,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/alerts/alert_edits.h"
 #include "ui/alerts/alert_form.h"
+#include "ui/core/channel_list.h"
 #include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
@@ -41,7 +42,8 @@ constexpr int alertIdRole = Qt::UserRole;
 
 AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &monitor,
                        const ChannelList &channels, QWidget *parent)
-    : Page(parent), m_monitor(monitor), m_edits(new AlertEdits(configuration, this))
+    : Page(parent), m_monitor(monitor), m_channels(channels),
+      m_edits(new AlertEdits(configuration, this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -192,14 +194,34 @@ QString AlertsPage::selectedId() const
     return item ? item->data(AlertName, alertIdRole).toString() : QString();
 }
 
-void AlertsPage::addAlert()
+QString AlertsPage::unusedName(const QString &wanted) const
 {
     const std::vector<Alert> alerts = m_edits->alerts();
-    QString name = tr("New alert");
+    QString name = wanted;
     for (int number = 2; std::ranges::count(alerts, name, &Alert::name) > 0; ++number)
-        name = tr("New alert %1").arg(number);
-    m_edits->put(authoring::newAlert(name), tr("New alert"));
+        name = wanted + u' ' + QString::number(number);
+    return name;
+}
+
+void AlertsPage::addAlert()
+{
+    m_edits->put(authoring::newAlert(unusedName(tr("New alert"))), tr("New alert"));
     m_form->editName();
+}
+
+void AlertsPage::addSilenceAlert(const std::vector<ChannelId> &channels)
+{
+    const QString name = channels.size() == 1
+        ? tr("%1 is quiet").arg(m_channels.name(channels.front()))
+        : tr("A channel is quiet");
+    Alert alert = authoring::newAlert(unusedName(name));
+    alert.enabled = alert.notifiesDesktop = true;
+    alert.trigger.channels = {false, false, {channels.begin(), channels.end()}, {}, {}};
+    alert.conditions = {};
+    alert.conditions.maxSilentMinutes = 60;
+
+    m_edits->put(authoring::withUpdatedDocument(alert), tr("New alert"));
+    m_form->findChild<QWidget *>(u"alertMaxSilentMinutes"_s)->setFocus(Qt::TabFocusReason);
 }
 
 void AlertsPage::chooseExport(Scope scope)

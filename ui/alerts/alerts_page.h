@@ -40,6 +40,9 @@ public:
     void recover(const QJsonObject &state) override;
     QUndoStack *undoStack() const override;
 
+    /// Adds an unsaved alert that fires when one of `channels` has received nothing for an hour.
+    void addSilenceAlert(const std::vector<ChannelId> &channels);
+
     /// The alerts that an export includes.
     enum class Scope { Selected, All };
     /// Writes alerts, with their unsaved edits, in OIE's format and reports the result.
@@ -53,6 +56,7 @@ private:
     QWidget *makeToolBar();
     void makeList();
     void addAlert();
+    QString unusedName(const QString &wanted) const;
     void chooseExport(Scope scope);
     void showAlerts(const QString &idToSelect);
     void showSelection();
@@ -60,6 +64,7 @@ private:
     QString selectedId() const;
 
     MonitorService &m_monitor;
+    const ChannelList &m_channels;
     AlertEdits *m_edits;
     QSplitter *m_splitter = nullptr;
     QTreeWidget *m_list = nullptr;

@@ -52,6 +52,8 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
               tr("Reset the counters to zero"));
     addAction(Storage, tr("Storage and pruning…"), u"database"_s, {},
               tr("Set the storage mode and the pruning of the selected channels"));
+    addAction(AlertWhenQuiet, tr("Alert when quiet…"), u"bell"_s, {},
+              tr("Create an alert that fires when the channel receives no messages"));
     addAction(Edit, tr("&Edit"), u"channel"_s, key("Ctrl+Shift+E"), tr("Open the channel editor"));
     addAction(Rename, tr("Re&name"), {}, {}, tr("Rename the channel in the editor"));
     addAction(Clone, tr("&Clone"), u"copy"_s, {}, tr("Create and open a copy of the channel"));
@@ -89,8 +91,9 @@ void ChannelCommands::addTo(QMenu *menu)
 {
     using enum Command;
     for (const Command command :
-         {Messages, SendMessage, Edit, Rename, Clone, CopyId, Deploy, Undeploy, Start, Pause, Stop,
-          Halt, Enable, Disable, ClearStatistics, RemoveMessages, Storage, Export, Remove}) {
+         {Messages,        SendMessage,    Edit,    Rename,         Clone,  CopyId, Deploy,
+          Undeploy,        Start,          Pause,   Stop,           Halt,   Enable, Disable,
+          ClearStatistics, RemoveMessages, Storage, AlertWhenQuiet, Export, Remove}) {
         if (command == Edit || command == Deploy || command == Enable || command == ClearStatistics
             || command == Export)
             menu->addSeparator();
@@ -130,6 +133,7 @@ bool ChannelCommands::fits(Command command, const ChannelSnapshot &channel) cons
     case Command::RemoveMessages:
     case Command::ClearStatistics:
     case Command::Storage:
+    case Command::AlertWhenQuiet:
     case Command::Edit:
     case Command::Rename:
     case Command::Clone:
@@ -196,6 +200,7 @@ void ChannelCommands::trigger(Command command)
     case Command::RemoveMessages: Q_EMIT removeMessagesRequested(fitting); return;
     case Command::ClearStatistics: Q_EMIT clearStatisticsRequested(fitting); return;
     case Command::Storage: Q_EMIT storageRequested(fitting); return;
+    case Command::AlertWhenQuiet: Q_EMIT silenceAlertRequested(fitting); return;
     case Command::Messages: Q_EMIT messagesRequested(fitting); return;
     case Command::Deploy: {
         // The engine skips the disabled ones, and the user is then told about them.

@@ -45,6 +45,7 @@ public:
         RemoveMessages,
         ClearStatistics,
         Storage,
+        AlertWhenQuiet,
         Edit,
         Rename,
         Clone,
@@ -113,6 +114,7 @@ Q_SIGNALS:
     void removeMessagesRequested(const std::vector<QString> &channelIds);
     void clearStatisticsRequested(const std::vector<QString> &channelIds);
     void storageRequested(const std::vector<QString> &channelIds);
+    void silenceAlertRequested(const std::vector<QString> &channelIds);
     void sendRequested(const QString &channelId);
     void messagesRequested(const std::vector<millrace::ChannelId> &ids);
     void editRequested(const QString &channelId);

@@ -3,6 +3,7 @@
 #include "ui/as4/as4_example.h"
 
 #include "engine/base/literals.h"
+#include "ui/alerts/alerts_page.h"
 #include "ui/alerts/desktop_notifier.h"
 #include "ui/commands/channel_template.h"
 #include "ui/commands/waiting_notice.h"
@@ -692,6 +693,12 @@ void MainWindow::connectParts()
             [this] { m_registry->run(u"file.newChannel"_s); });
     connect(&m_commands, &ChannelCommands::editRequested, this,
             [this](const QString &id) { navigateTo({PageId::Channel, id}); });
+    connect(&m_commands, &ChannelCommands::silenceAlertRequested, this,
+            [this](const std::vector<ChannelId> &ids) {
+                navigateTo({PageId::Alerts});
+                if (auto *page = qobject_cast<AlertsPage *>(pages()->current()))
+                    page->addSilenceAlert(ids);
+            });
     connect(&m_commands, &ChannelCommands::renameRequested, this, [this](const QString &id) {
         navigateTo({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
