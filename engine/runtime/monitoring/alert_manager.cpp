@@ -254,6 +254,12 @@ std::map<QString, qint64> AlertManager::counts() const
     return m_counts;
 }
 
+void AlertManager::countLastingCondition(const QString &alertId)
+{
+    const std::lock_guard lock(m_mutex);
+    ++m_counts[alertId];
+}
+
 Result<void> AlertManager::setEnabled(const QString &id, bool enabled)
 {
     const std::lock_guard saving(m_saveMutex);

@@ -60,6 +60,8 @@ public:
     Result<void> saveEdited(const PropertyTree &document, const Original<Alert> &original = {});
     /// Returns, by ID, how often each alert has fired since the engine started.
     std::map<QString, qint64> counts() const;
+    /// Adds a condition to counts() that fired the alert before the start and has not ended.
+    void countLastingCondition(const QString &alertId);
     /// Enables or disables an alert. Fails with NotFound.
     Result<void> setEnabled(const QString &id, bool enabled);
     /// Deletes an alert. Fails with NotFound.

@@ -79,6 +79,8 @@ void AttentionMonitor::start(const QStringList &damaged)
     const auto stored = m_store.setting(attentionCategory, attentionSetting);
     const std::lock_guard lock(m_mutex);
     m_state = State::fromJson(stored ? stored->value_or(QString()) : QString());
+    for (const ActiveCondition &condition : m_state.conditions)
+        m_alerts.countLastingCondition(condition.alertId);
     m_damaged = damaged;
     m_isStarted = true;
     m_thread = std::jthread(
