@@ -166,9 +166,12 @@ Result<void> addPostprocessorFailures(SqlConnection &connection, const ChannelId
 }
 
 // A queue can be interrupted in its response transformer after the message was marked processed.
+// A message that was interrupted after it had been queued is counted with that queue instead.
 QString unfinishedMessages(LocalChannelId local)
 {
-    return u"SELECT id FROM d_m%1 WHERE processed = FALSE UNION SELECT message_id FROM d_mm%1"
+    return u"SELECT m.id FROM d_m%1 m WHERE m.processed = FALSE AND NOT EXISTS"
+           " (SELECT 1 FROM d_mm%1 c WHERE c.message_id = m.id AND c.status = 'Q')"
+           " UNION SELECT message_id FROM d_mm%1"
            " WHERE status IN ('E', 'F', 'P', 'Q') AND status = 'P'"_s.arg(local);
 }
 

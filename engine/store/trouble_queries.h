@@ -26,7 +26,7 @@ Result<std::optional<QueueHead>> readQueueHead(SqlConnection &connection,
 Result<QString> readTransferError(SqlConnection &connection, const ContentCodec &codec, qint64 id);
 
 /// Returns the number of a channel's messages that have not been processed to the end, including
-/// those in its source queue.
+/// those in its source queue, but not those in a destination's queue.
 Result<qint64> countUnfinished(SqlConnection &connection, const ChannelId &id);
 
 } // namespace millrace
