@@ -25,6 +25,7 @@ struct AttentionItem
         ChannelProblem, ///< A running channel has a ChannelSnapshot::problem.
         Damaged, ///< Stored channels, alerts or certificates are damaged, and so are not used.
         Certificate, ///< It has expired, or soon will.
+        Broker, ///< The embedded broker cannot listen, so other programs cannot reach it.
     };
 
     Kind kind = Kind::Storage;

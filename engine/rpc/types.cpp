@@ -188,7 +188,7 @@ ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingF
 ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4,
      Unfinished);
 ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
-     ChannelProblem, Damaged, Certificate);
+     ChannelProblem, Damaged, Certificate, Broker);
 ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
 ENUM(FieldChange::Part, MessageType, Segment, Field, Value);
 ENUM(broker::DestinationKind, Queue, Topic);

@@ -38,6 +38,8 @@ QString whatText(const AttentionItem &item)
 {
     if (item.kind == ItemKind::Storage)
         return AttentionList::tr("Storage");
+    if (item.kind == ItemKind::Broker)
+        return UndeliveredFeed::label(UndeliveredStore::Broker);
     if (item.kind == ItemKind::Damaged)
         return AttentionList::tr("Damaged and not used");
     if (item.kind == ItemKind::Certificate)
@@ -231,6 +233,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
             .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
     case ItemKind::Storage:
     case ItemKind::Damaged:
+    case ItemKind::Broker:
     case ItemKind::Postprocessor:
     case ItemKind::ChannelProblem: break;
     }
@@ -258,6 +261,8 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show events"), {PageId::Events});
     if (item.kind == ItemKind::Certificate)
         return open(tr("Show certificates"), {PageId::Certificates});
+    if (item.kind == ItemKind::Broker)
+        return open(tr("Show the broker"), {PageId::Broker});
 
     const ChannelSnapshot *channel = m_channels.find(item.channelId);
     if (!channel)

@@ -71,6 +71,10 @@ public:
         addStoreFailures();
         addPostprocessors();
         addCertificates();
+        if (!m_seen.stored.brokerProblem.isEmpty())
+            addRemembered({.kind = IncidentKind::Broker,
+                           .name = u"Broker"_s,
+                           .reason = m_seen.stored.brokerProblem});
         if (!m_seen.damaged.isEmpty())
             addRemembered({.kind = IncidentKind::Damaged, .reason = m_seen.damaged.join(u", "_s)});
 

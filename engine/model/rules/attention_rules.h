@@ -68,6 +68,7 @@ struct StoredTrouble
     std::vector<std::pair<UndeliveredItem, QueueHead>> queues = {};
     std::map<ChannelId, Timestamp> lastMessages = {}; ///< The newest stored one of each channel.
     QMap<QString, FailureSample> failedTransfers = {}; ///< By AS4 profile.
+    QString brokerProblem = {}; ///< Why the embedded broker cannot listen.
 };
 
 /// A channel as the rules see it.

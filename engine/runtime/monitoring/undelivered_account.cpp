@@ -80,6 +80,10 @@ public:
         else if (const Result<void> read = updateQueueHeads(work.items); !read)
             work.problem = read.error().message;
         work.channels = m_attention;
+
+        broker::Status listener;
+        m_broker.describe(listener);
+        m_trouble.brokerProblem = listener.problem;
         return work;
     }
 
