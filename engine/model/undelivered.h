@@ -36,6 +36,10 @@ struct UndeliveredItem
     qint64 failed = 0; ///< These stay until someone resubmits or deletes them.
     ChannelId channelId = {}; ///< Empty unless a channel holds the messages.
     MetaDataId metaDataId = 0;
+    Timestamp oldest = 0; ///< When the first waiting document or AS4 transfer came, or 0.
+    /// For the broker's "other", the waiting messages of its first destinations. Clients have
+    /// chosen these names, so they must stay out of metrics, events and alerts.
+    std::map<QString, qint64> parts = {};
 
     bool isConnectorQueue() const
     {

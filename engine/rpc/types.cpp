@@ -509,7 +509,7 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, endangeredQueues);
-STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId);
+STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId, oldest, parts);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,

@@ -68,22 +68,6 @@ QString queueOutlook(const QueueState &queue)
     return sentences.join(u' ');
 }
 
-// Returns the row for either the waiting or the failed messages of a store.
-StateRow undeliveredRow(const UndeliveredItem &item)
-{
-    const QString state = item.failed > 0 ? QueuesPanel::tr("Failed") : QueuesPanel::tr("Waiting");
-    return {u"%1/%2/%3"_s.arg(undeliveredStoreName(item.store), state, item.name),
-            {UndeliveredFeed::label(item.store),
-             item.name,
-             grouped(item.waiting + item.failed),
-             {},
-             {},
-             {},
-             state,
-             {}},
-            UndeliveredFeed::target(item)};
-}
-
 } // namespace
 
 QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &channels,
@@ -208,6 +192,47 @@ const QueueState *QueuesPanel::selected() const
     return found != m_queues.end() && connectorOf(*found) ? &*found : nullptr;
 }
 
+// `item` has either waiting or failed messages.
+StateRow QueuesPanel::storeRow(const UndeliveredItem &item) const
+{
+    const bool hasFailed = item.failed > 0;
+    QString error;
+    for (const AttentionItem &each : m_undelivered.attention().items) {
+        const bool isAboutItem = each.store == item.store && each.name == item.name
+            && (each.failed > 0) == hasFailed;
+        if (isAboutItem && !each.reason.isEmpty())
+            error = m_isMasked ? tr("Hidden by Mask") : errorReason(each.reason);
+    }
+
+    return {u"%1/%2/%3"_s.arg(undeliveredStoreName(item.store),
+                              hasFailed ? u"failed"_s : u"waiting"_s, item.name),
+            {UndeliveredFeed::label(item.store),
+             item.name,
+             hasFailed ? QString() : grouped(item.waiting),
+             item.oldest > 0 ? age(item.oldest, QDateTime::currentMSecsSinceEpoch()) : QString(),
+             {},
+             {},
+             hasFailed ? tr("%1 failed").arg(grouped(item.failed)) : tr("Waiting"),
+             error},
+            UndeliveredFeed::target(item)};
+}
+
+void QueuesPanel::addStoreRows(UndeliveredItem item, std::vector<StateRow> &rows) const
+{
+    if (!m_isMasked) { // A client can name a queue after a patient.
+        for (const auto &[name, waiting] : item.parts) {
+            rows.push_back(storeRow({item.store, name, waiting}));
+            item.waiting -= waiting;
+        }
+    }
+
+    const qint64 failed = std::exchange(item.failed, 0);
+    if (item.waiting > 0)
+        rows.push_back(storeRow(item));
+    if (failed > 0)
+        rows.push_back(storeRow({item.store, item.name, 0, failed, item.channelId}));
+}
+
 void QueuesPanel::showQueues()
 {
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
@@ -233,13 +258,8 @@ void QueuesPanel::showQueues()
     }
 
     for (const UndeliveredItem &item : m_undelivered.work().items) {
-        if (item.isConnectorQueue() && connectorOf({item.channelId, item.metaDataId}))
-            continue;
-        if (item.waiting > 0)
-            rows.push_back(
-                undeliveredRow({item.store, item.name, item.waiting, 0, item.channelId}));
-        if (item.failed > 0)
-            rows.push_back(undeliveredRow({item.store, item.name, 0, item.failed, item.channelId}));
+        if (!item.isConnectorQueue() || !connectorOf({item.channelId, item.metaDataId}))
+            addStoreRows(item, rows);
     }
 
     const bool wasEmpty = view()->model()->rowCount() == 0;

@@ -38,6 +38,8 @@ private:
                         void (QueuesPanel::*run)(const QueueState &));
     QAction *addButton(const QString &id, const QString &text, const QString &iconName);
     void showQueues();
+    void addStoreRows(UndeliveredItem item, std::vector<StateRow> &rows) const;
+    StateRow storeRow(const UndeliveredItem &item) const;
     void updateActions();
     const QueueState *selected() const;
     const ConnectorSnapshot *connectorOf(const QueueState &queue) const;

@@ -27,6 +27,7 @@ constexpr std::chrono::seconds undeliveredCountTimeout{3};
 // For all places together, so that the first count does not take too long.
 constexpr size_t maxSampledErrors = 4000;
 constexpr qsizetype maxSampledErrorLength = 2000;
+constexpr size_t maxNamedBrokerParts = 50;
 
 // A destination that was deleted can leave queued messages behind.
 QString connectorQueueName(const ChannelSnapshot &channel, MetaDataId id)
@@ -218,10 +219,10 @@ private:
         return sample;
     }
 
-    Result<void> updateQueueHeads(const Items &items)
+    Result<void> updateQueueHeads(Items &items)
     {
         decltype(m_trouble.queues) queues;
-        for (const UndeliveredItem &item : items) {
+        for (UndeliveredItem &item : items) {
             if (item.store == UndeliveredStore::As4 && item.failed > 0) {
                 ASSIGN_OR_RETURN(m_trouble.failedTransfers[item.name],
                                  readFailedTransfers(item.name));
@@ -245,6 +246,8 @@ private:
                     && found->state == publisher::DispatcherState::Offline;
                 head->error = head->hasFailed ? found->lastError : QString();
             }
+            if (item.channelId.isEmpty())
+                item.oldest = head->received;
             queues.emplace_back(item, *head);
         }
 
@@ -321,15 +324,22 @@ private:
         ASSIGN_OR_RETURN(const broker::Status status, brokerStatus());
         Items items;
         std::map<QString, qint64> waiting;
+        std::map<QString, std::map<QString, qint64>> parts;
         for (const broker::DestinationStatus &each : status.destinations) {
             const QString name = reportedName(each.name, each.origin);
             if (each.origin == broker::Origin::System)
                 items.push_back({UndeliveredStore::DeadMessageQueue, name, 0, each.messages});
             else
                 waiting[name] += each.messages;
+            if (name != each.name.address() && each.messages > 0
+                && parts[name].size() < maxNamedBrokerParts)
+                parts[name][each.name.address()] = each.messages;
         }
         for (const auto &[name, messages] : waiting)
-            items.push_back({UndeliveredStore::Broker, name, messages});
+            items.push_back({.store = UndeliveredStore::Broker,
+                             .name = name,
+                             .waiting = messages,
+                             .parts = parts[name]});
         return items;
     }
 
