@@ -41,6 +41,8 @@ QString traceGapName(TraceGap::Kind kind)
     case TraceGap::Kind::TargetNotStored: return u"TARGET_NOT_STORED"_s;
     case TraceGap::Kind::TargetMissing: return u"TARGET_MISSING"_s;
     case TraceGap::Kind::ScriptTargets: return u"SCRIPT_TARGETS"_s;
+    case TraceGap::Kind::Broker: return u"BROKER"_s;
+    case TraceGap::Kind::As4: return u"AS4"_s;
     case TraceGap::Kind::TooMany: break;
     }
     return u"TOO_MANY"_s;

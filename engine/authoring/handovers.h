@@ -18,6 +18,9 @@ struct Handover
     QString documentId = {};
 };
 
+/// Returns the kind of handover that a connector makes, if any. Thread-safe.
+std::optional<Handover::Kind> handoverKindOf(const ConnectorConfig &connector);
+
 /// Returns the handovers of `message`. Transfers and documents are known only if its maps are
 /// stored. Thread-safe; cannot fail.
 std::vector<Handover> handoversOf(const Message &message, const ChannelConfig &channel);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/message_tracer.h"
 
+#include "engine/authoring/handovers.h"
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/model/error_text.h"
@@ -192,6 +193,15 @@ private:
     {
         for (const ConnectorSummary &connector : m_trace.messages[size_t(at)].summary.connectors) {
             const ConnectorConfig *config = channel.connector(connector.metaDataId);
+            const auto handover = config ? authoring::handoverKindOf(*config) : std::nullopt;
+            if (handover
+                && (connector.metaDataId == sourceMetaDataId
+                    || connector.status == MessageStatus::Sent)) {
+                const bool isAs4 = handover == authoring::Handover::Kind::As4Transfer;
+                addGap(isAs4 ? TraceGap::Kind::As4 : TraceGap::Kind::Broker, at,
+                       connector.metaDataId);
+            }
+
             const ConnectorType *type = config
                 ? m_connectors.find(config->transportName, ConnectorMode::Destination)
                 : nullptr;

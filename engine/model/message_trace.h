@@ -30,6 +30,8 @@ struct TraceGap
         TargetMissing, ///< A Channel Writer sent a message that is not stored now.
         ScriptTargets, ///< Scripts may have routed messages that are not stored now.
         TooMany, ///< More messages are connected to this one than a trace shows.
+        Broker, ///< The message went to or came from the embedded broker, or was published.
+        As4, ///< It went to or came from an AS4 transfer.
     };
     Kind kind = Kind::TooMany;
     int message = 0; ///< The index of the message at which the trace ends.

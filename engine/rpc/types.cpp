@@ -314,7 +314,7 @@ ENUM(StorageMode, Disabled, Metadata, Raw, Production, Development);
 ENUM(TestProtocol, Mllp, Http);
 ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
 ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
-     TooMany);
+     TooMany, Broker, As4);
 ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut,
      NoReply, SkippedWrite);
 ENUM(ExistingFile, Keep, Replace);

@@ -79,14 +79,34 @@ Timestamp endOfWork(const MessageSummary &message, const ConnectorSummary &conne
     return handedOver.value_or(end);
 }
 
+// Unlike durationText(), this has a second unit, so that the rows add up.
+QString traceDuration(qint64 milliseconds)
+{
+    constexpr qint64 minute = 60'000;
+    constexpr qint64 hour = 60 * minute;
+    if (milliseconds < minute || milliseconds >= 48 * hour)
+        return durationText(milliseconds);
+    if (milliseconds < hour)
+        return TraceView::tr("%1 min %2 s")
+            .arg(milliseconds / minute)
+            .arg(milliseconds % minute / 1000);
+    return TraceView::tr("%1 h %2 min").arg(milliseconds / hour).arg(milliseconds % hour / minute);
+}
+
+bool isAboutHandover(const TraceGap &gap)
+{
+    return gap.kind == TraceGap::Kind::Broker || gap.kind == TraceGap::Kind::As4;
+}
+
 bool isAboutSender(const TraceGap &gap)
 {
     return gap.kind == TraceGap::Kind::SenderNotStored || gap.kind == TraceGap::Kind::SenderRemoved;
 }
 
-bool isAboutDestination(const TraceGap &gap)
+bool isAboutConnector(const TraceGap &gap)
 {
-    return gap.kind == TraceGap::Kind::TargetNotStored || gap.kind == TraceGap::Kind::TargetMissing;
+    return gap.kind == TraceGap::Kind::TargetNotStored || gap.kind == TraceGap::Kind::TargetMissing
+        || isAboutHandover(gap);
 }
 
 QString traceGapText(const TraceGap &gap)
@@ -108,6 +128,10 @@ QString traceGapText(const TraceGap &gap)
             .arg(other);
     case TraceGap::Kind::ScriptTargets:
         return TraceView::tr("Messages that scripts routed appear only while they are stored.");
+    case TraceGap::Kind::Broker:
+        return TraceView::tr("A trace does not follow messages through the broker.");
+    case TraceGap::Kind::As4:
+        return TraceView::tr("A trace does not follow messages through an AS4 transfer.");
     case TraceGap::Kind::TooMany: break;
     }
     return TraceView::tr("More messages are linked to this one than a trace can show.");
@@ -116,7 +140,7 @@ QString traceGapText(const TraceGap &gap)
 void addGapRow(QTreeWidgetItem *parent, const TraceGap &gap)
 {
     auto *item = new QTreeWidgetItem(parent, QStringList{traceGapText(gap)});
-    const bool isHint = gap.kind == TraceGap::Kind::ScriptTargets;
+    const bool isHint = gap.kind == TraceGap::Kind::ScriptTargets || isAboutHandover(gap);
     item->setData(TraceView::Name, IconRole, isHint ? u"info"_s : u"warning"_s);
     item->setData(TraceView::Name, IconColorTokenRole, int(isHint ? Token::Text2 : Token::Warning));
     item->setData(TraceView::Name, TextColorTokenRole, int(Token::Text2));
@@ -135,7 +159,7 @@ QTreeWidgetItem *addTraceRow(QTreeWidgetItem *parent, const TracedMessage &messa
     item->setText(TraceView::Received, shortTime(start));
     item->setToolTip(TraceView::Received, utcTime(start));
     item->setData(TraceView::Received, TextColorTokenRole, int(Token::Text2));
-    item->setText(TraceView::Duration, durationText(end - start));
+    item->setText(TraceView::Duration, traceDuration(end - start));
     return item;
 }
 
@@ -157,7 +181,7 @@ TraceView::TraceView(QWidget *parent) : QTreeWidget(parent)
     setItemDelegateForColumn(Status, new TraceStatusDelegate(this));
     setItemDelegateForColumn(Duration, new CountDelegate(this));
     header()->setSectionsMovable(false);
-    const QList<int> widths{300, 56, 128, 112, 76};
+    const QList<int> widths{300, 56, 128, 112, 96};
     for (int column = 0; column < widths.size(); ++column)
         setColumnWidth(column, titledColumnWidth(widths[column], header(), column));
     const auto open = [this](const QTreeWidgetItem *item) {
@@ -188,7 +212,7 @@ void TraceView::setTrace(const MessageTrace &trace, Timestamp now)
 
     addMessage(trace, 0, -1, now);
     expandAll();
-    headerItem()->setText(Timeline, tr("Timeline (%1)").arg(durationText(m_end - m_start)));
+    headerItem()->setText(Timeline, tr("Timeline (%1)").arg(traceDuration(m_end - m_start)));
     for (QTreeWidgetItemIterator row(this); *row && current.isValid(); ++row) {
         if ((*row)->data(Name, TracedRowRole) == current) {
             setCurrentItem(*row);
@@ -259,13 +283,13 @@ void TraceView::addMessage(const MessageTrace &trace, int index, int senderLane,
                 addMessage(trace, target, int(at), now);
         }
         for (const TraceGap &gap : trace.gaps) {
-            if (gap.message == index && isAboutDestination(gap)
+            if (gap.message == index && isAboutConnector(gap)
                 && gap.metaDataId == connector.metaDataId)
                 addGapRow(lane.item, gap);
         }
     }
     for (const TraceGap &gap : trace.gaps) {
-        if (gap.message == index && !isAboutDestination(gap) && !isAboutSender(gap))
+        if (gap.message == index && !isAboutConnector(gap) && !isAboutSender(gap))
             addGapRow(row, gap);
     }
 }
