@@ -40,8 +40,28 @@ std::optional<MessageStatus> chipOf(MessageOutcome outcome)
     return std::nullopt;
 }
 
-PathStep channelStep(const TracedMessage &message)
+// Leaves a failure or a wait in a later channel to the step of that channel.
+std::optional<MessageStatus> ownChipOf(const MessageTrace &trace, int index)
 {
+    const MessageSummary &message = trace.messages[size_t(index)].summary;
+    const MessageOutcome outcome = message.outcome();
+    const auto explainsOutcome = [&](const TracedMessage &later) {
+        return later.sender == index && later.summary.outcome() == outcome;
+    };
+    if (outcome < MessageOutcome::Waiting || std::ranges::none_of(trace.messages, explainsOutcome))
+        return chipOf(outcome);
+
+    if (std::ranges::any_of(message.connectors, isOpenFailure<ConnectorSummary>))
+        return MessageStatus::Error;
+    const bool isQueued = std::ranges::count(message.connectors, MessageStatus::Queued,
+                                             &ConnectorSummary::status)
+        > 0;
+    return isQueued ? MessageStatus::Queued : MessageStatus::Sent;
+}
+
+PathStep channelStep(const MessageTrace &trace, int index)
+{
+    const TracedMessage &message = trace.messages[size_t(index)];
     const MessageOutcome outcome = message.summary.outcome();
     const QString state = chipOf(outcome) ? QString() : u" · "_s + outcomeLabel(outcome);
     // The path has no steps for the connectors of other channels, so this names the one that
@@ -51,7 +71,7 @@ PathStep channelStep(const TracedMessage &message)
     const QString failure = failed == connectors.end() || failed->metaDataId == sourceMetaDataId
         ? QString()
         : u" › %1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
-    return {message.channelName + state + failure, chipOf(outcome),
+    return {message.channelName + state + failure, ownChipOf(trace, index),
             PathFeedTr::tr("Message %1: %2")
                 .arg(grouped(message.summary.messageId), outcomeLabel(outcome)),
             targetForMessage(message.channelId, message.summary.messageId)};
@@ -60,7 +80,7 @@ PathStep channelStep(const TracedMessage &message)
 // Appends the message at `index` and all that it has led to.
 void addRouted(const MessageTrace &trace, int index, bool isFirst, std::vector<PathStep> &steps)
 {
-    steps.push_back(channelStep(trace.messages[size_t(index)]));
+    steps.push_back(channelStep(trace, index));
     steps.back().followsPrevious = isFirst;
     int found = 0;
     for (int at = index + 1; at < std::ssize(trace.messages); ++at) {
@@ -142,7 +162,7 @@ void PathFeed::takeTrace(const MessageTrace &trace)
     const std::vector<TracedMessage> &messages = trace.messages;
     for (int at = messages[size_t(trace.requested)].sender; at >= 0;
          at = messages[size_t(at)].sender)
-        m_links.before.insert(m_links.before.begin(), channelStep(messages[size_t(at)]));
+        m_links.before.insert(m_links.before.begin(), channelStep(trace, at));
     for (int at = trace.requested + 1; at < std::ssize(messages); ++at) {
         if (messages[size_t(at)].sender != trace.requested)
             continue;
