@@ -348,6 +348,10 @@ Result<TransferDetail> Msh::transfer(TransferId id) const
     for (size_t i = 0; i < record.payloadSizes.size(); ++i) {
         const Payload &payload = record.header.payloads.at(i);
         detail.payloads.push_back({payload.contentId, payload.mimeType, record.payloadSizes[i]});
+        for (const Property &property : payload.properties) {
+            if (property.name.compare(u"FileName"_s, Qt::CaseInsensitive) == 0)
+                detail.payloads.back().fileName = property.value;
+        }
     }
     // The rows of a complete transfer have been deleted.
     const FragmentState usual = record.fragmentsDone < record.fragmentCount

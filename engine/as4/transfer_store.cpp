@@ -246,8 +246,31 @@ Result<Fragments> TransferStore::fragments(TransferId id) const
     return found;
 }
 
+// Message IDs are encrypted, so the database cannot compare them.
+Result<std::vector<Transfer>> TransferStore::searchTransfers(TransferQuery query) const
+{
+    constexpr int pageSize = 500;
+    const QString wanted = std::exchange(query.messageId, {});
+    const int limit = std::exchange(query.limit, pageSize);
+
+    std::vector<Transfer> found;
+    for (;;) {
+        ASSIGN_OR_RETURN(const auto page, transfers(query));
+        for (const Transfer &each : page) {
+            if (std::ssize(found) < limit && each.messageId.contains(wanted, Qt::CaseInsensitive))
+                found.push_back(each);
+        }
+        if (std::ssize(page) < pageSize || std::ssize(found) >= limit)
+            return found;
+        query.before = page.back().id;
+    }
+}
+
 Result<std::vector<Transfer>> TransferStore::transfers(const TransferQuery &query) const
 {
+    if (!query.messageId.isEmpty())
+        return searchTransfers(query);
+
     QString sql = u"SELECT id, content, profile FROM as4_transfer WHERE 1 = 1"_s;
     QVariantList values;
     const auto require = [&](const QString &condition, const QVariant &value) {

@@ -57,6 +57,7 @@ public:
     Result<QByteArray> envelope(TransferId id, qint64 eventId) const;
 
 private:
+    Result<std::vector<Transfer>> searchTransfers(TransferQuery query) const;
     Result<QByteArray> seal(const char *table, qint64 id, const QByteArray &value) const;
     Result<QByteArray> unseal(const char *table, qint64 id, const QVariant &stored) const;
 

@@ -249,6 +249,7 @@ struct PayloadInfo
     QString contentId;
     QString mimeType;
     qint64 size = 0;
+    QString fileName = {}; ///< As the sender gave it, if at all. It can name a patient.
 };
 
 struct TransferDetail
@@ -269,6 +270,9 @@ struct TransferQuery
     QString profile = {};
     TransferId before = 0; ///< Only lower IDs, unless it is 0.
     int limit = 200;
+    QString messageId = {}; ///< A part of it, in any case. The search reads every transfer.
+
+    bool operator==(const TransferQuery &) const = default;
 };
 
 /// With the same ID, a partner that has the message already only repeats its receipt.

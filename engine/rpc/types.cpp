@@ -645,8 +645,8 @@ STRUCT(as4::Settings, writesSourceMessage, spoolQuota, purgeIntervalMinutes, ret
 STRUCT(as4::Configuration, policies, profiles, settings);
 STRUCT(as4::Transfer, id, direction, state, profile, messageId, conversationId, groupId, size,
        fragmentCount, fragmentsDone, created, updated, due, error, channelId, channelMessageId);
-STRUCT(as4::TransferQuery, direction, state, profile, before, limit);
-STRUCT(as4::PayloadInfo, contentId, mimeType, size);
+STRUCT(as4::TransferQuery, direction, state, profile, before, limit, messageId);
+STRUCT(as4::PayloadInfo, contentId, mimeType, size, fileName);
 STRUCT(as4::Event, id, time, name, fragment, detail, isError, hasEnvelope);
 STRUCT(as4::TransferDetail, transfer, payloads, fragments, events, sourceDigest, receiptEvent,
        hasSourceMessage);

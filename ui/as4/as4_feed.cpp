@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <QElapsedTimer>
+
 namespace millrace::ui {
 
 As4Feed::As4Feed(As4Service &service, QObject *parent) : Feed(parent), m_service(service) {}
@@ -12,6 +14,7 @@ As4Feed::As4Feed(As4Service &service, QObject *parent) : Feed(parent), m_service
 void As4Feed::setQuery(const as4::TransferQuery &query)
 {
     m_query = query;
+    m_searchPause = {};
     poll();
 }
 
@@ -50,14 +53,22 @@ void As4Feed::read()
 
 void As4Feed::readTransfers()
 {
+    if (!m_searchPause.hasExpired())
+        return readDetail();
+
+    QElapsedTimer elapsed;
+    elapsed.start();
     m_query.limit = pageSize + 1; // The extra one tells whether another page follows.
-    then(m_service.transfers(m_query), [this](const std::vector<as4::Transfer> &transfers) {
-        m_transfers = transfers;
-        m_hasOlder = transfers.size() > pageSize;
-        if (m_hasOlder)
-            m_transfers.resize(pageSize);
-        readDetail();
-    });
+    then(m_service.transfers(m_query),
+         [this, elapsed, asked = m_query](const std::vector<as4::Transfer> &transfers) {
+             if (!asked.messageId.isEmpty() && asked == m_query)
+                 m_searchPause.setRemainingTime(10 * elapsed.elapsed());
+             m_transfers = transfers;
+             m_hasOlder = transfers.size() > pageSize;
+             if (m_hasOlder)
+                 m_transfers.resize(pageSize);
+             readDetail();
+         });
 }
 
 void As4Feed::readDetail()

@@ -4,6 +4,8 @@
 #include "engine/api/as4_service.h"
 #include "ui/admin/feed.h"
 
+#include <QDeadlineTimer>
+
 class QAction;
 
 namespace millrace {
@@ -47,6 +49,7 @@ private:
 
     As4Service &m_service;
     as4::TransferQuery m_query;
+    QDeadlineTimer m_searchPause; ///< Keeps polling from repeating a slow search all the time.
     as4::TransferId m_watched = 0;
     as4::Configuration m_configuration;
     std::vector<as4::Transfer> m_transfers;

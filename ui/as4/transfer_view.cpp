@@ -163,10 +163,14 @@ void TransferView::showFacts()
     m_legend->setText(head.join(u"   "_s));
 
     QStringList facts;
+    for (const as4::PayloadInfo &payload : m_detail.payloads) {
+        QString what = payload.mimeType;
+        if (!payload.fileName.isEmpty() && !isMaskOn())
+            what.prepend(payload.fileName.left(200).simplified() + u", "_s);
+        facts << tr("Payload: %1, %2").arg(what, byteSize(payload.size));
+    }
     if (!m_detail.sourceDigest.isEmpty())
         facts << tr("Source SHA-256: %1").arg(QString::fromLatin1(m_detail.sourceDigest));
-    for (const as4::PayloadInfo &payload : m_detail.payloads)
-        facts << tr("Payload: %1, %2").arg(payload.mimeType, byteSize(payload.size));
     if (!transfer.groupId.isEmpty())
         facts << tr("Group: %1").arg(transfer.groupId);
     m_facts->setText(facts.join(u"  ·  "_s));

@@ -9,6 +9,7 @@
 #include "ui/as4/transfer_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
@@ -35,6 +36,16 @@ constexpr int transferProgressColumn = 4;
 TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
     : AdminTab(u"as4"_s, context.feed, context.bar, parent), m_context(context)
 {
+    m_search = new FilterEdit(u"search"_s, tr("Message ID"), tools());
+    m_search->setObjectName(u"as4Search"_s);
+    m_search->setMinimumWidth(scaled(120, this));
+    m_search->setMaximumWidth(scaled(240, this));
+    tools()->layout()->addWidget(m_search);
+    connect(m_search, &QLineEdit::textChanged, this, [this] {
+        m_pageStarts.clear();
+        applyQuery();
+    });
+
     m_direction = addFilter(tr("Direction"), tr("Both directions"), As4Text::directions());
     m_state = addFilter(tr("State"), tr("All states"), As4Text::transferStates());
     m_profile = addFilter(tr("Profile"), tr("All profiles"), {});
@@ -133,6 +144,7 @@ void TransfersTab::applyQuery()
         query.state = as4::TransferState(m_state->currentIndex() - 1);
     if (m_profile->currentIndex() > 0)
         query.profile = m_profile->currentText();
+    query.messageId = m_search->text().trimmed();
     query.before = m_pageStarts.isEmpty() ? 0 : m_pageStarts.last();
     m_context.feed.setQuery(query);
 }
@@ -141,6 +153,7 @@ void TransfersTab::select(as4::TransferId id)
 {
     for (QComboBox *filter : {m_direction, m_state, m_profile})
         filter->setCurrentIndex(0);
+    m_search->clear();
     m_toSelect = id;
     m_pageStarts = {id + 1};
     applyQuery();
@@ -174,7 +187,8 @@ void TransfersTab::refresh()
     std::vector<StateRow> rows;
     for (const as4::Transfer &transfer : feed.transfers())
         rows.push_back(rowOf(transfer));
-    if (m_direction->currentIndex() + m_state->currentIndex() + m_profile->currentIndex() > 0)
+    if (m_direction->currentIndex() + m_state->currentIndex() + m_profile->currentIndex() > 0
+        || !m_search->text().isEmpty())
         m_table->setPlaceholder(tr("No transfers match the filters."));
     else if (feed.configuration().profiles.empty())
         m_table->setPlaceholder(tr("There are no transfers. Create a conformance policy and an "

@@ -6,6 +6,7 @@
 #include "ui/core/navigation_target.h"
 
 class QComboBox;
+class QLineEdit;
 
 namespace millrace::ui {
 
@@ -49,6 +50,7 @@ private:
     QAction *m_resubmit = nullptr;
     QAction *m_cancel = nullptr;
     QAction *m_remove = nullptr;
+    QLineEdit *m_search = nullptr;
     QComboBox *m_direction = nullptr;
     QComboBox *m_state = nullptr;
     QComboBox *m_profile = nullptr;

@@ -182,12 +182,14 @@ ActionAnswer listAs4Transfers(As4Call &c)
             query.state = c.valueOf(as4::parseTransferState(value));
         else if (name == u"profile")
             query.profile = value;
+        else if (name == u"message-id")
+            query.messageId = value;
         else if (name == u"before")
             query.before = c.toNumber(value);
         else if (name == u"limit")
             query.limit = int(std::min<qint64>(c.toNumber(value), std::numeric_limits<int>::max()));
         else
-            c.refuse(u"direction, state, profile, before or limit"_s, name);
+            c.refuse(u"direction, state, profile, message-id, before or limit"_s, name);
     }
     return c.call(&As4Service::transfers, query);
 }
@@ -275,9 +277,10 @@ void addAs4Commands(CommandList &list)
     list.add(Topic::Messaging, "as4", administerAs4,
              "Configure AS4, or inspect and control its transfers",
              {" ACTION [ARGUMENT...]", 1, fileList.max})
-        .footer(as4Actions().help()
-                + "\n\nTransfers are filtered by direction, state, profile, before (an ID) "
-                  "and limit.")
+        .footer(
+            as4Actions().help()
+            + "\n\nTransfers are filtered by direction, state, profile, message-id, before (an ID) "
+              "and limit.")
         .example("as4 import partners.json")
         .example("as4 transfers direction=outbound");
 }
