@@ -16,6 +16,35 @@ QString joinKnownParts(QStringList parts, const QString &separator)
     return parts.join(separator);
 }
 
+struct PatientIdentifier
+{
+    QString value;
+    QStringList origins = {}; // Its type, and the names of its issuer.
+
+    // Social security, driver's license and passport numbers.
+    bool isConfidential() const
+    {
+        static const QRegularExpression origin(
+            uR"(^(SS|SSN|SSA|USSSA|DL|PPN)$|/us-ssn$|/passport-)"
+            uR"(|2\.16\.840\.1\.113883\.4\.(1|3\.\d+|330\.\d+)$)"_s,
+            QRegularExpression::CaseInsensitiveOption);
+        static const QRegularExpression form(uR"(^\d{3}-\d\d-\d{4}$)"_s);
+        return !origins.filter(origin).isEmpty()
+            || (value.contains(form) && !origins.contains(u"MR"_s));
+    }
+};
+
+PatientIdentity withBestIdentifier(PatientIdentity patient, std::vector<PatientIdentifier> all)
+{
+    std::erase_if(all, [](const PatientIdentifier &each) { return each.value.isEmpty(); });
+    const auto best = std::ranges::min_element(all, {}, &PatientIdentifier::isConfidential);
+    if (best != all.end()) {
+        patient.identifier = best->value;
+        patient.isConfidential = best->isConfidential();
+    }
+    return patient;
+}
+
 // Reads XML and JSON alike. A node is an index of the outline, or -1 if it is missing.
 class PatientTree
 {
@@ -55,6 +84,22 @@ public:
                 node = child(node, {});
         }
         return node;
+    }
+
+    // Returns the children of that name, or the items of that array.
+    std::vector<int> allBelow(int parent, QStringView name) const
+    {
+        const int first = below(parent, {name});
+        if (first < 0)
+            return {};
+
+        std::vector<int> found;
+        const int list = at(first).parent;
+        for (int node = first; node < std::ssize(m_nodes) && at(node).parent >= list; ++node) {
+            if (at(node).parent == list && at(node).name == at(first).name)
+                found.push_back(node);
+        }
+        return found;
     }
 
     QString attribute(int node, QStringView name) const
@@ -118,8 +163,11 @@ PatientIdentity patientInCda(const PatientTree &tree)
     const int role = tree.below(targets.front(), {u"patientRole"});
     const int name = tree.below(role, {u"patient", u"name"});
     const QString parts = tree.familyAndGiven(name);
-    return {parts.isEmpty() ? tree.text(name) : parts,
-            tree.attribute(tree.below(role, {u"id"}), u"extension"), targets.size() > 1};
+    std::vector<PatientIdentifier> ids;
+    for (const int id : tree.allBelow(role, u"id"))
+        ids.push_back({tree.attribute(id, u"extension"), {tree.attribute(id, u"root")}});
+    return withBestIdentifier({parts.isEmpty() ? tree.text(name) : parts, {}, targets.size() > 1},
+                              ids);
 }
 
 // A subject can also be a device or a group, so the reference has to say that it is a patient.
@@ -149,16 +197,23 @@ PatientIdentity patientInFhir(const PatientTree &tree)
 
     const int name = tree.below(patients.front(), {u"name"});
     const QString parts = tree.familyAndGiven(name);
-    return {parts.isEmpty() ? tree.text(tree.below(name, {u"text"})) : parts,
-            tree.text(tree.below(patients.front(), {u"identifier", u"value"})),
-            patients.size() > 1};
+    std::vector<PatientIdentifier> ids;
+    for (const int id : tree.allBelow(patients.front(), u"identifier")) {
+        ids.push_back({tree.text(tree.below(id, {u"value"})),
+                       {tree.text(tree.below(id, {u"system"})),
+                        tree.text(tree.below(id, {u"type", u"coding", u"code"}))}});
+    }
+    return withBestIdentifier(
+        {parts.isEmpty() ? tree.text(tree.below(name, {u"text"})) : parts, {}, patients.size() > 1},
+        ids);
 }
 
 } // namespace
 
 QString PatientIdentity::text() const
 {
-    return joinKnownParts({name, identifier, hasOthers ? u"…"_s : QString()}, u" · "_s);
+    return joinKnownParts(
+        {name, isConfidential ? QString() : identifier, hasOthers ? u"…"_s : QString()}, u" · "_s);
 }
 
 PatientIdentity patientIn(const QByteArray &content)
@@ -179,10 +234,24 @@ PatientIdentity patientIn(const QByteArray &content)
         return wholeValuesOf(*FieldSelector::parse(path), content, outline).value(0);
     };
 
-    const QString id = first(u"PID[1]-3[1].1"_s);
-    return {joinKnownParts({first(u"PID[1]-5[1].1.1"_s), first(u"PID[1]-5[1].2"_s)}, u", "_s),
-            id.isEmpty() ? first(u"PID[1]-2.1"_s) : id,
-            !first(u"PID[2]-3"_s).isEmpty() || !first(u"PID[2]-5"_s).isEmpty()};
+    std::vector<PatientIdentifier> ids;
+    for (const char *field : {"3[1]", "3[2]", "3[3]", "3[4]", "2"}) {
+        const auto part = [&](const char *number) {
+            return first(u"PID[1]-%1.%2"_s.arg(QLatin1String(field), QLatin1String(number)));
+        };
+        const QString value = part("1");
+        if (value.isEmpty())
+            continue;
+        ids.push_back({value, {part("4.1"), part("4.2"), part("5")}});
+        if (!ids.back().isConfidential())
+            break;
+    }
+
+    return withBestIdentifier(
+        {joinKnownParts({first(u"PID[1]-5[1].1.1"_s), first(u"PID[1]-5[1].2"_s)}, u", "_s),
+         {},
+         !first(u"PID[2]-3"_s).isEmpty() || !first(u"PID[2]-5"_s).isEmpty()},
+        ids);
 }
 
 } // namespace millrace

@@ -11,6 +11,9 @@ struct PatientIdentity
     QString name;
     QString identifier;
     bool hasOthers = false; ///< Whether the message names further patients.
+    /// Whether `identifier` is a social security number or the like, for lack of another. It tells
+    /// patients apart, but text() leaves it out.
+    bool isConfidential = false;
 
     /// Returns the text of the Patient column, such as "Doe, Jane · 4711".
     QString text() const;
