@@ -137,7 +137,10 @@ QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &
     const QString separator = u" | "_s;
     cells += {outcomeName(message.outcome()), statuses.join(separator)};
 
-    const std::optional<qint64> delay = message.delay();
+    // The time of one destination would suggest that all have the message.
+    const std::optional<qint64> delay = message.outcome() < MessageOutcome::Waiting
+        ? message.delay()
+        : std::nullopt;
     cells += delay ? timeWithOffset(message.receivedDate + *delay) : QString();
     cells += delay ? QString::number(*delay / 1000) : QString();
 

@@ -359,7 +359,9 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
             stage.earlier = connector->encoded;
         else if (key.type == ContentType::Encoded && source)
             stage.earlier = source->raw;
-        if (key.type == ContentType::Sent)
+        const bool hasLeft = connector->status == MessageStatus::Sent
+            || connector->sendResult != SendResult::NotSent;
+        if (key.type == ContentType::Sent && hasLeft)
             stage.time = connector->sendDate;
         else if (key == StageKey())
             stage.time = message.receivedDate;
