@@ -347,6 +347,9 @@ QString messageNote(const MessageSummary &message)
             return warningsNote(connector);
     }
 
+    // In a routing channel, nearly every delivered message is filtered somewhere.
+    if (message.outcome() != MessageOutcome::Filtered)
+        return {};
     for (const ConnectorSummary &connector : message.connectors) {
         if (!connector.filteredBy.empty())
             return connectorLabel(connector.metaDataId, connector.connectorName)

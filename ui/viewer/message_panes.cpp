@@ -450,6 +450,14 @@ void MessagePanes::fillPane(ContentPane *pane)
         const std::optional<Content> shown = stageContent(*m_message, m_channel, other).content;
         stage.isEarlierContradicted = shown && shown->data != stage.earlier->data;
     }
+
+    // Several stages are missing for the same rule, which only one of them names.
+    const bool isOfSource = pane->stage().connector == sourceMetaDataId;
+    if (!stage.filteredBy.empty()
+        && pane->stage().type != (isOfSource ? ContentType::Encoded : ContentType::Sent)) {
+        stage.filteredBy.clear();
+        stage.reason = tr("Filtered.");
+    }
     pane->setContent(stage, m_mask);
 }
 

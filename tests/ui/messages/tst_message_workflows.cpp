@@ -296,8 +296,8 @@ void tst_MessageWorkflows::searchesByField()
 void tst_MessageWorkflows::opensTheRejectingRule()
 {
     const QModelIndex note = model()->index(0, model()->columnOf(Column::Note));
-    const QString expected = u"D3 Ward list: filtered by rule 1 “Only admissions and discharges”"_s;
-    QCOMPARE(note.data().toString(), expected);
+    const QString expected = u"Filtered by rule 1 “Only admissions and discharges”."_s;
+    QCOMPARE(note.data().toString(), QString());
     saveExample([](PropertyTree &channel) {
         auto &rules =
             channel.child("destinationConnectors")->children[2].find("filter/elements")->children;
@@ -308,7 +308,9 @@ void tst_MessageWorkflows::opensTheRejectingRule()
     });
     m_browser->panes()->setDestination(3);
     keepScreen(*m_window, u"browser-filtered"_s);
-    QCOMPARE(note.data().toString(), expected);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->panes()->pane(4)->notice(), expected);
+    QCOMPARE(m_browser->panes()->pane(5)->notice(), u"Filtered."_s);
     QSignalSpy opened(m_window->pages()->current(), &Page::navigationRequested);
     QVERIFY(waitForIdle());
     m_browser->panes()->pane(4)->findChild<LinkButton *>(u"ruleLink"_s)->click();
