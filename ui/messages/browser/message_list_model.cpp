@@ -383,11 +383,29 @@ void MessageListModel::setSearched(const std::vector<MessageQuery> &queries)
         m_searched.insert(query.channelId, query);
 }
 
+// Returns a destination that the search names and at which the message waits, or null. The note is
+// then about that one alone.
+const ConnectorSummary *MessageListModel::searchedQueue(int row) const
+{
+    const auto query = m_searched.constFind(channelAt(row));
+    if (query == m_searched.constEnd())
+        return nullptr;
+    for (const ConnectorSummary &each : m_rows[size_t(row)].summary->connectors) {
+        if (each.status == MessageStatus::Queued
+            && query->connectors == std::vector{each.metaDataId})
+            return &each;
+    }
+    return nullptr;
+}
+
 const ConnectorSummary *MessageListModel::notedConnector(const QModelIndex &index) const
 {
     const MessageSummary *message = summary(index);
     if (!message || message->connectors.empty())
         return nullptr;
+    if (const ConnectorSummary *queued = searchedQueue(messageRowOf(index)))
+        return queued->errorCode != 0 ? queued : nullptr;
+
     const MessageQuery query = m_searched.value(channelAt(messageRowOf(index)));
     const auto best = std::ranges::max_element(
         message->connectors, {}, [&query](const ConnectorSummary &each) {
@@ -405,12 +423,17 @@ QStringList MessageListModel::outcomeParts(int row) const
     const bool isShown = m_texts == Texts::Shown;
     QStringList parts;
 
+    const ConnectorSummary *queued = searchedQueue(row);
+    if (queued && (queued->errorCode == 0 || queued->error.isEmpty()))
+        return {u"%1: %2"_s.arg(nameInNote(queued->connectorName), connectorNote(*queued))};
+
     // What has happened later on the path matters more than the errors that it has caused here.
     const MessageOutcome outcome = message.outcome();
     if (outcome == MessageOutcome::Unconfirmed)
         parts += doubtText(doubtOf(message.connectors, {}));
     const Continuation *next = decidingContinuation(outcome, message.continuations);
-    if (next && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
+    if (next && !queued
+        && std::ranges::none_of(message.connectors, isOpenFailure<ConnectorSummary>)) {
         parts += errorReason(isShown ? next->place.error : maskedError(next->place.error));
         parts += continuationText(*next);
         if (outcome >= MessageOutcome::Waiting)
@@ -438,6 +461,9 @@ QStringList MessageListModel::outcomeParts(int row) const
 
 QString MessageListModel::noteText(int row) const
 {
+    if (searchedQueue(row))
+        return outcomeParts(row).join(u" · "_s);
+
     const MessageSummary &message = *m_rows[size_t(row)].summary;
     QStringList parts{resolutionText(message),
                       m_texts == Texts::Shown ? message.resolutionNote

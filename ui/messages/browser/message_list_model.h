@@ -166,6 +166,7 @@ private:
     QString fieldText(int row, int column) const;
     QVariant messageText(int row, int column) const;
     QStringList outcomeParts(int row) const;
+    const ConnectorSummary *searchedQueue(int row) const;
     QString noteText(int row) const;
     QString metaDataTitle(int column) const;
     QVariant connectorText(const MessageSummary &message, const ConnectorSummary &connector,
