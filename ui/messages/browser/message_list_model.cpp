@@ -10,6 +10,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/text.h"
 
+#include <QDateTime>
 #include <QLocale>
 #include <QRegularExpression>
 
@@ -313,6 +314,9 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
     case Qt::EditRole: // Used for copying, so numbers have no group separators.
         if (kind == Column::Id && !child)
             return qlonglong(message->messageId);
+        if (const Timestamp time = child ? child->sendDate : message->receivedDate;
+            kind == Column::Received && time > 0)
+            return QDateTime::fromMSecsSinceEpoch(time).toString(u"yyyy-MM-dd HH:mm:ss"_s);
         if (kind == Column::Size && !child && message->rawSize >= 0)
             return qlonglong(message->rawSize);
         return data(index, Qt::DisplayRole);

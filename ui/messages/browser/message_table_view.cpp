@@ -670,20 +670,25 @@ void MessageTableView::copyCell() const
 
 void MessageTableView::copyRows() const
 {
-    QStringList lines;
     QModelIndexList rows = selectionModel()->selectedRows();
+    if (rows.isEmpty())
+        return;
     std::sort(rows.begin(), rows.end());
-    for (const QModelIndex &row : rows) {
+
+    const auto lineOf = [this](const auto &cellAt) {
         QStringList cells;
         for (int visual = 0; visual < header()->count(); ++visual) {
-            const int column = header()->logicalIndex(visual);
-            if (!header()->isSectionHidden(column))
-                cells += row.siblingAtColumn(column).data(Qt::EditRole).toString();
+            if (const int column = header()->logicalIndex(visual); !isColumnHidden(column))
+                cells += cellAt(column).toString();
         }
-        lines += cells.join(QLatin1Char('\t'));
-    }
-    if (!lines.isEmpty())
-        QApplication::clipboard()->setText(lines.join(QLatin1Char('\n')));
+        return cells.join(u'\t');
+    };
+    QStringList lines{
+        lineOf([this](int column) { return m_messages->headerData(column, Qt::Horizontal); })};
+    for (const QModelIndex &row : rows)
+        lines += lineOf(
+            [&row](int column) { return row.siblingAtColumn(column).data(Qt::EditRole); });
+    QApplication::clipboard()->setText(lines.join(u'\n'));
 }
 
 void MessageTableView::copyId() const
