@@ -266,21 +266,26 @@ void ChangesPage::fill()
 // Each column gets the width of its title. Those that want more share the rest.
 void ChangesPage::fitColumns()
 {
-    constexpr int shares[] = {30, 18, 17, 35}; // In percent, by column.
+    constexpr int shares[] = {38, 14, 14, 34}; // In percent, by column.
     QHeaderView *header = m_table->header();
+    const auto titleWidth = [&](int column) {
+        return header->fontMetrics().horizontalAdvance(m_table->headerItem()->text(column))
+            + scaled(18, this);
+    };
+
     int rest = m_table->viewport()->width();
     std::vector<std::pair<int, int>> wishes;
     for (const int column : {Field, Received, Sent, By}) {
         const int needed = static_cast<QAbstractItemView *>(m_table)->sizeHintForColumn(column);
-        wishes.emplace_back(std::max(0, needed - header->sectionSizeHint(column)), column);
-        rest -= header->sectionSizeHint(column);
+        wishes.emplace_back(std::max(0, needed - titleWidth(column)), column);
+        rest -= titleWidth(column);
     }
     std::ranges::sort(wishes, {},
                       [&](const auto &wish) { return 100 * wish.first / shares[wish.second]; });
     int restShares = 100;
     for (const auto &[wanted, column] : wishes) {
         const int extra = std::min(wanted, rest * shares[column] / restShares);
-        header->resizeSection(column, header->sectionSizeHint(column) + extra);
+        header->resizeSection(column, titleWidth(column) + extra);
         rest -= extra;
         restShares -= shares[column];
     }

@@ -200,6 +200,15 @@ void MessageListModel::updateRow(int row, MessageSummary message)
         Q_EMIT dataChanged(index(0, 0, first), index(newChildren - 1, columnCount() - 1, first));
 }
 
+bool MessageListModel::hasEarlierYears() const
+{
+    const Timestamp newYear =
+        QDate(QDate::currentDate().year(), 1, 1).startOfDay().toMSecsSinceEpoch();
+    return std::ranges::any_of(m_rows, [newYear](const Row &row) {
+        return row.summary && row.summary->receivedDate < newYear;
+    });
+}
+
 QStringList MessageListModel::valuesOf(const QString &column) const
 {
     constexpr qsizetype maxCount = 50;

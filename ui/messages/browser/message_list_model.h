@@ -106,6 +106,8 @@ public:
     QModelIndex indexOf(MessageId id, const ChannelId &channel = {}) const;
     /// Returns up to 50 values of a metadata column in the loaded rows, most frequent first.
     QStringList valuesOf(const QString &column) const;
+    /// Returns whether a loaded message was received before this year.
+    bool hasEarlierYears() const;
     /// These return the message ID and the channel of a row, which must be in [0, rowCount()).
     MessageId idAt(int row) const { return m_rows[size_t(row)].id; }
     virtual ChannelId channelAt(int row) const = 0;

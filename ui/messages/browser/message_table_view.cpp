@@ -420,7 +420,8 @@ int MessageTableView::preferredWidth(int column) const
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
     case Column::Id: return text(grouped(888888));
-    case Column::Received: return text(u"00-00 00:00:00"_s);
+    case Column::Received:
+        return text(m_messages->hasEarlierYears() ? u"0000-00-00 00:00:00"_s : u"00-00 00:00:00"_s);
     case Column::MetaData: {
         // In a search of several channels, the matches often lack a column.
         const auto number = size_t(column - m_messages->columnOf(Column::MetaData));
@@ -505,14 +506,18 @@ void MessageTableView::applyMetrics()
         lacking += widths[column];
     }
 
-    // Beside a form, the width of a whole reason would leave no other column readable.
+    // Beside a form or added fields, the width of a whole reason would leave no other column
+    // readable.
     const bool isNarrow = width() < scaled(900, this);
+    const bool hasChosenFields = m_messages->fieldColumns().size()
+        > m_messages->fieldColumns().count(patientField);
     const std::pair<Column, int> narrowest[] = {
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
         {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
-        {Column::Note, isNarrow ? scaled(100, this) : leastNoteWidth()},
+        {Column::Note, isNarrow || hasChosenFields ? scaled(100, this) : leastNoteWidth()},
+        {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
         {Column::Note, scaled(100, this)},
