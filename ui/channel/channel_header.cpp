@@ -173,6 +173,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
 
 void ChannelHeader::setSampleChooser(QWidget *chooser)
 {
+    m_sampleChooser = chooser;
     m_layout->insertWidget(m_layout->indexOf(m_send), chooser);
     setTabOrder(m_state, chooser);
 }
@@ -213,8 +214,13 @@ void ChannelHeader::saveAndPush()
 
 void ChannelHeader::setPage(PageId page)
 {
+    // Above stored messages, Send would seem to mean the selected one.
+    const bool showsMessages = page == PageId::Messages || page == PageId::Trace;
+    m_send->setVisible(!showsMessages);
+    if (m_sampleChooser)
+        m_sampleChooser->setVisible(!showsMessages);
     if (m_sampleStatus)
-        m_sampleStatus->setVisible(page != PageId::Tests);
+        m_sampleStatus->setVisible(!showsMessages && page != PageId::Tests);
 }
 
 void ChannelHeader::showEvent(QShowEvent *event)

@@ -64,6 +64,7 @@ private:
     QToolButton *m_state;
     QLabel *m_edited;
     QPushButton *m_send;
+    QWidget *m_sampleChooser = nullptr;
     QWidget *m_sampleStatus = nullptr;
     QPushButton *m_save;
     CellTyping *m_typing = nullptr;

@@ -97,6 +97,14 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
     m_actions[size_t(command)] = action;
 }
 
+QList<QAction *> MessageActions::rowActions() const
+{
+    QList<QAction *> actions(m_actions.begin(), m_actions.end());
+    actions.removeOne(action(Command::Import));
+    actions.removeOne(action(Command::Jobs));
+    return actions;
+}
+
 void MessageActions::update(Message message)
 {
     const JobScope scope = m_scope();

@@ -50,7 +50,8 @@ public:
                    const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
-    QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
+    /// Returns the commands that act on the selected messages.
+    QList<QAction *> rowActions() const;
     JobPanel *panel() const { return m_panel; }
     /// Returns the Reprocess form, or null unless it is open.
     ReprocessForm *form() const { return m_form && !m_form->isHidden() ? m_form : nullptr; }

@@ -571,7 +571,7 @@ void MessageBrowser::connectActions()
     connect(m_compare, &QAction::triggered, this, &MessageBrowser::compare);
     addAction(m_compare);
     const QList<QAction *> sharing = createSharingCommands();
-    m_table->setActions(m_reportActions + QList{m_compare} + m_actions->actions());
+    m_table->setActions(m_reportActions + QList{m_compare} + m_actions->rowActions());
     QToolButton *more = createMoreButton(u"moreActions"_s, tr("More message actions"));
     QMenu *menu = more->menu();
     m_searchBar->addToMenu(menu);
