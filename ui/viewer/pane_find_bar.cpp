@@ -44,9 +44,6 @@ PaneFindBar::PaneFindBar(QWidget *parent)
                           tr("Go to the next search hit"), this));
     layout->addWidget(m_hits);
     connect(m_input, &QLineEdit::textChanged, this, &PaneFindBar::textChanged);
-
-    // Typing into a bar that a filter has brought up opens it.
-    connect(m_input, &QLineEdit::textEdited, this, [this] { m_isOpen = true; });
     connect(new QShortcut(Qt::Key_Escape, m_input, nullptr, nullptr, Qt::WidgetShortcut),
             &QShortcut::activated, this, &PaneFindBar::closeBar);
     QAction *close = createCommand("", tr("Close"), u"close"_s, {}, tr("Stop finding"), this);
@@ -54,11 +51,11 @@ PaneFindBar::PaneFindBar(QWidget *parent)
     layout->addWidget(createIconButton(close));
     hideWhileMasked(m_input, [] { return true; });
     showHits(-1, 0, false);
+    hide();
 }
 
 void PaneFindBar::open(const QString &text)
 {
-    m_isOpen = true;
     show();
     if (!text.isEmpty())
         m_input->setText(text);
@@ -68,7 +65,6 @@ void PaneFindBar::open(const QString &text)
 
 void PaneFindBar::closeBar()
 {
-    m_isOpen = false;
     Q_EMIT closed();
     m_input->clear();
     hide();
@@ -89,7 +85,6 @@ void PaneFindBar::keyPressEvent(QKeyEvent *event)
 
 void PaneFindBar::showHits(int found, int current, bool isMore)
 {
-    setVisible(m_isOpen || found >= 0);
     m_hits->setVisible(found >= 0);
     for (QAction *action : m_hitActions)
         action->setEnabled(found > 0);

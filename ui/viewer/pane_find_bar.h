@@ -43,7 +43,6 @@ private:
     QLineEdit *m_input;
     QLabel *m_hits;
     QList<QAction *> m_hitActions;
-    bool m_isOpen = false;
 };
 
 } // namespace millrace::ui

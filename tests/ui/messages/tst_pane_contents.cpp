@@ -219,6 +219,8 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
     m_panes->setSearch(searchFor(u"testfamily"_s));
     QVERIFY(m_panes->pane(1)->grab().toImage() != before);
     QCOMPARE(label->text(), u"4 hits"_s); // the answer has none
+    QVERIFY(!label->isVisible());
+    m_panes->findBar()->show();
     QVERIFY(label->isVisible());
     ui::test::keepScreen(*m_panes, u"panes-hits-marked"_s);
     m_panes->focusPane(1);
