@@ -811,11 +811,13 @@ void tst_MessageActions::saysWhatWasNotSearched()
     open();
     m_browser->setFilterText(u"sampleson"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(find<QLabel>("searchResult")->text(), u"0 found, some content not searched"_s);
+    QCOMPARE(find<QLabel>("searchResult")->text(), u"0 found"_s);
+    QVERIFY(find<QWidget>("searchGaps")->isVisible());
     QVERIFY(find<QLabel>("emptyText")->text().contains(u"Not searched: attachments in"_s));
     ui::test::keepScreen(*m_browser, u"messages-not-searched"_s);
     m_browser->setFilterText(u"sampleson id:1"_s);
     QVERIFY(waitForIdle());
+    QVERIFY(!m_browser->findChild<QWidget *>(u"searchGaps"_s)->isVisible());
     QCOMPARE(find<QLabel>("searchResult")->text(), u"0 found"_s);
 }
 

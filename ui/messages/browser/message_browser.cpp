@@ -788,11 +788,10 @@ void MessageBrowser::copyReport(MetaDataId connector)
               });
 }
 
-// The search row has room for only a few values.
 void MessageBrowser::showUnmatched()
 {
     const QStringList &values = m_status->unmatched();
-    if (values.size() <= SearchStatus::maxNamedValues)
+    if (values.isEmpty())
         return m_unmatchedBar->dismiss();
 
     const auto shown = [](const QString &text) { return isMaskOn() ? masked(text) : text; };

@@ -6,7 +6,6 @@
 #include "engine/search/value_lists.h"
 #include "ui/messages/browser/message_list_model.h"
 #include "ui/messages/filter/search_bar.h"
-#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QRegularExpression>
@@ -134,14 +133,10 @@ void SearchStatus::update()
     m_isSlow = false;
     QString result = m_model.hasOlder() ? tr("More than %1 found").arg(found)
                                         : tr("%1 found").arg(found);
-    if (!m_unmatched.isEmpty())
-        result += u"; "_s + unmatchedText();
-    else if (m_awaitingUnmatched && !m_knowsUnmatched)
-        result += u"; "_s + tr("checking the list…");
+    if (m_awaitingUnmatched && !m_knowsUnmatched)
+        result += u"…"_s;
     if (m_model.searchedPercent() < 100 && !m_model.hasOlder())
         result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model.searchedPercent());
-    else if (!m_gaps.isEmpty())
-        result = tr("%1, some content not searched").arg(result);
     const bool isSilent = m_mode == Mode::Silent || (m_mode == Mode::GapsOnly && m_gaps.isEmpty());
     m_bar.showResult(isSilent ? QString() : result, m_gaps);
 }
@@ -167,14 +162,6 @@ void SearchStatus::findGaps()
         update();
         Q_EMIT gapsFound();
     });
-}
-
-QString SearchStatus::unmatchedText() const
-{
-    if (m_unmatched.size() > maxNamedValues)
-        return tr("none for %1 values").arg(grouped(m_unmatched.size()));
-    const QString values = m_unmatched.join(u", "_s);
-    return tr("none for %1").arg(isMaskOn() ? masked(values) : values);
 }
 
 void SearchStatus::setUnmatched(const QStringList &values)

@@ -27,9 +27,6 @@ public:
         Reporting, ///< That a report is being read, however far the search is.
     };
 
-    /// The bar names at most this many of unmatched().
-    static constexpr qsizetype maxNamedValues = 3;
-
     /// The references must outlive this object.
     SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar, QObject *parent);
     ~SearchStatus() override;
@@ -54,7 +51,6 @@ private:
     void findGaps();
     void findUnmatched();
     void setUnmatched(const QStringList &values);
-    QString unmatchedText() const;
 
     MessageService &m_service;
     MessageListModel &m_model;

@@ -19,6 +19,8 @@
 #include <QPushButton>
 #include <QShortcut>
 #include <QTextDocument>
+#include <QToolButton>
+#include <QToolTip>
 
 namespace millrace::ui {
 
@@ -26,8 +28,9 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     : QWidget(parent), m_channel(channel), m_line(new FilterLine),
       m_savedMenu(new QMenu(tr("Saved searches"), this)),
       m_live(new QAction(tr("Show new messages as they arrive"), this)),
-      m_progress(new QProgressBar), m_text(new QLabel), m_cancel(new LinkButton(tr("Cancel"))),
-      m_problem(new ColorLabel(Token::Error)), m_saveRow(buildSaveRow())
+      m_progress(new QProgressBar), m_text(new QLabel), m_warning(new QToolButton),
+      m_cancel(new LinkButton(tr("Cancel"))), m_problem(new ColorLabel(Token::Error)),
+      m_saveRow(buildSaveRow())
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -43,6 +46,11 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_progress->setFixedSize(scaled(56, this), scaled(6, this));
     m_text->setObjectName(u"searchResult"_s);
     m_text->setForegroundRole(QPalette::PlaceholderText);
+    m_warning->setObjectName(u"searchGaps"_s);
+    m_warning->setAccessibleName(tr("Some content was not searched"));
+    m_warning->setIcon(icon(u"warning"_s, Token::Warning));
+    m_warning->setFixedSize(scaled(22, this), scaled(22, this));
+    m_warning->setCursor(Qt::ArrowCursor);
     m_cancel->setObjectName(u"cancelSearch"_s);
     m_problem->setObjectName(u"filterProblem"_s);
     m_problem->setWordWrap(true);
@@ -63,13 +71,14 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     status->addStretch();
     status->addWidget(m_progress);
     status->addWidget(m_text);
+    status->addWidget(m_warning);
     status->addWidget(m_cancel);
     m_line->setMinimumSize(scaled(160, this), m_line->sizeHint().height());
     layout->addLayout(row);
     layout->addWidget(m_problem);
     layout->addWidget(m_saveRow);
-    for (QWidget *widget :
-         std::initializer_list<QWidget *>{m_progress, m_text, m_cancel, m_problem, m_saveRow})
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_progress, m_text, m_warning, m_cancel,
+                                                            m_problem, m_saveRow})
         widget->hide();
 
     // A saved search is usually named after its filter.
@@ -81,6 +90,10 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     onMaskChanged(this, followMask);
     connect(m_savedMenu, &QMenu::aboutToShow, this, &SearchBar::fillSaved);
     connect(m_cancel, &QAbstractButton::clicked, this, &SearchBar::cancelled);
+    connect(m_warning, &QAbstractButton::clicked, this, [this] {
+        QToolTip::showText(m_warning->mapToGlobal(m_warning->rect().bottomLeft()),
+                           m_warning->toolTip(), m_warning);
+    });
     connect(m_live, &QAction::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
 }
@@ -113,7 +126,8 @@ void SearchBar::addToMenu(QMenu *menu) const
 void SearchBar::makeRoomForStatus()
 {
     int room = 0;
-    for (const QWidget *part : std::initializer_list<QWidget *>{m_progress, m_text, m_cancel}) {
+    for (const QWidget *part :
+         std::initializer_list<QWidget *>{m_progress, m_text, m_warning, m_cancel}) {
         if (!part->isHidden())
             room += std::min(part->sizeHint().width(), part->maximumWidth()) + scaled(6, this);
     }
@@ -228,7 +242,7 @@ void SearchBar::fillSaved()
 void SearchBar::showProgress(const QString &text, int percent)
 {
     m_text->setText(text);
-    m_text->setToolTip({});
+    m_warning->hide();
     m_text->show();
     m_progress->setValue(std::max(0, percent));
     m_progress->setVisible(percent >= 0);
@@ -238,10 +252,11 @@ void SearchBar::showProgress(const QString &text, int percent)
 
 void SearchBar::showResult(const QString &text, const QStringList &warnings)
 {
-    m_text->setToolTip(warnings.isEmpty()
-                           ? QString()
+    m_warning->setVisible(!warnings.isEmpty());
+    m_warning->setToolTip(
+        warnings.isEmpty() ? QString()
                            : Qt::convertFromPlainText(warnings.join(u'\n'), Qt::WhiteSpaceNormal));
-    m_text->setAccessibleDescription(warnings.join(u' '));
+    m_warning->setAccessibleDescription(warnings.join(u' '));
     m_progress->hide();
     m_cancel->hide();
     m_text->setText(text);

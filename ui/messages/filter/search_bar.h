@@ -13,6 +13,7 @@ class QLabel;
 class QLineEdit;
 class QMenu;
 class QProgressBar;
+class QToolButton;
 class QPushButton;
 
 namespace millrace::ui {
@@ -72,6 +73,7 @@ private:
     QAction *m_live;
     QProgressBar *m_progress;
     QLabel *m_text;
+    QToolButton *m_warning;
     LinkButton *m_cancel;
     QLabel *m_problem;
     QLineEdit *m_name = nullptr;
