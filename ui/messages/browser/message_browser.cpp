@@ -928,6 +928,9 @@ void MessageBrowser::updateState()
     const bool isEmpty = view() == View::Errors
         ? m_errorGroups->topLevelItemCount() == 0 && !m_reports->isLoading()
         : m_model->rowCount() == 0 && !m_model->isLoading();
+    // A hidden list would pass the focus on to any control of the window.
+    if (isEmpty && view() == View::Errors && m_errorGroups->hasFocus())
+        m_views->setFocus(Qt::OtherFocusReason);
     if (isEmpty)
         showEmpty();
     else if (view() == View::Errors)
