@@ -49,8 +49,17 @@ public:
     double gap = 0;
     TextKind kind = TextKind::Plain;
     QString delimiters;
+    std::function<double(int line)> paddingBelow;
 
     QRectF blockBoundingRect(const QTextBlock &block) const override
+    {
+        const QRectF rect = unpaddedRect(block);
+        return paddingBelow && block.isValid()
+            ? rect.adjusted(0, 0, 0, paddingBelow(block.blockNumber()))
+            : rect;
+    }
+
+    QRectF unpaddedRect(const QTextBlock &block) const
     {
         // The base class has no hook for wrapping, but every layout is followed by this call. Its
         // own rows can be told from those of wrap() because they are not indented.
@@ -202,6 +211,10 @@ PreparedText PreparedText::of(DisplayText text, const TextFormat &format)
 
 void ContentText::setContent(PreparedText text)
 {
+    if (m_levelWith)
+        m_levelWith->setLevelWith(nullptr);
+    setLevelWith(nullptr);
+
     m_content = std::move(text.text);
     m_format = std::move(text.format);
     m_fields = std::move(text.fields);
@@ -286,6 +299,72 @@ void ContentText::setLineNumbers(LineNumbers numbers)
 void ContentText::setWrap(Wrap wrap)
 {
     setLineWrapMode(wrap == Wrap::On ? WidgetWidth : NoWrap);
+}
+
+void ContentText::setLevelWith(ContentText *other)
+{
+    if (m_levelWith == other)
+        return;
+
+    m_levelWith = other;
+    static_cast<SpacedLayout *>(document()->documentLayout())->paddingBelow = [this](int line) {
+        if (!m_levelWith || !m_levelWith->isVisible() || !isVisible())
+            return 0.0;
+        return std::max(0.0, m_levelWith->remainingHeight(line) - remainingHeight(line));
+    };
+    updateLevel();
+}
+
+// The heights of the lines depend on the other view, of which the layout knows nothing.
+void ContentText::updateLevel()
+{
+    QAbstractTextDocumentLayout *lines = document()->documentLayout();
+    Q_EMIT lines->documentSizeChanged(lines->documentSize());
+    Q_EMIT lines->update();
+}
+
+std::pair<int, int> ContentText::topRow() const
+{
+    const int row = verticalScrollBar()->value();
+    const QTextBlock block = document()->findBlockByLineNumber(row);
+    return {block.blockNumber(), row - block.firstLineNumber()};
+}
+
+// Leaves out the rows that are scrolled away. A view cannot scroll into padding, so the shorter of
+// two lines keeps its last row at the top while its padding shrinks.
+double ContentText::remainingHeight(int line) const
+{
+    const QTextBlock block = document()->findBlockByNumber(line);
+    if (!block.isValid())
+        return 0;
+
+    const double height =
+        static_cast<SpacedLayout *>(document()->documentLayout())->unpaddedRect(block).height();
+    const auto [topLine, rowsAbove] = topRow();
+    if (line != topLine || rowsAbove <= 0 || rowsAbove > block.layout()->lineCount())
+        return height;
+    return height - block.layout()->lineAt(rowsAbove - 1).naturalTextRect().bottom();
+}
+
+bool ContentText::scrollLevelWith(const ContentText &leader)
+{
+    const auto [line, row] = leader.topRow();
+    const QTextBlock block = document()->findBlockByNumber(line);
+    if (!block.isValid())
+        return true; // Its slice is not inserted yet.
+
+    blockBoundingRect(block); // Lays it out.
+    const bool isLastRow = row + 1 == leader.document()->findBlockByNumber(line).lineCount();
+    const bool isBesidePadding = isLastRow && topRow().first == line && topRow().second > row;
+    if (!isBesidePadding)
+        verticalScrollBar()->setValue(block.firstLineNumber()
+                                      + std::min(row, block.lineCount() - 1));
+
+    for (const ContentText *each : {&leader, static_cast<const ContentText *>(this)}) {
+        each->viewport()->update();
+        each->m_gutter->update();
+    }
+    return topRow().first == line;
 }
 
 const FieldRange *ContentText::fieldAtCaret() const
@@ -574,6 +653,8 @@ void ContentText::resizeEvent(QResizeEvent *event)
     const QRect area = contentsRect();
     m_gutter->setGeometry(QRect(area.left(), area.top(), gutterWidth(), area.height()));
     highlightVisibleLines();
+    if (m_levelWith)
+        m_levelWith->updateLevel();
 }
 
 void ContentText::paintEvent(QPaintEvent *event)

@@ -8,6 +8,7 @@
 #include "ui/viewer/field_map.h"
 
 #include <QPlainTextEdit>
+#include <QPointer>
 
 #include <memory>
 
@@ -58,6 +59,12 @@ public:
     /// Wrapping is off by default. Lines wrap as wrapPosition() says, with a hanging indent. It
     /// stays fast because DisplayText limits the length of a line.
     void setWrap(Wrap wrap);
+    /// Gives each line at least the height of the same line of `other`, which may be null. This
+    /// lasts until setContent().
+    void setLevelWith(ContentText *other);
+    /// Scrolls to the line that is at the top of `leader`. Returns false if the text ends too
+    /// early.
+    bool scrollLevelWith(const ContentText &leader);
     /// Returns false while slices of a large text remain to be inserted.
     bool isComplete() const { return m_nextSlice >= m_content.text.size(); }
 
@@ -126,6 +133,10 @@ protected:
 
 private:
     void appendSlice();
+    /// Returns the number of the first visible line, and how many of its rows are above the view.
+    std::pair<int, int> topRow() const;
+    double remainingHeight(int line) const;
+    void updateLevel();
     void highlightVisibleLines();
     void updateSelections();
     void applyFont();
@@ -167,6 +178,7 @@ private:
     std::vector<TextRange> m_hits;
     std::optional<TextRange> m_toBeSeen; ///< Scrolled to once its slice is inserted.
     bool m_isFilling = false;
+    QPointer<ContentText> m_levelWith;
     QWidget *m_gutter;
 };
 

@@ -148,15 +148,15 @@ void PaneLinks::showComparison()
     open();
 }
 
-// Wrapping, or a scroll bar on only one side, would shift the lines against each other.
+// A scroll bar on only one side would shift the lines against each other.
 void PaneLinks::setLevel(bool isLevel)
 {
     m_isLevel = isLevel;
-    const bool wraps = !isLevel && m_panes.tools()->isOn(PaneTools::Toggle::Wrap);
     const bool isWide = text(RawPane)->horizontalScrollBar()->maximum() > 0
         || text(SentPane)->horizontalScrollBar()->maximum() > 0;
     for (const size_t index : {RawPane, SentPane}) {
-        text(index)->setWrap(wraps ? ContentText::Wrap::On : ContentText::Wrap::Off);
+        ContentText *other = text(index == RawPane ? SentPane : RawPane);
+        text(index)->setLevelWith(isLevel ? other : nullptr);
         text(index)->setHorizontalScrollBarPolicy(isLevel && isWide ? Qt::ScrollBarAlwaysOn
                                                                     : Qt::ScrollBarAsNeeded);
     }
@@ -168,8 +168,9 @@ void PaneLinks::keepLevel(size_t leader)
         return;
 
     const QScopedValueRollback following(m_isFollowing, true);
-    const ContentText *other = text(leader == RawPane ? SentPane : RawPane);
-    other->verticalScrollBar()->setValue(text(leader)->verticalScrollBar()->value());
+    ContentText *other = text(leader == RawPane ? SentPane : RawPane);
+    if (!other->scrollLevelWith(*text(leader)) && other->isVisible() && other->isComplete())
+        text(leader)->scrollLevelWith(*other);
     other->horizontalScrollBar()->setValue(text(leader)->horizontalScrollBar()->value());
 }
 

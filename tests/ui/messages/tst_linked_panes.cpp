@@ -10,6 +10,7 @@
 
 #include <QLabel>
 #include <QScrollBar>
+#include <QTextBlock>
 
 namespace tst_linked_panes {
 
@@ -143,6 +144,33 @@ private Q_SLOTS:
         QCOMPARE(text(4)->blockCount(), lines);
         m_panes->restoreState(state);
         QCOMPARE(m_panes->view(), PaneGrid::View::RawAndSent);
+    }
+
+    void wrappedLinesStayLevel()
+    {
+        const QByteArray wide = QByteArray("|some more").repeated(25) + '\r';
+        m_panes->setView(PaneGrid::View::RawAndSent);
+        m_panes->setMessage(sent(longResult().replace("u5\r", wide),
+                                 longResult().replace("7\r", wide).replace("8\r", wide)));
+        QVERIFY(waitForIdle());
+        keepScreen(*m_panes, u"panes-wrapped-level"_s);
+        QCOMPARE(text(4)->horizontalScrollBar()->maximum(), 0);
+
+        const auto topOf = [this](int pane, int line) {
+            return text(pane)
+                ->cursorRect(QTextCursor(text(pane)->document()->findBlockByNumber(line)))
+                .top();
+        };
+        for (const int leader : {1, 4}) {
+            QScrollBar *bar = text(leader)->verticalScrollBar();
+            bar->setValue(0);
+            for (int step = 0; step < 250; ++step) {
+                bar->triggerAction(QScrollBar::SliderSingleStepAdd);
+                const int line = text(leader)->cursorForPosition({0, 0}).blockNumber() + 2;
+                QCOMPARE(topOf(1, line), topOf(4, line));
+            }
+            QVERIFY(shows(1, u"v99v"_s) && shows(4, u"v99v"_s));
+        }
     }
 
     void maskingDoesNotChangeThePairs()
