@@ -503,7 +503,8 @@ void ContentText::updateSelections()
     QList<QTextEdit::ExtraSelection> selections;
     for (const TextRange &range : m_marks) {
         const bool isNoted = !m_note.isEmpty() && range == m_noted && m_mark != FieldMark::Own;
-        if (range.end <= range.start || range.end >= document()->characterCount() || isNoted)
+        if (range.end <= range.start || range.end >= document()->characterCount() || isNoted
+            || isBlock(range))
             continue;
         QTextEdit::ExtraSelection field;
         field.cursor = QTextCursor(document());
@@ -668,6 +669,7 @@ void ContentText::paintEvent(QPaintEvent *event)
             below.fillRect(line.translated(0, -lineGap() / 2),
                            Tokens::of(palette())[Token::CurrentLine]);
         paintLineChanges(below, viewport()->width());
+        paintMarkedBlocks(below);
         paintDifferences(below, Layer::BelowText);
         paintHits(below, Layer::BelowText);
     }
@@ -828,13 +830,32 @@ void ContentText::setDifferences(std::vector<TextRange> differences)
     viewport()->update();
 }
 
+bool ContentText::isBlock(TextRange range) const
+{
+    return QStringView(m_content.text).mid(range.start, range.end - range.start).contains(u'\n');
+}
+
+void ContentText::paintMarkedBlocks(QPainter &painter)
+{
+    for (const TextRange &range : m_marks) {
+        const std::vector<QRectF> rows = isBlock(range) ? visibleRects({range})
+                                                        : std::vector<QRectF>();
+        for (const QRectF &row : rows)
+            painter.fillRect(row.adjusted(0, -lineGap() / 2, 0, lineGap() / 2),
+                             Tokens::of(palette())[Token::Selection]);
+    }
+}
+
 void ContentText::paintMark(QPainter &painter)
 {
+    std::vector<TextRange> framed = m_marks;
+    std::erase_if(framed, [this](TextRange range) { return isBlock(range); });
+
     // An empty field gets a narrow frame.
     painter.setPen(QPen(Tokens::of(palette())[Token::Accent], 1,
                         m_mark == FieldMark::Equal ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(Qt::NoBrush);
-    for (const QRectF &rect : visibleRects(m_marks))
+    for (const QRectF &rect : visibleRects(framed))
         painter.drawRect(QRectF(rect.left() - 0.5, rect.top() - 0.5, std::max(3.0, rect.width()),
                                 rect.height() + 1));
 }

@@ -147,6 +147,8 @@ private:
     void paintOddCharacters(QPainter &painter);
     void paintNote(QPainter &painter);
     int signWidth() const;
+    bool isBlock(TextRange range) const; ///< Returns whether it has several lines.
+    void paintMarkedBlocks(QPainter &painter);
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
     int foldAt(int position) const; ///< Returns -1 if there is none.
