@@ -8,6 +8,7 @@
 #include "ui/viewer/value_origins.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
@@ -137,8 +138,52 @@ public:
         return field;
     }
 
+    // Like describe(), but makes one row of the same change to three or more repetitions of a
+    // field.
+    std::vector<ChangedField> describeFolded(const std::vector<PartChange> &changes)
+    {
+        std::vector<ChangedField> rows;
+        std::map<QStringList, std::vector<size_t>> alike;
+        for (const PartChange &change : changes) {
+            const ChangedField &row = rows.emplace_back(describe(change));
+            if (change.kind == PartChange::Kind::Changed && row.inResult) {
+                alike[{withoutIndexes(m_last.content.nameOf(change.after)),
+                       m_raw.content.valueOf(change.before), m_last.content.valueOf(change.after),
+                       row.before, row.after, row.origin, row.authorsText()}]
+                    .push_back(rows.size() - 1);
+            }
+        }
+
+        for (const auto &[key, group] : alike) {
+            if (group.size() < 3)
+                continue;
+            ChangedField &first = rows[group.front()];
+            first.name = u"%1 × %2"_s.arg(group.size())
+                             .arg(withoutIndexes(fieldNameOf(changes[group.front()])));
+            for (size_t at = 1; at < group.size(); ++at)
+                first.repeats.push_back(*std::exchange(rows[group[at]], {}).inResult);
+        }
+        std::erase_if(rows, [](const ChangedField &row) { return row.name.isEmpty(); });
+        return rows;
+    }
+
 private:
+    static QString withoutIndexes(QString name)
+    {
+        static const QRegularExpression index(uR"(\[\d+\])"_s);
+        return name.remove(index);
+    }
+
     QString nameOf(const PartChange &change) const
+    {
+        const QString subject = change.after < 0 ? m_raw.subjectOf(change.before)
+                                                 : m_last.subjectOf(change.after);
+        if (subject.isEmpty() || !change.setIds.empty())
+            return fieldNameOf(change);
+        return fieldNameOf(change) + u", "_s + subject;
+    }
+
+    QString fieldNameOf(const PartChange &change) const
     {
         const ShownVersion &owner = change.after < 0 ? m_raw : m_last;
         const int part = change.after < 0 ? change.before : change.after;
@@ -152,9 +197,6 @@ private:
         if (const QString description = m_last.fields.description(field);
             !description.isEmpty() && !isHl7Segment)
             name += u' ' + description;
-        if (const QString subject = owner.subjectOf(part);
-            !subject.isEmpty() && change.setIds.empty())
-            name += u", "_s + subject;
         return name;
     }
 
@@ -262,6 +304,11 @@ MessageChanges messageChanges(const Message &message, const ChannelConfig &chann
     changes.count = changes.fields.size() + found.size();
     changes.wantsReplay = !found.empty() && source->raw->data.size() <= maxReplayedBytes;
 
+    if (history.alignment() && changes.count <= MessageChanges::maxFields) {
+        std::ranges::move(wording.describeFolded(found), std::back_inserter(changes.fields));
+        changes.count = changes.fields.size();
+        return changes;
+    }
     for (const PartChange &change : found) {
         if (changes.fields.size() == MessageChanges::maxFields)
             break;

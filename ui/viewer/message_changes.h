@@ -42,6 +42,8 @@ struct ChangedField
     std::optional<PartAddress> inRaw = {};
     std::optional<PartAddress> inResult = {};
     QString origin = {}; ///< Such as "From PID-5.1" or "Equal to PID-5.1", if `before` is empty.
+    /// The further places of the result that have the same change, if this row stands for several.
+    std::vector<PartAddress> repeats = {};
 
     /// Returns the labels of the authors as one text.
     QString authorsText() const;

@@ -341,8 +341,11 @@ void PaneLinks::markChange()
         const NamedFields &fields = m_compared->fields(index);
         for (int part = m_compared->counterpart(selected(), index); part > 0;
              part = fields.structure().part(part).parent) {
-            const auto row = std::ranges::find(rows, std::optional(fields.addressOf(part)),
-                                               address);
+            const PartAddress wanted = fields.addressOf(part);
+            const auto row = std::ranges::find_if(rows, [&](const ChangedField &each) {
+                return each.*address == wanted
+                    || (index != RawPane && std::ranges::count(each.repeats, wanted) > 0);
+            });
             if (row != rows.end())
                 return int(row - rows.begin());
         }

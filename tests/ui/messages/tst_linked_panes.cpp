@@ -105,6 +105,13 @@ private Q_SLOTS:
         QCOMPARE(marked(1).toUtf8(), check.trimmed());
     }
 
+    void oneAssignmentIsOneChange()
+    {
+        m_panes->setMessage(
+            sent(results, QByteArray(results).replace("mmol", "MMOL").replace("|x", "|MMOL")));
+        QCOMPARE(changes(), u"3 × OBX-6 Units:mmol>MMOL; OBX[2]-6 Units, Check:x>MMOL"_s);
+    }
+
     void linesAreLevel_data()
     {
         QTest::addColumn<QByteArray>("before");
