@@ -283,9 +283,14 @@ void ContentPane::showResponse(const Response &response)
         return m_header->setDetail(m_source.httpHead->startLine.section(u' ', 0, m_mask ? 0 : -1),
                                    response.status);
     }
-    if (response.error.isEmpty())
-        return m_header->setDetail(
-            m_mask ? maskedError(response.statusMessage) : response.statusMessage, response.status);
+    if (response.error.isEmpty()) {
+        // A title would cut off what matters, such as the name of a written file.
+        QString status = m_mask ? maskedError(response.statusMessage) : response.statusMessage;
+        if (m_source.content.data.isEmpty() && !status.isEmpty())
+            m_source.emptyNotice = std::exchange(status, {}).left(1000);
+        return m_header->setDetail(status, response.status);
+    }
+
     // The reason is stated once: by the response itself, in place of an empty one, or in the title.
     constexpr qsizetype searchedBytes = 1 << 16;
     constexpr qsizetype maxReasonLength = 1000;

@@ -114,8 +114,7 @@ void tst_MessageBrowser::newMessagesAppearAndCanBeRead()
     QVERIFY(shown(3).contains(u"|%1_X^GIVEN"_s.arg(family)));
     QVERIFY(shown(4).contains(u"|%1_X^GIVEN"_s.arg(family))); // Sent to the file
     QCOMPARE(m_browser->panes()->pane(4)->stage(), (StageKey{1, ContentType::Sent}));
-    QCOMPARE(m_browser->panes()->pane(5)->notice(),
-             u"The response is empty."_s); // a file answers nothing
+    QVERIFY(m_browser->panes()->pane(5)->notice().startsWith(u"File successfully written"));
     // The next row by key.
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_Down);
