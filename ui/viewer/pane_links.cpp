@@ -534,8 +534,8 @@ QString PaneLinks::statusText() const
     int position = shown->textCursor().position();
     QStringList parts{fieldText(), shown->oddCharacterAt(position), originText()};
     if (hl7) {
-        const int size = hl7->end - hl7->start;
-        QString value = shown->content().text.mid(hl7->start, std::min(size, 60));
+        const qsizetype size = originalText(shown->content(), hl7->start, hl7->end).size();
+        QString value = shown->content().text.mid(hl7->start, std::min(hl7->end - hl7->start, 60));
         parts += shown->elementAt(*hl7).description();
         parts += size == 1
             ? tr("“%1”, 1 character").arg(value)

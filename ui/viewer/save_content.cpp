@@ -110,7 +110,7 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
     }
 
     if (!decoded.isEmpty()) {
-        links.push_back({SaveContentTr::tr("Save decoded…"), [&bar, decoded] {
+        links.push_back({SaveContentTr::tr("Save…"), [&bar, decoded] {
                              const QString path = QFileDialog::getSaveFileName(
                                  &bar, SaveContentTr::tr("Save the embedded document as"));
                              if (!path.isEmpty())
@@ -119,14 +119,10 @@ void offerEmbedded(const QByteArray &base64, MessageBar &bar, const std::functio
     }
 
     links.push_back({SaveContentTr::tr("Show as text"), unfold});
-    const QString type = decoded.isEmpty()
-        ? QString()
-        : QMimeDatabase().mimeTypeForData(decoded.left(4096)).comment();
+    // A pane is narrow, and the placeholder already gives the size.
+    const QString type = QMimeDatabase().mimeTypeForData(decoded.left(4096)).preferredSuffix();
     bar.setDismissable(true);
-    bar.show(MessageBar::Kind::Info,
-             SaveContentTr::tr("Embedded base64, %1").arg(byteSize(base64.size())),
-             decoded.isEmpty() ? QString()
-                               : SaveContentTr::tr("%1 of %2").arg(byteSize(decoded.size()), type),
+    bar.show(MessageBar::Kind::Info, type.isEmpty() ? u"Base64"_s : type.toUpper(), {},
              std::move(links));
 }
 
