@@ -87,6 +87,7 @@ public:
     void showHit(size_t number) { m_views->showHit(number); }
     /// Returns the number of hits beyond the displayed part. It is 0 while masking is on.
     size_t hitsInRemainder() const { return m_views->hitsInRemainder(); }
+    int hitsInTable() const { return m_views->hitsInTable(); }
     /// Returns whether content is being prepared in the background. contentArrived() follows.
     bool isReading() const { return m_isParsing || m_views->isReading(); }
     ContentText *text() const { return m_views->text(); }

@@ -241,8 +241,11 @@ void ContentViews::fillTables()
     };
 
     runInlineOrAsync(this, bytes().size(), work,
-                     m_tablesRequest.start().guard(
-                         [this](const ReadableView::Parts &parts) { m_tables->setParts(parts); }));
+                     m_tablesRequest.start().guard([this](const ReadableView::Parts &parts) {
+                         m_tables->setParts(parts);
+                         if (m_isDicom)
+                             findHits();
+                     }));
 }
 
 void ContentViews::showNoticePage(const QString &text)
@@ -319,6 +322,12 @@ void ContentViews::setSearch(std::shared_ptr<const ContentSearch> search)
 
 void ContentViews::findHits()
 {
+    // The text of DICOM is Base64, whereas a search looks at its values.
+    const auto isHit = [this](const QString &value) {
+        return m_search && !m_search->hits({value, {LineEnd::None}}, m_source.stage).empty();
+    };
+    m_hitsInTable = m_isDicom ? m_tables->selectHits(isHit) : 0;
+
     const auto ticket = m_hitsRequest.start();
     if (!m_search || !m_isText || bytes().isEmpty() || !m_search->appliesTo(m_source.stage)) {
         m_text->setHits({});

@@ -78,6 +78,8 @@ public:
     void setSearch(std::shared_ptr<const ContentSearch> search);
     void showHit(size_t number);
     size_t hitsInRemainder() const { return m_hitsInRemainder; }
+    /// Returns the number of DICOM elements that match, which the table selects.
+    int hitsInTable() const { return m_hitsInTable; }
     bool isReading() const { return m_isReading; }
     ContentText *text() const { return m_text; }
 
@@ -133,6 +135,7 @@ private:
     FoldedContent m_folded; ///< The whole content.
     qsizetype m_shown = 0; ///< The number of bytes of m_folded on display.
     std::shared_ptr<const ContentSearch> m_search;
+    int m_hitsInTable = 0;
     size_t m_hitsInRemainder = 0;
 
     MessageBar *m_bar;

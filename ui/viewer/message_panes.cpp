@@ -714,7 +714,7 @@ void MessagePanes::updateHits()
             TextRange{selected.selectionStart(), selected.selectionEnd()});
         if (each == pane(m_active) && chosen != hits.end())
             current = found + int(chosen - hits.begin()) + 1;
-        found += int(hits.size());
+        found += int(hits.size()) + each->hitsInTable();
         isMore = isMore || hits.size() == ContentSearch::maxHits || each->hitsInRemainder() > 0;
         isSearched = isSearched || m_search->appliesTo(each->stage());
     }

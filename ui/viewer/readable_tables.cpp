@@ -134,6 +134,12 @@ ReadableTable dicomTable(const Result<authoring::DicomListing> &listing, const P
                                row.vr.isEmpty() ? QString() : row.tag, row.vr},
                               row.depth});
     }
+
+    // The file meta information, group 0002, says nothing about the patient or the study.
+    const auto isMeta = [](const ReadableTable::Row &row) {
+        return row.cells[2].startsWith(u"(0002");
+    };
+    std::ranges::rotate(table.rows, std::ranges::find_if_not(table.rows, isMeta));
     return table;
 }
 

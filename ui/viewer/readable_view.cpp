@@ -37,6 +37,22 @@ void ReadableView::setParts(const Parts &parts)
     setSizes({20000, 10000});
 }
 
+int ReadableView::selectHits(const std::function<bool(const QString &)> &isHit)
+{
+    int count = 0;
+    for (QTreeWidget *tree : m_tables->findChildren<QTreeWidget *>()) {
+        tree->clearSelection();
+        for (QTreeWidgetItemIterator row(tree); *row; ++row) {
+            if (!isHit((*row)->text(1)))
+                continue;
+            (*row)->setSelected(true);
+            if (count++ == 0)
+                tree->scrollToItem(*row, QAbstractItemView::PositionAtTop);
+        }
+    }
+    return count;
+}
+
 void ReadableView::addTable(const ReadableTable &table)
 {
     constexpr size_t maxRows = 2000; // Filling more would stall the window.

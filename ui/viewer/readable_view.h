@@ -5,6 +5,8 @@
 
 #include <QSplitter>
 
+#include <functional>
+
 namespace millrace::ui {
 
 class PictureView;
@@ -26,6 +28,9 @@ public:
 
     explicit ReadableView(QWidget *parent = nullptr);
     void setParts(const Parts &parts);
+    /// Selects the rows whose value `isHit` accepts, scrolls to the first, and returns their
+    /// number.
+    int selectHits(const std::function<bool(const QString &)> &isHit);
 
 private:
     void addTable(const ReadableTable &table);
