@@ -3,6 +3,7 @@
 #include "engine/model/code_template.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
+#include "ui/messages/browser/copy_editor.h"
 #include "ui/viewer/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/named_places.h"
@@ -110,6 +111,19 @@ private Q_SLOTS:
         m_panes->setMessage(
             sent(results, QByteArray(results).replace("mmol", "MMOL").replace("|x", "|MMOL")));
         QCOMPARE(changes(), u"3 × OBX-6 Units:mmol>MMOL; OBX[2]-6 Units, Check:x>MMOL"_s);
+    }
+
+    void aCopyOpensAtTheRefusedField()
+    {
+        const QByteArray received = QByteArray(results).replace("\r", "\r\n");
+        Message refused = sent(received, edited);
+        refused.connectorMessages[2].sendResult = SendResult::Refused;
+        refused.connectorMessages[2].response->message = "MSH|^~\\&|\rMSA|AE|1\rERR||OBX^2^5\r";
+        CopyEditor editor(1, refused.connectorMessages[0]);
+        editor.markRefusedField(refused, channel());
+        const auto marks = editor.findChild<QPlainTextEdit *>(u"copyText"_s)->extraSelections();
+        QCOMPARE(marks.value(0).cursor.selectedText(), u"4.3"_s);
+        QCOMPARE(editor.message().content, received);
     }
 
     void linesAreLevel_data()

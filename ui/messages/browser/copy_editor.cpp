@@ -4,13 +4,84 @@
 #include "engine/model/run_record.h"
 #include "ui/core/source_map_editor.h"
 #include "ui/theme/fonts.h"
+#include "ui/viewer/code_spans.h"
+#include "ui/viewer/field_differences.h"
+#include "ui/viewer/named_places.h"
+#include "ui/viewer/sent_properties.h"
+#include "ui/viewer/stage_content.h"
 #include "ui/widgets/link_button.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>
+#include <QSyntaxHighlighter>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
+
+namespace {
+
+constexpr qsizetype maxAnalyzedCopyBytes = 256 << 10; // More would stall the window.
+
+class CopyHighlighter : public QSyntaxHighlighter
+{
+public:
+    CopyHighlighter(QPlainTextEdit &editor, TextKind kind)
+        : QSyntaxHighlighter(editor.document()), m_editor(editor), m_kind(kind),
+          m_delimiters(Hl7Delimiters::of(editor.toPlainText()))
+    {}
+
+protected:
+    void highlightBlock(const QString &line) override
+    {
+        std::vector<SyntaxSpan> spans;
+        const auto state = LineState(std::max(0, previousBlockState()));
+        setCurrentBlockState(
+            int(authoring::syntaxSpans(line, m_kind, state, m_delimiters, &spans)));
+        for (const SyntaxSpan &span : spans)
+            setFormat(span.start, span.length, Tokens::of(m_editor.palette())[spanColor(span)]);
+    }
+
+private:
+    const QPlainTextEdit &m_editor;
+    const TextKind m_kind;
+    const Hl7Delimiters m_delimiters;
+};
+
+ComparedText comparedStage(const Message &message, const ChannelConfig &channel, StageKey key)
+{
+    const StageContent stage = stageContent(message, channel, key);
+    if (!stage.content || stage.content->data.size() > maxAnalyzedCopyBytes)
+        return {};
+
+    const auto sent = key.type == ContentType::Sent ? readSentProperties(stage.content->data)
+                                                    : std::nullopt;
+    const Content content = sent ? sentMessage(sent->payload, stage.earlier) : *stage.content;
+    const TextFormat format = formatOf(content, stage.dataType, key.type);
+    return {displayText(QByteArrayView(content.data), format, Indent::Off), format,
+            key.type == ContentType::Response};
+}
+
+// Returns the characters of Raw before the refused field, and those of the field. The response
+// names a place in Sent, where the segments may be in another order.
+std::optional<std::pair<QString, QString>> refusedInRaw(const Message &message,
+                                                        const ChannelConfig &channel,
+                                                        MetaDataId destination)
+{
+    const ComparedText raw = comparedStage(message, channel, {});
+    const PaneComparison stages(
+        {raw, comparedStage(message, channel, {destination, ContentType::Sent}),
+         comparedStage(message, channel, {destination, ContentType::Response})});
+    const std::optional<RefusedPlace> place = refusedPlace(stages.fields(2), stages.fields(1));
+    const int part = place ? stages.counterpart({1, place->part}, 0) : -1;
+    if (part <= 0)
+        return std::nullopt;
+
+    const authoring::ContentPart &field = stages.fields(0).structure().part(part);
+    return std::pair(originalText(raw.text, 0, field.start),
+                     originalText(raw.text, field.start, field.end));
+}
+
+} // namespace
 
 CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidget *parent)
     : QWidget(parent), m_original(original), m_stored(source.raw->data),
@@ -28,6 +99,9 @@ CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidg
     m_text->setPlainText(
         text.value_or(tr("The content is not UTF-8 text. It is sent byte for byte.")));
     m_text->setReadOnly(!text);
+    if (text && m_stored.size() <= maxAnalyzedCopyBytes)
+        (new CopyHighlighter(*m_text, authoring::textKindOf(m_stored, source.raw->dataType)))
+            ->rehighlight();
     m_text->document()->setModified(false);
     m_carriageReturns->setHidden(m_lineEnds.areAllCr());
     setFocusProxy(m_text);
@@ -48,6 +122,28 @@ CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidg
     column->addWidget(m_carriageReturns);
     column->addWidget(showMap, 0, Qt::AlignLeft);
     column->addWidget(m_sourceMap, 1);
+}
+
+void CopyEditor::markRefusedField(const Message &original, const ChannelConfig &channel)
+{
+    const auto lengthOf = [](QString text) { return int(text.replace(u"\r\n"_s, u"\n"_s).size()); };
+    for (const ConnectorMessage &each : original.connectorMessages) {
+        const bool isRefused = each.sendResult == SendResult::Refused && !m_text->isReadOnly();
+        const auto texts = isRefused ? refusedInRaw(original, channel, each.metaDataId)
+                                     : std::nullopt;
+        if (!texts)
+            continue;
+
+        QTextEdit::ExtraSelection mark{m_text->textCursor(), {}};
+        mark.cursor.setPosition(lengthOf(texts->first));
+        m_text->setTextCursor(mark.cursor);
+        mark.cursor.setPosition(mark.cursor.position() + lengthOf(texts->second),
+                                QTextCursor::KeepAnchor);
+        mark.format.setBackground(Tokens::of(palette())[Token::ErrorFill]);
+        mark.format.setForeground(Tokens::of(palette())[Token::Error]);
+        mark.format.setFontUnderline(true);
+        return m_text->setExtraSelections({mark});
+    }
 }
 
 RawMessage CopyEditor::message() const

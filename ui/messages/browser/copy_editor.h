@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "ui/widgets/line_ends.h"
 
@@ -23,6 +24,10 @@ class CopyEditor : public QWidget
 public:
     /// `source` is the source's part of the message `original`, and must have raw content.
     CopyEditor(MessageId original, const ConnectorMessage &source, QWidget *parent = nullptr);
+
+    /// Marks the first field of `original` that a destination has refused, and moves the caret
+    /// there.
+    void markRefusedField(const Message &original, const ChannelConfig &channel);
 
     /// Returns the copy for MessageService::send(), without its destinations.
     RawMessage message() const;

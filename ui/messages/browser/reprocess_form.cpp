@@ -292,6 +292,7 @@ void ReprocessForm::loadOriginal()
         m_editorCover = coveredWhileMasked(m_editor);
         m_body->insertWidget(m_body->indexOf(m_groups), m_editorCover, 1);
         m_editorCover->show();
+        m_editor->markRefusedField(*message, m_scope.channel(message->channelId).config);
         if (!isMaskOn())
             m_editor->setFocus(Qt::OtherFocusReason);
         plan();
