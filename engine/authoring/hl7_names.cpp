@@ -204,4 +204,23 @@ Hl7Element Hl7Names::element(const QString &segment, int field, int component, i
     return element;
 }
 
+QString Hl7Names::label(const QString &segment, int field, int component, int subcomponent) const
+{
+    // The first component of these types is the value itself.
+    static const QStringList valueTypes = u"CE CNE CWE EI HD TS"_s.split(u' ');
+    // A segment often has several fields of these, such as the doctors of a visit.
+    static const QStringList roleTypes = u"PL XCN XON XTN"_s.split(u' ');
+
+    const Hl7Element part = element(segment, field, component, subcomponent);
+    if (component == 0 || part.isEmpty())
+        return part.name;
+
+    const Hl7Element whole = element(segment, field, subcomponent > 0 ? component : 0);
+    const bool isValue = valueTypes.contains(whole.dataType);
+    if (isValue && (subcomponent > 0 ? subcomponent : component) == 1)
+        return whole.name;
+    return isValue || roleTypes.contains(whole.dataType) ? u"%1 › %2"_s.arg(whole.name, part.name)
+                                                         : part.name;
+}
+
 } // namespace millrace

@@ -52,6 +52,9 @@ public:
     /// component of a primitive type is the field itself.
     Hl7Element element(const QString &segment, int field, int component = 0, int subcomponent = 0,
                        const QString &valueType = {}) const;
+    /// Returns a name that is clear without its field beside it: "Receiving Facility" for MSH-6.1,
+    /// which the standard calls "Namespace ID" like many others.
+    QString label(const QString &segment, int field, int component = 0, int subcomponent = 0) const;
 
 private:
     qsizetype m_version; ///< An index into the table of versions.

@@ -573,10 +573,8 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
         cells.target = cells.target.section(u'.', 1); // All rows in the loop of a Bundle have it.
     } else if (table.targetFormat().kind == FormatKind::Hl7) {
         const QStringList parts = assignment->target.back().name.split(u'.');
-        cells.label = Hl7Names()
-                          .element(parts[0], parts.value(1).toInt(), parts.value(2).toInt(),
-                                   parts.value(3).toInt())
-                          .name;
+        cells.label = Hl7Names().label(parts[0], parts.value(1).toInt(), parts.value(2).toInt(),
+                                       parts.value(3).toInt());
     }
     return cells;
 }

@@ -251,9 +251,7 @@ QString NamedFields::description(const Field &field) const
     if (m_syntax != hl7Syntax || path.field == 0)
         return {};
     const bool isPart = path.component > 1 || field.range.hasComponents;
-    return Hl7Names::ofMessage(m_head)
-        .element(path.segment, path.field, isPart ? path.component : 0)
-        .name;
+    return Hl7Names::ofMessage(m_head).label(path.segment, path.field, isPart ? path.component : 0);
 }
 
 } // namespace millrace::ui

@@ -126,6 +126,14 @@ private Q_SLOTS:
         QCOMPARE(editor.message().content, received);
     }
 
+    void aGenericComponentIsNamedAfterItsField()
+    {
+        m_panes->setMessage(sent("MSH|^~\\&|||a^1|b^2\r", "MSH|^~\\&|||c^1|b^3\r"));
+        QCOMPARE(
+            changes(),
+            u"MSH-5.1 Receiving Application:a>c; MSH-6.2 Receiving Facility › Universal ID:2>3"_s);
+    }
+
     void linesAreLevel_data()
     {
         QTest::addColumn<QByteArray>("before");
