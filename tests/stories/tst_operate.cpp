@@ -135,6 +135,20 @@ private Q_SLOTS:
         QVERIFY(!alert.trigger.channels.select(u"Other"_s, 0));
     }
 
+    void backLeavesTheMessagesAtOnce()
+    {
+        deploy({.name = "Lab"});
+        send(u"Lab"_s);
+        for (const PageId page : {PageId::Channel, PageId::Messages}) {
+            QVERIFY(waitForIdle());
+            m_user->window()->navigateTo({page, u"Lab"_s});
+        }
+        QTRY_VERIFY(m_user->page()->location().place != Place());
+        QVERIFY(!m_user->window()->findChild<QWidget *>(u"editorSend"_s)->isVisible());
+        m_user->window()->pages()->goBack();
+        QCOMPARE(m_user->page()->location().page, PageId::Channel);
+    }
+
     void eventsNameWhatWasSavedOrImported()
     {
         const Result<ImportOutcome> imported = await(

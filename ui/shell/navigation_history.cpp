@@ -3,10 +3,29 @@
 
 namespace millrace::ui {
 
+namespace {
+
+// A list of messages selects its first row once that has been read, which is no step of the user.
+bool onlyAddsMessage(const NavigationTarget &before, const NavigationTarget &after)
+{
+    if (!before.isSamePage(after) || !after.at<MessagesPlace>())
+        return false;
+    MessagesPlace list = *after.at<MessagesPlace>();
+    list.message = 0;
+    return list == (before.at<MessagesPlace>() ? *before.at<MessagesPlace>() : MessagesPlace());
+}
+
+} // namespace
+
 void NavigationHistory::visit(const NavigationTarget &location)
 {
     if (location.isNull() || (m_at >= 0 && m_targets[m_at] == location))
         return;
+    if (m_at >= 0 && onlyAddsMessage(m_targets[m_at], location)) {
+        m_targets[m_at] = location;
+        return;
+    }
+
     m_targets.resize(m_at + 1);
     m_targets << location;
     if (m_targets.size() > limit)
