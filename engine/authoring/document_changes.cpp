@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace millrace::authoring {
 
@@ -72,6 +73,66 @@ void addDifference(const DocumentField *before, const DocumentField *after,
     changes.push_back({field.title, lines});
 }
 
+// The steps and rules of one version of a document.
+class VersionSteps
+{
+public:
+    explicit VersionSteps(const std::vector<DocumentField> &fields)
+    {
+        for (const DocumentField &field : fields) {
+            for (const DocumentStep &step : field.steps) {
+                if (m_keys.insert(step.key).second)
+                    m_lists[step.orderKey] << step.key;
+            }
+        }
+    }
+
+    // Returns the outermost step around a field of another version that this one lacks, or null.
+    const DocumentStep *missingAround(const DocumentField &field) const
+    {
+        const auto found = std::ranges::find_if(
+            field.steps, [this](const DocumentStep &step) { return !m_keys.contains(step.key); });
+        return found == field.steps.end() ? nullptr : &*found;
+    }
+
+    // Returns whether `field` lists steps, and those that `other` has too are in the same order.
+    bool isUnchangedOrder(const DocumentField &field, const VersionSteps &other) const
+    {
+        return m_lists.contains(field.key)
+            && sharedWith(other, field.key) == other.sharedWith(*this, field.key);
+    }
+
+private:
+    QStringList sharedWith(const VersionSteps &other, const QString &orderKey) const
+    {
+        QStringList keys = m_lists.value(orderKey);
+        keys.removeIf([&other](const QString &key) { return !other.m_keys.contains(key); });
+        return keys;
+    }
+
+    std::set<QString> m_keys;
+    QHash<QString, QStringList> m_lists;
+};
+
+// Returns the lines for one field of a step that was added or removed as a whole.
+QStringList linesInStep(const DocumentField &field, const DocumentStep &step, const QString &sign)
+{
+    const bool isImplied = field.key == step.key + u"/name#0"_s
+        || (field.key.endsWith(u"/enabled#0") && field.text == u"true");
+    if (field.text.isEmpty() || isImplied)
+        return {};
+
+    const QString label = sign + field.title.mid(step.title.size()).section(u" › "_s, 1) + u':';
+    const QStringList added = diffLines({}, field.text);
+    if (added.size() == 1)
+        return {label + added.first().mid(1)};
+
+    QStringList lines{label};
+    for (const QString &line : numberedExcerpt(added))
+        lines << sign + line.mid(2);
+    return lines;
+}
+
 } // namespace
 
 std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
@@ -82,12 +143,33 @@ std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
     std::map<QString, const DocumentField *> unmatched;
     for (const DocumentField &field : oldFields)
         unmatched[field.key] = &field;
+
+    const VersionSteps oldSteps(oldFields);
+    const VersionSteps newSteps(newFields);
     std::vector<SettingDifference> changes;
+    QString lastStep;
+    const auto add = [&](const DocumentField *was, const DocumentField *is) {
+        const DocumentField &field = is ? *is : *was;
+        const VersionSteps &other = is ? oldSteps : newSteps;
+        if ((is ? newSteps : oldSteps).isUnchangedOrder(field, other))
+            return;
+        const DocumentStep *step = other.missingAround(field);
+        if (!step)
+            return addDifference(was, is, changes);
+
+        if (std::exchange(lastStep, step->key) != step->key) {
+            const QString note = is ? SpecText::tr("Added at position %1.")
+                                    : SpecText::tr("Removed from position %1.");
+            changes.push_back({step->title, {changeNote(note).arg(step->number)}});
+        }
+        changes.back().lines += linesInStep(field, *step, is ? u"+ "_s : u"- "_s);
+    };
+
     for (const DocumentField &field : newFields)
-        addDifference(std::exchange(unmatched[field.key], nullptr), &field, changes);
+        add(std::exchange(unmatched[field.key], nullptr), &field);
     for (const DocumentField &field : oldFields) {
         if (unmatched[field.key])
-            addDifference(&field, nullptr, changes);
+            add(&field, nullptr);
     }
     return changes;
 }

@@ -10,6 +10,7 @@
 #include "engine/model/script_elements.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <map>
@@ -82,10 +83,17 @@ bool isNamedItem(const PropertyTree &parent, const PropertyTree &element)
         || (element.child("id") && element.child("name"));
 }
 
+// A step without a name goes by what it sets or tests, or else by its type.
 QString itemName(const PropertyTree &element)
 {
-    const QString name = element.trimmed("name");
-    return name.isEmpty() ? QString::fromUtf8(element.name).section(u'.', -1) : name;
+    for (const char *key : {"name", "variable", "messageSegment", "field"}) {
+        if (const QString name = element.trimmed(key); !name.isEmpty())
+            return name;
+    }
+
+    static const QRegularExpression packageAndSuffix(uR"(^.*\.|(Step|Rule)$)"_s);
+    static const QRegularExpression wordStart(u"(?<=[a-z])(?<!Java)(?=[A-Z])"_s);
+    return QString::fromUtf8(element.name).remove(packageAndSuffix).replace(wordStart, u" "_s);
 }
 
 bool isTypedKind(PropertyKind kind)
@@ -146,6 +154,9 @@ private:
             inner.field.key += u'/' + identity + u'#' + QString::number(occurrences[identity]++);
             if (isNamedItem(parent, element))
                 itemNames << itemName(element);
+            if (isStepList(parent))
+                inner.field.steps.push_back({inner.field.key, inner.field.title,
+                                             scope.field.key + u"/order"_s, int(itemNames.size())});
             addAttributes(element, inner.field);
             if (element.children.empty())
                 addText(parent, element, std::move(inner.field));
@@ -170,7 +181,7 @@ private:
         locate(parent, element, field);
         if (isNamedItem(parent, element)) {
             appendTitle(field.title, itemName(element));
-            return identity + element.trimmed(isStepList(parent) ? "name" : "id")
+            return identity + (isStepList(parent) ? itemName(element) : element.trimmed("id"))
                 + element.trimmed("metaDataId");
         }
 
@@ -299,6 +310,7 @@ private:
         DocumentField &field = fields.emplace_back();
         field.key = owner.key + u'/' + key;
         field.title = owner.title;
+        field.steps = owner.steps;
         appendTitle(field.title, label);
         field.text = text;
     }

@@ -13,6 +13,15 @@
 
 namespace millrace::authoring {
 
+/// A step or rule of a document.
+struct DocumentStep
+{
+    QString key; ///< Like DocumentField::key.
+    QString title;
+    QString orderKey; ///< The key of the field that lists it with its siblings.
+    int number = 0; ///< Among those, from 1.
+};
+
 /// One setting or script of a document.
 struct DocumentField
 {
@@ -32,6 +41,7 @@ struct DocumentField
     ProblemLocation location; ///< In a channel or the global scripts.
     QString templateId; ///< In a library.
     std::vector<size_t> path; ///< The child indexes that lead to the element.
+    std::vector<DocumentStep> steps; ///< Those that contain it, the outermost first.
 };
 
 /// Returns the fields of `document` in order, without revision numbers and modification times.
