@@ -8,6 +8,7 @@
 #include "engine/script/near_miss.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 // CLI11 is slow to compile, so no other file includes it.
 #include <CLI/CLI.hpp>
@@ -39,6 +40,31 @@ public:
 private:
     std::string m_usage;
 };
+
+constexpr int overviewColumn = 23; // Where the descriptions of commands begin.
+
+// Wraps at 80 columns. The description in a list continues in its own column.
+QString wrappedHelp(const QString &text)
+{
+    constexpr qsizetype width = 80;
+    static const QRegularExpression term(uR"(^  \S.{0,45}? {2,}|^ *)"_s);
+    static const QRegularExpression breakInSentence(
+        uR"((?m)^(?!Usage)(\S.{79,}[^.:\n])\n(?=\S))"_s);
+
+    QStringList lines;
+    for (QString line : QString(text).replace(breakInSentence, u"\\1 "_s).split(u'\n')) {
+        const qsizetype indent = term.match(line).capturedLength();
+        while (line.size() > width) {
+            const qsizetype space = line.lastIndexOf(u' ', width);
+            if (space <= indent)
+                break;
+            lines << line.first(space);
+            line.replace(0, space + 1, QString(indent, u' '));
+        }
+        lines << line;
+    }
+    return lines.join(u'\n');
+}
 
 Error usageError(const QString &text)
 {
@@ -141,6 +167,7 @@ CommandParser::CommandParser()
 {
     m_app.allow_extras()->require_subcommand(0, 1);
     m_app.formatter(std::make_shared<UsageFormatter>("[COMMAND] [OPTIONS]"));
+    m_app.get_formatter()->column_width(overviewColumn);
     OptionBuilder{&m_app}.dataDir().ssh().flag("--version", "Print the version and exit");
 
     commands::addServeCommands(*this);
@@ -190,7 +217,7 @@ OptionBuilder CommandParser::add(Topic topic, const char *name, CommandFunction 
                                 "Test commands",    "Workspace commands",
                                 "Java commands",    "Certificate commands",
                                 "Storage commands", "Broker, publisher and AS4 commands",
-                                "Other commands"};
+                                "Other commands",   ""};
     CLI::App *app = m_app.add_subcommand(name, help)->group(topics.at(size_t(topic)));
     app->formatter(
         std::make_shared<UsageFormatter>(std::string(name) + " [OPTIONS]" + operands.usage));
@@ -273,9 +300,11 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
 // Returns the paragraphs that the overview has before its long lists.
 QString CommandParser::firstSteps() const
 {
-    constexpr int nameWidth = 28; // As in CLI11's lists.
-    QString text = u"\n\nStart with:"_s;
-    for (const QString &name : {u"preview"_s, u"validate"_s, u"test"_s, u"import"_s, u"serve"_s}) {
+    constexpr int nameWidth = overviewColumn - 2;
+    QString text = u"\n\nMost used:"_s;
+    for (const QString &name :
+         {u"preview"_s, u"validate"_s, u"test"_s, u"import"_s, u"serve"_s, u"deploy"_s, u"status"_s,
+          u"send"_s, u"messages"_s, u"reprocess"_s}) {
         text += u"\n  %1%2"_s.arg(name.leftJustified(nameWidth),
                                   QString::fromStdString(find(name)->app->get_description()));
     }
@@ -290,6 +319,9 @@ QString CommandParser::help(const QString &command) const
     QString text = QString::fromStdString((definition ? *definition->app : m_app).help()).trimmed();
     if (!definition)
         text.insert(text.indexOf(u"\n\n"), firstSteps());
+    text = wrappedHelp(text);
+
+    // An example stays on one line, so that it can be copied.
     if (definition && !definition->details.examples.isEmpty()) {
         text += u"\n\nExamples:"_s;
         for (const QString &example : definition->details.examples)

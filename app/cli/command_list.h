@@ -24,7 +24,8 @@ enum class Topic {
     Certificate,
     Storage,
     Messaging,
-    Other
+    Other,
+    Hidden ///< For commands that only other programs run.
 };
 
 /// The positional arguments of a command. They are taken from CLI11's leftovers, because its own

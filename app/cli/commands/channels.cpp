@@ -185,7 +185,7 @@ void addChannelCommands(CommandList &list)
         .ignoreFiles()
         .example("export --channel ADT > adt.xml")
         .example("export --all > backup.xml");
-    list.add(Topic::Other, "complete", complete,
+    list.add(Topic::Hidden, "complete", complete,
              "Print the values of an option, for the completion in a shell",
              {" COMMAND OPTION", 2, 2})
         .folder()

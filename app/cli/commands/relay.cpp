@@ -51,7 +51,7 @@ ExitCode relay(const CommandLine &line)
 
 void addRelayCommands(CommandList &list)
 {
-    list.add(Topic::Engine, "relay", relay,
+    list.add(Topic::Hidden, "relay", relay,
              "Connect standard input and output to the running engine, for --ssh")
         .example("relay --data-dir /var/lib/millrace");
 }

@@ -14,7 +14,8 @@ namespace millrace::commands {
 namespace {
 
 constexpr int maxInnerColumnWidth = 64;
-constexpr int minLastColumnWidth = 40;
+constexpr int minLastColumnWidth = 12;
+constexpr int overflowingColumnWidth = 40; // For a last column that cannot fit anyway.
 constexpr qsizetype maxCellLength = 1000; // More than any terminal shows.
 
 QJsonValue valueAtPath(QJsonValue value, const char *path)
@@ -115,9 +116,9 @@ QString TextTable::line(const QStringList &cells, int width) const
     for (size_t column = 0; column < end; ++column) {
         if (m_widths[column] == 0)
             continue;
-        const int limit = column + 1 == end
-            ? std::max(width - displayWidth(text), minLastColumnWidth)
-            : m_widths[column];
+        const int rest = width - displayWidth(text);
+        const int lastWidth = rest >= minLastColumnWidth ? rest : overflowingColumnWidth;
+        const int limit = column + 1 == end ? lastWidth : m_widths[column];
         const QString cell = elided(cells[qsizetype(column)], limit);
         const QString padding(std::max(0, m_widths[column] - displayWidth(cell)), u' ');
         const bool isNumber = m_layout->columns[column].kind == TableColumn::Number;

@@ -106,7 +106,11 @@ def every_command_prints_for_a_reader(w):
     )
     w.run("import", w.channel("next"), w.channel("lab", destination=writer, step=step))
     listed = set(re.findall(r"^  ([a-z][\w-]*)  ", w.output("help"), re.M))
-    assert len(listed) > 70, listed
+    assert len(listed) > 70 and not listed & {"relay", "complete"}, listed
+    for command in [], ["as4"], ["reprocess"], ["test"]:
+        lines = w.output("help", *command).split("Examples:")[0].splitlines()
+        expect([line for line in lines if len(line) > 80], [])
+    listed |= {"relay", "complete"}
 
     terminal = Terminal(w)
     with terminal.running(f"serve --broker-port {reserve_port()}") as engine:
