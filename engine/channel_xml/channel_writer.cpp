@@ -10,6 +10,25 @@ QByteArray writeChannel(const ChannelConfig &channel)
     return writeProperties(channel.document).chopped(1);
 }
 
+QByteArray writeExport(const PropertyTree &document)
+{
+    static const QByteArrayList lists =
+        QByteArray(
+            "attachmentContents attachmentNames attachmentTypes attachments channelIds channelTags "
+            "children codeTemplateLibraries codeTemplates cronJobs dependencyIds dependentIds "
+            "disabledChannelIds elements enabledChannelIds headers inboundProperties list map "
+            "mapVariables metaDataColumns metaDataIds outboundProperties parameters "
+            "pluginProperties prefixSubstitutions properties replacements resourceIds "
+            "responseHeaders staticResources values")
+            .split(' ');
+
+    // Text has its brackets escaped, and the end tag after a child begins a new line.
+    QByteArray xml = writeProperties(document);
+    for (const QByteArray &name : lists)
+        xml.replace(QByteArray("></" + name + '>'), QByteArray("/>"));
+    return xml;
+}
+
 void setName(ChannelConfig &channel, const QString &name)
 {
     channel.name = name;

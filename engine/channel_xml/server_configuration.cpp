@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_xml/server_configuration.h"
 
+#include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/elements.h"
 
 #include <algorithm>
@@ -93,14 +94,14 @@ QByteArray writeServerConfiguration(const ImportFile &workspace, const QString &
     root.children.push_back(dependencies(workspace.channels));
     root.children.push_back(writeConfigurationMap(
         "configurationMap", workspace.configurationMap.value_or(ConfigurationMap())));
-    return writeProperties(root);
+    return writeExport(root);
 }
 
 QByteArray writeGroupFile(const ChannelGroup &group, const std::vector<PropertyTree> &documents)
 {
     PropertyTree tree = writeChannelGroup(group);
     tree.child("channels")->children = documents;
-    return writeProperties(tree).chopped(1);
+    return writeExport(tree).chopped(1);
 }
 
 } // namespace millrace

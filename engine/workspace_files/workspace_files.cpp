@@ -437,7 +437,7 @@ Result<QByteArray> WorkspaceFiles::exportChannel(const ChannelId &id) const
     const auto config = m_channels.find(id);
     if (!config)
         return noSuchChannel(id);
-    return writeProperties(bundle(*config)).chopped(1);
+    return writeExport(bundle(*config)).chopped(1);
 }
 
 Result<QByteArray> WorkspaceFiles::exportGroup(const QString &id) const
@@ -455,7 +455,7 @@ Result<QByteArray> WorkspaceFiles::exportLibrary(const QString &id) const
 {
     ASSIGN_OR_RETURN(const auto library,
                      findById(m_workspace.libraries(), id, u"code template library"_s));
-    return writeProperties(writeCodeTemplateLibrary(library)).chopped(1);
+    return writeExport(writeCodeTemplateLibrary(library)).chopped(1);
 }
 
 Result<QByteArray> WorkspaceFiles::exportAlert(const QString &id) const
