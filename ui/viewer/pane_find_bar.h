@@ -9,7 +9,7 @@ class QLineEdit;
 namespace millrace::ui {
 
 /// The bar beside the path of a message in which the user finds text and steps through hits. It is
-/// visible while it is open or a filter has hits to show. Nothing can fail. UI thread only.
+/// hidden until open(), but its actions work regardless. Nothing can fail. UI thread only.
 class PaneFindBar : public QWidget
 {
     Q_OBJECT

@@ -228,8 +228,18 @@ private Q_SLOTS:
         steps[1].set("sequenceNumber", "1");
         steps[0].set("name", "First");
         const QString changes = changesBetween(before, after);
-        QVERIFY(changes.contains(u"First › Script") && !changes.contains(u"Count ›"));
-        QVERIFY(changes.endsWith(u"Source › Transformer › Order\n+ First\n  Count"));
+        QVERIFY2(changes.startsWith(
+                     u"Source › Transformer › First\n  (Added at position 1.)\n+ Script:"),
+                 qPrintable(changes));
+        QCOMPARE(authoring::compareDocuments(before, after).size(), 1u);
+        QCOMPARE(authoring::compareDocuments(after, before).size(), 1u);
+
+        const PropertyTree inserted = after;
+        steps[0].set("name", "");
+        QVERIFY(changesBetween(before, after).startsWith(u"Source › Transformer › JavaScript\n"));
+        steps[0].set("name", "Count");
+        steps[1].set("name", "First");
+        QVERIFY(changesBetween(inserted, after).startsWith(u"Source › Transformer › Order\n"));
     }
 
     void editingAMaskedUrlKeepsItsSecret()

@@ -123,7 +123,7 @@ void tst_MessagePanes::pathChoosesTheConnector()
         return connectors;
     };
     QCOMPARE(connectorsAfter(steps[1]), u"00111"_s);
-    QCOMPARE(m_panes->pane(5)->notice(), u"The response is empty."_s);
+    QCOMPARE(m_panes->pane(5)->notice(), u"File written"_s);
     QCOMPARE(connectorsAfter(steps[2]), u"02222"_s);
     QCOMPARE(connectorsAfter(steps[0]), u"00020"_s); // Response shows what the sender got.
 }

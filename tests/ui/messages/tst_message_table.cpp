@@ -843,7 +843,10 @@ void tst_MessageTable::copies()
     QVERIFY(QTest::qWaitForWindowExposed(&view));
     view.setCurrentIndex(model.index(0, 0));
     QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
-    const QStringList cells = QApplication::clipboard()->text().split(QLatin1Char('\t'));
+    const QStringList lines = QApplication::clipboard()->text().split(u'\n');
+    QVERIFY(lines.first().startsWith(u"ID\tReceived\t"));
+    const QStringList cells = lines.last().split(u'\t');
+    QVERIFY(QDateTime::fromString(cells[1], u"yyyy-MM-dd HH:mm:ss"_s).isValid());
     QCOMPARE(cells.size(), model.columnCount());
     QCOMPARE(cells[0], u"12040"_s);
     QCOMPARE(cells[2], u"M12040"_s);

@@ -151,6 +151,10 @@ private Q_SLOTS:
         for (const QString &row :
              {u"PatientName|DOE^JANE|(0010,0010)|PN"_s, u"CodeMeaning|Head scan|(0008,0104)|LO"_s})
             QVERIFY2(tags.contains(row), qPrintable(tags.join(u'\n')));
+        QVERIFY(tags.last().contains(u"(0002,"));
+        m_panes->setSearch(ContentSearch({ContentCondition{u"doe^jane"_s}}, {}));
+        QCOMPARE(m_panes->pane(1)->hitsInTable(), 1);
+
         const QTemporaryDir folder;
         m_panes->pane(1)->saveAs(folder.filePath(u"a.dcm"_s));
         QCOMPARE(contentOf(folder.filePath(u"a.dcm"_s)), file);

@@ -99,10 +99,10 @@ void MessageActions::addAction(Command command, const QString &text, const QStri
 
 QList<QAction *> MessageActions::rowActions() const
 {
-    QList<QAction *> actions(m_actions.begin(), m_actions.end());
-    actions.removeOne(action(Command::Import));
-    actions.removeOne(action(Command::Jobs));
-    return actions;
+    QList<QAction *> onRows = actions();
+    onRows.removeOne(action(Command::Import));
+    onRows.removeOne(action(Command::Jobs));
+    return onRows;
 }
 
 void MessageActions::update(Message message)

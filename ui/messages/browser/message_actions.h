@@ -50,6 +50,7 @@ public:
                    const ChannelId &channel, std::function<JobScope()> scope, QWidget *browser);
 
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
+    QList<QAction *> actions() const { return {m_actions.begin(), m_actions.end()}; }
     /// Returns the commands that act on the selected messages.
     QList<QAction *> rowActions() const;
     JobPanel *panel() const { return m_panel; }
