@@ -91,7 +91,12 @@ Hl7Element definitionOf(const QString &path)
     const QStringList numbers = path.mid(4).split(u'.');
     if (path.indexOf(u'-') != 3 || path.startsWith(u'/') || path.startsWith(u'$'))
         return {};
-    return Hl7Names().element(path.left(3), numbers.value(0).toInt(), numbers.value(1).toInt());
+
+    const int field = numbers.value(0).toInt();
+    const int component = numbers.value(1).toInt();
+    Hl7Element element = Hl7Names().element(path.left(3), field, component);
+    element.name = Hl7Names().label(path.left(3), field, component);
+    return element;
 }
 
 // The names in XML and JSON can be data, such as a patient's ID.
