@@ -125,6 +125,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(queues->rowCount(), 1, pollTimeoutMs);
         QCOMPARE(queues->row(queues->index(0, 0)).cells.first(3),
                  QStringList({u"Outbound store"_s, u"local"_s, u"1"_s}));
+        for (const int ageOrError : {3, 7})
+            QVERIFY(!queues->row(queues->index(0, 0)).cells.at(ageOrError).isEmpty());
         QVERIFY(window.open(u"dashboard"_s));
         QTest::mouseClick(
             list->viewport(), Qt::LeftButton, {},

@@ -96,6 +96,10 @@ def push_over_tls_with_notifications_and_commands(box):
     box.wait_for("notes", received=3)
     first = sender.transfers()[0]
     assert first["fragmentCount"] > 5, first
+    expect(sender.transfers("message-id=" + first["messageId"][2:].upper()), [first])
+    for partner in sender, receiver:
+        (payload,) = partner.box.engine.session.call("as4.transfer", 1)["payloads"]
+        expect(payload["fileName"], "00000")
     assert first["messageId"] in json.dumps(box.engine.messages("notes"))
 
     exported = json.loads(sender.run("as4", "export"))

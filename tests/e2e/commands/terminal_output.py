@@ -144,6 +144,7 @@ def every_command_prints_for_a_reader(w):
     expect([line for line, text in terminal.printed.items() if has_json.search(text)], [])
     expect([line for line, text in terminal.printed.items() if "\x1b" in text], [])
 
+    assert "<elements/>" in terminal.printed["export --channel lab"]
     message = terminal.printed["messages --channel lab --id 1"]
     assert re.search(r"Raw:\n +first\n +second\\u001b", message) and "fileId: " in message, message
     assert "mrn: (empty)" in message and "Address: next" in message, message

@@ -199,6 +199,32 @@ def waiting_and_dead_broker_messages(box):
         ("broker", "other", 1, 0),
         ("dead_message_queue", "queue://mq.sys.dmq", 0, 2),
     )
+    assert "queue://SECRET" in str(box.engine.session.call("monitor.attention")["work"])
+
+
+@check
+def a_broker_whose_port_is_taken_needs_attention(box):
+    def kinds():
+        return [each["kind"] for each in box.json("status")[0]["attention"]["items"]]
+
+    serve(box)
+    with socket.create_server(("127.0.0.1", reserve_port())) as other:
+        box.run("broker", "settings", f"port={other.getsockname()[1]}")
+        box.run("broker", "online", code=1)
+        expect(kinds(), ["broker"])
+    box.run("broker", "online")
+    expect(kinds(), [])
+
+
+@check
+def an_interrupted_message_that_is_queued_counts_once(box):
+    down = "TCP Sender", "TcpDispatcher", {"remotePort": reserve_port()} | QUEUED
+    stuck = {"postprocessingScript": "while (true) java.lang.Thread.sleep(50);"}
+    box.serve(box.channel("out", destination=down, settings=stuck))
+    box.spawn("send", "--channel", "out", *box.files(["1"]))
+    until(lambda: "QUEUED" in str(box.engine.messages("out")), "the queue")
+    box.run("halt", "--channel", "out")
+    expect(box.json("status")[0]["undelivered"]["waiting"], 1)
 
 
 @check
@@ -226,6 +252,9 @@ def stored_and_parked_documents(box):
 
     box.send("out", b"a")
     expect(outcomes(), ["waiting"] * 2)
+    (gap,) = box.json("trace", "--channel", "out", "--id", 1)[0]["gaps"]
+    expect(gap["reason"], "BROKER")
+    assert ",0," not in box.output("messages", "--channel", "out", "--csv")  # It has no delay yet.
     expect(row_counts(box, "out"), (2, 0))
     run(box, "broker", "online")
     arrived = "broker", "queue://client.lab", 1, 0

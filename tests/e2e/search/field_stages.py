@@ -113,6 +113,13 @@ def the_patient_is_read_from_cda_and_fhir(box):
         '<ClinicalDocument><id extension="1"/><recordTarget><patientRole><id extension="10"/>'
         "<patient><name><given>Jo</given><family>Roe</family></name></patient>"
         "</patientRole></recordTarget></ClinicalDocument>": "Roe, Jo · 10",
+        "MSH|^~\\&|\rPID|||123456789^^^^SS~11^^^H^MR||Poe": "Poe · 11",
+        "MSH|^~\\&|\rPID||12|123456789^^^USSSA||Poe": "Poe · 12",
+        "MSH|^~\\&|\rPID|||123-45-6789||Poe": "Poe",
+        '<a><recordTarget><patientRole><id root="2.16.840.1.113883.4.1" extension="1"/>'
+        '<id extension="13"/></patientRole></recordTarget></a>': "13",
+        '{"resourceType": "Patient", "identifier": [{"value": "1",'
+        ' "system": "http://hl7.org/fhir/sid/us-ssn"}, {"value": "14"}]}': "14",
     }
     box.serve(box.channel("c"))
     box.send_all("c", list(patients))
