@@ -32,19 +32,13 @@ bool revealsField(const PropertySpec &spec, const std::vector<PropertySpec> &spe
     });
 }
 
-// A destination's form shares its page with the table and the preview. To keep the address and the
-// content in sight, it states the values of switches and timeouts instead of showing their fields.
-bool isFolded(const PropertySpec &spec, const ConnectorTypeInfo &type)
+// A destination's switches and timeouts are among its options, unless they belong to another group.
+bool isOption(const PropertySpec &spec, const ConnectorTypeInfo &type)
 {
-    const QByteArray parent = "destinationConnectorProperties/";
-    if (spec.key.startsWith(parent)) {
-        const QByteArray name = spec.key.mid(parent.size());
-        return name != "queueEnabled" && name != "sendFirst" && name != "retryIntervalMillis";
-    }
     if (type.mode == ConnectorMode::Source || spec.group == PropertyGroup::Authentication
         || spec.group == PropertyGroup::Tls)
         return false;
-    if (spec.key == "outputAppend") // If it is off, each message can overwrite the last one.
+    if (spec.group == PropertyGroup::Content && spec.kind == PropertyKind::Flag)
         return false;
     return spec.kind == PropertyKind::Duration || spec.kind == PropertyKind::Encoding
         || (spec.kind == PropertyKind::Flag && !revealsField(spec, type.properties));
@@ -60,9 +54,27 @@ PropertyGroup groupOf(const PropertySpec &spec, ConnectorMode mode)
     if (targetOf(spec) == TemplateTarget::UserName || login.contains(name)
         || (spec.kind == PropertyKind::Password && !spec.protectsOutput))
         return PropertyGroup::Authentication;
-    if (mode == ConnectorMode::Destination && name.toLower().contains("response"))
+    const bool isAboutResponse = mode == ConnectorMode::Destination
+        ? name.toLower().contains("response")
+        : name.startsWith("response") || name == "firstResponse"
+            || name == "respondOnNewConnection";
+    if (isAboutResponse)
         return PropertyGroup::Response;
-    return name == "updateMode" ? PropertyGroup::Content : PropertyGroup::Automatic;
+
+    static const QByteArrayList content{"updateMode", "processBatch", "outputAppend",
+                                        "errorOnExists"};
+    return content.contains(name) ? PropertyGroup::Content : PropertyGroup::Automatic;
+}
+
+bool beginsAddress(const PropertySpec &spec)
+{
+    using enum TemplateTarget;
+    if (spec.rank == PropertyRank::Rare || spec.group != PropertyGroup::Automatic
+        || spec.key.startsWith("schemeProperties/"))
+        return false;
+    const TemplateTarget target = targetOf(spec);
+    return target == Url || target == Host || target == Folder || target == RemoteFolder
+        || target == Channel || spec.key == "url";
 }
 
 } // namespace
@@ -72,7 +84,7 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
     std::vector<PropertySpec> specs = editableSpecs(type, properties);
     for (PropertySpec &spec : specs) {
         spec.group = groupOf(spec, type.mode);
-        if (isFolded(spec, type))
+        if (isOption(spec, type))
             spec.rank = PropertyRank::Rare;
         if (spec.kind != PropertyKind::Script || spec.scriptWhenKey.isEmpty())
             continue;
@@ -86,6 +98,25 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
         }
     }
     return specs;
+}
+
+std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs)
+{
+    const auto first = std::ranges::find_if(specs, beginsAddress);
+    if (first == specs.end())
+        return {};
+
+    std::vector<PropertySpec> address;
+    std::ranges::copy_if(specs, std::back_inserter(address), [&first](const PropertySpec &spec) {
+        return spec.key == first->protocolKey || spec.key == "method" || spec.key == "driver";
+    });
+    address.push_back(*first);
+
+    const auto next = first + 1;
+    if (next != specs.end()
+        && (next->kind == PropertyKind::Port || targetOf(*next) == TemplateTarget::FileName))
+        address.push_back(*next);
+    return address;
 }
 
 void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &edited,

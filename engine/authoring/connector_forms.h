@@ -14,6 +14,10 @@ namespace millrace::authoring {
 /// arrange the form.
 std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties);
 
+/// Returns the settings that say where a connector sends or receives, in reading order: a method or
+/// driver, the first host, URL or folder, and its port or file name. There may be none.
+std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs);
+
 /// Returns false if other settings keep the setting `key` from having an effect; see isInUse().
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties);

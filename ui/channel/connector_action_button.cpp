@@ -51,6 +51,12 @@ ConnectorActionButton::~ConnectorActionButton()
         m_running->cancel();
 }
 
+QWidget *ConnectorActionButton::takeButton()
+{
+    layout()->removeWidget(m_button);
+    return m_button;
+}
+
 void ConnectorActionButton::start(const ActionAnswers &answers)
 {
     reset();
@@ -127,7 +133,9 @@ void ConnectorActionButton::syncWithDocument()
         return;
     m_properties = config ? config->properties : PropertyTree();
     reset();
-    setVisible(isActionAvailable(m_type, m_action, m_properties));
+    const bool isAvailable = isActionAvailable(m_type, m_action, m_properties);
+    setVisible(isAvailable);
+    m_button->setVisible(isAvailable);
 }
 
 } // namespace millrace::ui

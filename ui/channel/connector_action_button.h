@@ -38,6 +38,10 @@ public:
                           QWidget *parent = nullptr);
     ~ConnectorActionButton() override;
 
+    /// Takes the button out of this widget, which then shows only the result. The caller must
+    /// delete both together.
+    QWidget *takeButton();
+
 private:
     void start(const ActionAnswers &answers);
     void finish(const Result<ActionOutcome> &outcome, const ActionAnswers &answers);

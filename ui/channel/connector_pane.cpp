@@ -15,15 +15,19 @@
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/document/table_edits.h"
 #include "ui/forms/field_help.h"
+#include "ui/forms/form_tabs.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
+#include "ui/preview/sample_setup.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -51,17 +55,18 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
     return spec;
 }
 
-// Ends the left column with `incoming`. It takes over a group such as "Content: Encoding", which
-// does not need a heading of its own.
-void addIncomingGroup(std::vector<FormGroup> &groups, FormGroup incoming)
+// Content begins with the data type, the first of `inbound`. The batch settings follow their
+// switch.
+void addInboundSpecs(std::vector<FormGroup> &groups, const std::vector<PropertySpec> &inbound)
 {
-    auto end = std::ranges::find(groups, FormColumn::Right, &FormGroup::column);
-    if (end != groups.begin() && end[-1].title != connectionTitle()
-        && std::ranges::none_of(end[-1].specs, isEditorKind, &PropertySpec::kind)) {
-        std::ranges::move(end[-1].specs, std::inserter(incoming.specs, incoming.specs.begin() + 1));
-        end = groups.erase(end - 1);
-    }
-    groups.insert(end, std::move(incoming));
+    std::vector<PropertySpec> &specs =
+        std::ranges::find(groups, contentTitle(), &FormGroup::title)->specs;
+    specs.insert(specs.begin(), inbound.front());
+    std::ranges::stable_sort(specs, {},
+                             [](const PropertySpec &spec) { return spec.key == processBatchKey; });
+    specs.insert(specs.end(), inbound.begin() + 1, inbound.end());
+    std::ranges::stable_sort(specs, {},
+                             [](const PropertySpec &spec) { return isEditorKind(spec.kind); });
 }
 
 } // namespace
@@ -81,8 +86,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_type->installEventFilter(this);
     m_help->hide();
-    m_form->setLead(connectionTitle(), tr("Type"), m_type);
-    m_form->fillHeight();
+    m_form->useTabs(m_type);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setBackgroundRole(QPalette::Base);
@@ -119,6 +123,11 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
         m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size())
                                                              : spec.key;
         m_help->setField(spec);
+        Q_EMIT statusTextChanged();
+    });
+    connect(m_form->tabs(), &FormTabs::currentChanged, this, [this] {
+        if (!m_form->currentField())
+            m_currentKey.clear();
         Q_EMIT statusTextChanged();
     });
     connect(m_help, &FieldHelp::variableChosen, this, [this](const QString &text) {
@@ -218,7 +227,7 @@ void ConnectorPane::rebuild()
             spec = prefixed(std::move(spec), propertiesPrefix);
     }
     if (connector->isSource())
-        addIncomingGroup(groups, incomingGroup(*connector, m_dataTypes));
+        addInboundSpecs(groups, inboundSpecs(*connector, m_dataTypes));
     m_form->setAfterEdit([this, type](PropertyTree &document, const PropertySpec &spec) {
         PropertyTree *properties = connectorElement(document, m_id)->child("properties");
         if (type && properties && spec.key.startsWith(propertiesPrefix)) {
@@ -243,8 +252,10 @@ void ConnectorPane::rebuild()
         addActionButtons(*type);
     addTextPageLinks();
     markFields();
-    if (!groups.empty() && !groups.front().specs.empty())
-        m_help->setField(groups.front().specs.front());
+    if (m_shape.dataType == u"DELIMITED")
+        addCsvHeaderBox();
+    if (const auto *first = m_form->findChild<PropertyField *>())
+        m_help->setField(first->spec());
     m_scroll->ensureVisible(0, 0);
     updateVariables();
     offerVariables();
@@ -267,33 +278,47 @@ void ConnectorPane::offerItemNames()
 void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
 {
     const auto run = [this](const ActionCall &call) { return m_document.runConnectorAction(call); };
-    // An action whose setting is folded away goes below the address, so that it stays in sight.
-    const auto address = std::ranges::find_if(m_specs, [this](const PropertySpec &spec) {
-        using enum TemplateTarget;
-        const TemplateTarget target = targetOf(spec);
-        return (target == Url || target == Host || target == Folder || target == RemoteFolder)
-            && spec.shownWhenKey.isEmpty() && m_form->isUnfolded(propertiesPrefix + spec.key);
-    });
-
-    std::map<QByteArray, QHBoxLayout *> lines;
+    const std::vector<PropertySpec> address = authoring::addressSpecs(m_specs);
     for (const ConnectorActionInfo &action : type.actions) {
-        const bool staysAtSetting = m_form->isUnfolded(propertiesPrefix + action.afterKey)
-            || address == m_specs.end();
-        const QByteArray key = propertiesPrefix + (staysAtSetting ? action.afterKey : address->key);
-        QHBoxLayout *&line = lines[key];
-        if (!line) {
-            line = new QHBoxLayout(new QWidget(m_form));
-            line->setContentsMargins(0, 0, 0, 0);
-        } else {
-            line->setStretch(line->count() - 1, 0);
-        }
-        line->addWidget(
-            new ConnectorActionButton(m_document, m_id, type, action, run, line->parentWidget()), 1,
-            Qt::AlignTop);
+        auto *button = new ConnectorActionButton(m_document, m_id, type, action, run, m_form);
+        const bool isAboutAddress = action.id == "test-connection"
+            || std::ranges::count(address, action.afterKey, &PropertySpec::key) > 0;
+        if (isAboutAddress)
+            m_form->tabs()->addAction(button->takeButton(), button);
+        else
+            m_form->addBelow(propertiesPrefix + action.afterKey, button);
     }
+}
 
-    for (const auto &[key, line] : lines)
-        m_form->addBelow(key, line->parentWidget());
+// The header is recorded in the transformers' steps, so it has no property spec.
+void ConnectorPane::addCsvHeaderBox()
+{
+    auto *box = new QCheckBox(tr("CSV with header"), m_form);
+    box->setObjectName(u"csvHeader"_s);
+    box->setAccessibleName(box->text());
+    m_form->addBelow(dataTypeKey, box);
+
+    const auto follow = [this, box] {
+        const auto formats = formatsOf(m_document.tree(), {});
+        box->setChecked(formats.inbound.hasHeader);
+        // A batch has its own settings for the header.
+        box->setVisible(formats.arrival != mapping::Arrival::Split);
+    };
+    follow();
+    connect(&m_document, &ChannelDocument::changed, box, follow);
+
+    connect(box, &QCheckBox::clicked, this, [this, follow](bool isOn) {
+        PropertyTree changed = m_document.tree();
+        Result<void> done = setSourceCsvHeader(changed, isOn ? CsvHeader::Yes : CsvHeader::No);
+        if (done)
+            done = m_document.edit(tr("Change data type"),
+                                   [&changed](PropertyTree &document) { document = changed; });
+        if (!done) {
+            m_settingError->setText(done.error().message);
+            m_settingError->show();
+        }
+        follow();
+    });
 }
 
 void ConnectorPane::addTextPageLinks()
@@ -316,10 +341,9 @@ void ConnectorPane::setConfiguration(const ConfigurationService &service)
     updateVariables();
 }
 
-FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,
-                                       const std::vector<DataTypeDescription> &dataTypes)
+std::vector<PropertySpec> ConnectorPane::inboundSpecs(
+    const ConnectorConfig &source, const std::vector<DataTypeDescription> &dataTypes)
 {
-    FormGroup group{tr("Inbound messages"), FormColumn::Left, {}};
     PropertySpec type{.key = dataTypeKey,
                       .kind = PropertyKind::Choice,
                       .defaultValue = "HL7V2",
@@ -328,7 +352,7 @@ FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,
                                  "how batches are split. Its properties are in the Summary.")};
     for (const DataTypeDescription &each : dataTypes)
         type.choices.push_back({each.name.toUtf8(), each.label});
-    group.specs.push_back(std::move(type));
+    std::vector<PropertySpec> specs{type};
     if (const DataTypeDescription *current = findDataType(dataTypes,
                                                           source.transformer.inbound.name)) {
         for (const PropertySpec &spec : current->properties) {
@@ -339,10 +363,10 @@ FormGroup ConnectorPane::incomingGroup(const ConnectorConfig &source,
                 batch.shownWhenKey = processBatchKey;
                 batch.shownWhenValues = {"true"};
             }
-            group.specs.push_back(std::move(batch));
+            specs.push_back(std::move(batch));
         }
     }
-    return group;
+    return specs;
 }
 
 void ConnectorPane::changeType(int row)

@@ -24,7 +24,6 @@ class ErrorLine;
 class FieldHelp;
 class PropertyForm;
 class RawSettingsView;
-struct FormGroup;
 
 /// Edits one connector: its type, a form generated from the type's property specs, and on request
 /// help for the current field. For the source it adds the inbound data type and batch settings.
@@ -89,13 +88,14 @@ private:
     void rebuild();
     void addActionButtons(const ConnectorTypeInfo &type);
     void addTextPageLinks();
+    void addCsvHeaderBox();
     void updateVariables();
     void offerVariables();
     void offerItemNames();
     void changeType(int row);
     void markFields();
-    static FormGroup incomingGroup(const ConnectorConfig &source,
-                                   const std::vector<DataTypeDescription> &dataTypes);
+    static std::vector<PropertySpec> inboundSpecs(
+        const ConnectorConfig &source, const std::vector<DataTypeDescription> &dataTypes);
 
     ChannelDocument &m_document;
     const ChannelList &m_channels;

@@ -14,6 +14,7 @@ millrace_add_module(millrace_ui_forms AUTOMOC COLD
         field_help.cpp
         form_groups.cpp
         form_section.cpp
+        form_tabs.cpp
         list_fields.cpp
         metadata_columns.cpp
         property_check.cpp

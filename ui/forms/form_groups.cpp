@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/form_groups.h"
 
+#include "engine/authoring/connector_forms.h"
 #include "ui/forms/property_check.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace millrace::ui {
 
@@ -39,15 +41,16 @@ FormGroup dataTypeGroupOf(const PropertySpec &spec)
 
 // The order of a connector's groups.
 enum class GroupOrder {
-    Connection,
+    Main,
     Content,
-    Queue,
-    Own,
+    Connection,
+    Schedule,
+    Table,
     Authentication,
     Tls,
     Response,
-    Options,
-    Last
+    Queue,
+    Options
 };
 
 struct OrderedGroup
@@ -62,60 +65,69 @@ bool isTableSetting(const PropertySpec &spec)
         || spec.kind == PropertyKind::Records || spec.kind == PropertyKind::TextList;
 }
 
-// Returns the setting after which a folded group is named, if `spec` is in such a group. That is a
-// table, with the switch that replaces it by a variable; a rare switch that brings up an address,
-// such as a proxy's; or the switch between SQL and a script.
-const PropertySpec *leaderOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+// Returns the table that `spec` is, or that it replaces by a variable. Otherwise returns null.
+const PropertySpec *tableSettingOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
 {
     if (isTableSetting(spec))
         return &spec;
-    const QByteArray &flag = spec.kind == PropertyKind::Flag && spec.shownWhenKey.isEmpty()
-        ? spec.key
-        : spec.shownWhenKey;
-    const auto flagSpec = std::ranges::find(specs, flag, &PropertySpec::key);
-    if (flagSpec == specs.end() || flagSpec->kind != PropertyKind::Flag
-        || flagSpec->rank != PropertyRank::Rare)
+
+    const bool isSwitch = spec.kind == PropertyKind::Flag && spec.shownWhenKey.isEmpty();
+    const auto flag = std::ranges::find(specs, isSwitch ? spec.key : spec.shownWhenKey,
+                                        &PropertySpec::key);
+    if (flag == specs.end() || flag->kind != PropertyKind::Flag || flag->rank != PropertyRank::Rare)
         return nullptr;
-    for (const PropertySpec &other : specs) {
-        if (other.shownWhenKey == flag && isTableSetting(other))
-            return &other;
-        if ((other.shownWhenKey == flag && other.kind == PropertyKind::HostName
-             && other.rank == PropertyRank::Rare)
-            || (other.scriptWhenKey == flag && flag == spec.key))
-            return &*flagSpec;
-    }
-    return nullptr;
+    const auto table = std::ranges::find_if(specs, [&flag](const PropertySpec &other) {
+        return other.shownWhenKey == flag->key && isTableSetting(other);
+    });
+    return table == specs.end() ? nullptr : &*table;
 }
 
-OrderedGroup connectorGroupOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+// Returns the group of the settings that belong to no other. It comes first if the connector cannot
+// be set up without it.
+OrderedGroup generalGroupOf(const std::vector<PropertySpec> &specs,
+                            const std::vector<PropertySpec> &address)
+{
+    const bool polls =
+        std::ranges::count(specs, QByteArray("pollConnectorProperties"), parentElementOf) > 0;
+    if (polls && std::ranges::count(address, PropertyKind::Folder, &PropertySpec::kind) > 0)
+        return {GroupOrder::Main, FormGroupsTr::tr("Files")};
+    return {address.empty() ? GroupOrder::Main : GroupOrder::Connection,
+            FormGroupsTr::tr("Connection")};
+}
+
+std::optional<OrderedGroup> connectorGroupOf(const PropertySpec &spec,
+                                             const std::vector<PropertySpec> &specs)
 {
     using enum GroupOrder;
     if (spec.group == PropertyGroup::Authentication)
-        return {Authentication, FormGroupsTr::tr("Authentication")};
+        return OrderedGroup{Authentication, FormGroupsTr::tr("Authentication")};
     if (spec.group == PropertyGroup::Tls)
-        return {Tls, FormGroupsTr::tr("TLS")};
-    if (const PropertySpec *leader = leaderOf(spec, specs))
-        return {Own, specText(leader->label)};
+        return OrderedGroup{Tls, FormGroupsTr::tr("TLS")};
+    if (const PropertySpec *table = tableSettingOf(spec, specs);
+        table && table->rank == PropertyRank::Usual)
+        return OrderedGroup{Table, specText(table->label)};
     if (spec.group == PropertyGroup::Response)
-        return {Response, FormGroupsTr::tr("Response")};
+        return OrderedGroup{Response, FormGroupsTr::tr("Response")};
+
+    const bool isRare = spec.rank == PropertyRank::Rare;
+    const bool isContent = isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
+        || spec.group == PropertyGroup::Content;
+    const bool choosesScript = std::ranges::count(specs, spec.key, &PropertySpec::scriptWhenKey)
+        > 0;
+    if ((isContent && !isRare) || choosesScript)
+        return OrderedGroup{Content, contentTitle()};
 
     const QByteArray head = parentElementOf(spec);
-    const bool isRare = spec.rank == PropertyRank::Rare;
     constexpr QByteArrayView queueElement = "destinationConnectorProperties";
-    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement)) {
-        return isRare ? OrderedGroup{Last, FormGroupsTr::tr("Queue options")}
-                      : OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
-    }
-    if (isRare)
-        return {Options, FormGroupsTr::tr("Options")};
+    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement))
+        return OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
     if (head == "sourceConnectorProperties")
-        return {Queue, FormGroupsTr::tr("Processing and response")};
+        return OrderedGroup{Queue, FormGroupsTr::tr("Queue and threads")};
     if (head == "pollConnectorProperties")
-        return {Queue, FormGroupsTr::tr("Schedule")};
-    if (isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
-        || spec.group == PropertyGroup::Content)
-        return {Content, FormGroupsTr::tr("Content")};
-    return {Connection, connectionTitle()};
+        return OrderedGroup{Schedule, FormGroupsTr::tr("Schedule")};
+    if (isRare)
+        return OrderedGroup{Options, FormGroupsTr::tr("Options")};
+    return std::nullopt;
 }
 
 void addToGroup(std::vector<FormGroup> &groups, FormGroup group, const PropertySpec &spec)
@@ -128,9 +140,9 @@ void addToGroup(std::vector<FormGroup> &groups, FormGroup group, const PropertyS
 
 } // namespace
 
-QString connectionTitle()
+QString contentTitle()
 {
-    return FormGroupsTr::tr("Connection");
+    return FormGroupsTr::tr("Content");
 }
 
 std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
@@ -146,20 +158,25 @@ std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
 
 std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs)
 {
-    std::vector<std::pair<OrderedGroup, const PropertySpec *>> placed;
-    for (const PropertySpec &spec : specs)
-        placed.emplace_back(connectorGroupOf(spec, specs), &spec);
-    // A template comes after the short settings of its group, because it grows with its text.
-    std::ranges::stable_sort(placed, {}, [](const auto &each) {
-        return std::pair(each.first.order,
-                         isEditorKind(each.second->kind) && !isCode(*each.second));
-    });
-    std::vector<FormGroup> groups;
-    for (const auto &[group, spec] : placed) {
-        const FormColumn column = group.order < GroupOrder::Queue ? FormColumn::Left
-                                                                  : FormColumn::Right;
-        addToGroup(groups, {group.title, column, {}, group.order > GroupOrder::Queue}, *spec);
+    const std::vector<PropertySpec> address = authoring::addressSpecs(specs);
+    const OrderedGroup general = generalGroupOf(specs, address);
+    std::vector<FormGroup> groups{{{}, FormColumn::Left, address},
+                                  {contentTitle(), FormColumn::Left, {}}};
+    std::map<QString, GroupOrder> orders{{QString(), GroupOrder::Main},
+                                         {contentTitle(), GroupOrder::Content}};
+    for (const PropertySpec &spec : specs) {
+        if (std::ranges::count(address, spec.key, &PropertySpec::key) > 0)
+            continue;
+        const OrderedGroup group = connectorGroupOf(spec, specs).value_or(general);
+        orders.emplace(group.title, group.order);
+        addToGroup(groups, {group.title, FormColumn::Left, {}}, spec);
     }
+
+    std::ranges::stable_sort(groups, {},
+                             [&orders](const FormGroup &group) { return orders.at(group.title); });
+    for (FormGroup &group : groups)
+        std::ranges::stable_sort(group.specs, {},
+                                 [](const PropertySpec &spec) { return isEditorKind(spec.kind); });
     return groups;
 }
 

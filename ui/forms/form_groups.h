@@ -8,7 +8,7 @@ namespace millrace::ui {
 /// The column of a two-column form.
 enum class FormColumn { Left, Right };
 
-/// A section of a form, with its translated heading.
+/// A section or tab of a form, with its translated heading.
 struct FormGroup
 {
     QString title;
@@ -24,11 +24,12 @@ struct FormGroup
 std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs);
 
 /// Groups the properties of a connector by their parent element, kind, rank and
-/// PropertySpec::group: Connection and Content at the left, and the queue or schedule and the
-/// folded groups at the right. Cannot fail and can be called from any thread.
+/// PropertySpec::group. The first group is the address, which has no title, and the others are
+/// tabs. The address and Content are always there, even if empty. Cannot fail and can be called
+/// from any thread.
 std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs);
-/// Returns the title of the group that has a connector's address.
-QString connectionTitle();
+/// Returns the title of the group that has a connector's template or data type.
+QString contentTitle();
 
 /// Returns whether a setting of this kind has an editor with several lines.
 constexpr bool isEditorKind(PropertyKind kind)

@@ -25,6 +25,7 @@ constexpr double labelGap = 12;
 constexpr double maxLabelWidth = 176;
 constexpr double arrowWidth = 16;
 constexpr double minCodeHeight = 120;
+constexpr double minTemplateHeight = 64;
 } // namespace
 
 ColorLabel *makeFormLabel(const QString &text, QWidget *buddy, QWidget *parent)
@@ -97,6 +98,23 @@ void FormRow::setLabelWidth(int width)
         m_label->setFixedWidth(width);
 }
 
+void FormRow::hideLabel()
+{
+    m_label->hide();
+    m_field->setToolTip(specText(spec().label));
+}
+
+QWidgetList FormRow::focusOrder() const
+{
+    QWidgetList order;
+    for (QWidget *widget : findChildren<QWidget *>()) {
+        const bool isPopup = widget->window() != window(); // A combo box's list.
+        if (widget->focusPolicy() != Qt::NoFocus && !widget->focusProxy() && !isPopup)
+            order += widget;
+    }
+    return order;
+}
+
 void FormRow::addBelow(QWidget *widget)
 {
     const int column = isCode(spec()) ? 0 : 1;
@@ -122,9 +140,10 @@ void FormRow::fillHeight()
     m_field->fillHeight();
     // The editor's own size hint would make the form scroll.
     m_field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_field->setMinimumHeight(scaled(minCodeHeight, this));
-    m_grid->setRowMinimumHeight(1, m_field->minimumHeight());
-    m_grid->setRowStretch(1, 1);
+    m_field->setMinimumHeight(scaled(isCode(spec()) ? minCodeHeight : minTemplateHeight, this));
+    const int row = isCode(spec()) ? 1 : 0;
+    m_grid->setRowMinimumHeight(row, m_field->minimumHeight());
+    m_grid->setRowStretch(row, 1);
 }
 
 void FormRow::setProblem(const QString &sentence)
@@ -233,16 +252,11 @@ FormSection::FormSection(const FormGroup &group, QWidget *parent)
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->setSpacing(scaled(4, this));
     if (group.title.isEmpty() || m_isFolded)
-        hideHeading();
+        m_heading->hide();
     m_layout->addWidget(m_heading);
     m_layout->addWidget(m_more);
     m_more->setObjectName(u"more."_s + group.title);
     connect(m_more, &QAbstractButton::toggled, this, &FormSection::showRows);
-}
-
-void FormSection::hideHeading()
-{
-    m_heading->hide();
 }
 
 int FormSection::labelHint() const
@@ -256,7 +270,7 @@ int FormSection::labelHint() const
 void FormSection::addRow(FormRow *row)
 {
     if (m_rows.empty() && isCode(row->spec()))
-        hideHeading(); // The row has its own.
+        m_heading->hide(); // The row has its own.
     // Common rows precede the More line and rare ones follow it.
     const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
                                         [this](const FormRow *other) { return isRare(*other); });
@@ -284,18 +298,12 @@ void FormSection::unfold()
 QWidgetList FormSection::focusOrder() const
 {
     QWidgetList order;
-    const auto add = [&order](const FormRow &row) {
-        for (QWidget *widget : row.findChildren<QWidget *>()) {
-            const bool isPopup = widget->window() != row.window(); // A combo box's list.
-            if (widget->focusPolicy() != Qt::NoFocus && !widget->focusProxy() && !isPopup)
-                order += widget;
-        }
-    };
+    const auto add = [&order](const FormRow *row) { order += row->focusOrder(); };
     const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
                                         [this](const FormRow *row) { return isRare(*row); });
-    std::for_each(m_rows.begin(), firstRare, [&add](const FormRow *row) { add(*row); });
+    std::for_each(m_rows.begin(), firstRare, add);
     order += m_more;
-    std::for_each(firstRare, m_rows.end(), [&add](const FormRow *row) { add(*row); });
+    std::for_each(firstRare, m_rows.end(), add);
     return order;
 }
 
@@ -306,7 +314,7 @@ void FormSection::refresh(const PropertyTree &properties)
         if (isRare(*row) && row->isWanted())
             folded.push_back(row->spec());
     }
-    m_more->setSummary(foldedValues(m_more->text(), folded, properties));
+    m_more->setSummary(foldedValues(folded, properties));
     m_more->setVisible(!folded.empty());
     showRows();
 }

@@ -41,6 +41,9 @@ public:
     /// Returns the least width of everything but the label.
     int fieldHint() const;
     void setLabelWidth(int width);
+    void hideLabel();
+    /// Returns the focusable widgets.
+    QWidgetList focusOrder() const;
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);
     /// Places `link` beside the label of an editor, where it takes no height, and takes ownership.
@@ -52,6 +55,7 @@ public:
     /// Shows a warning under the field while it has no error. An empty string clears it.
     void setWarning(const QString &sentence);
     bool hasProblem() const { return !m_sentence.isEmpty(); }
+    bool hasWarning() const { return !m_warning.isEmpty(); }
     /// Returns whether the property applies, given the properties it depends on.
     bool isWanted() const { return m_isWanted; }
     void setWanted(bool isWanted) { m_isWanted = isWanted; }
@@ -109,7 +113,6 @@ public:
     }
     /// Returns the width that the labels and the MoreLine want.
     int labelHint() const;
-    void hideHeading();
     const std::vector<FormRow *> &rows() const { return m_rows; }
     /// Adds `row` and takes ownership of it.
     void addRow(FormRow *row);

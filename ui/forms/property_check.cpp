@@ -212,70 +212,38 @@ QString valueText(const PropertySpec &spec, const QByteArray &value)
     return text;
 }
 
-QString briefText(const PropertySpec &spec, const PropertyTree &properties)
+bool differsFromDefault(const PropertySpec &spec, const PropertyTree &properties)
 {
-    const PropertyTree *element = properties.find(spec.key);
-    const QString label = specText(spec.label);
-    if (isListKind(spec.kind)) {
-        const size_t count = element ? element->children.size() : 0;
-        return count == 0 ? PropertyCheckTr::tr("%1: none").arg(label)
-                          : u"%1: %2"_s.arg(label).arg(count);
+    if (!isListKind(spec.kind)) {
+        const QByteArray value = propertyValue(spec, properties).trimmed();
+        return value.compare(spec.defaultValue.trimmed(), spec.choiceCase) != 0;
     }
-    return u"%1: %2"_s.arg(label, valueText(spec, propertyValue(spec, properties)));
+
+    const PropertyTree *list = properties.find(spec.key);
+    if (!list)
+        return false;
+    QByteArrayList items;
+    for (const PropertyTree &item : list->children)
+        items << item.text.trimmed();
+    if (spec.kind == PropertyKind::WeekDays)
+        return items.contains("true");
+    if (spec.kind == PropertyKind::ChoiceSet)
+        return !std::ranges::is_permutation(items, spec.defaultValue.split(','));
+    return !items.isEmpty();
 }
 
-FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> &specs,
-                          const PropertyTree &properties)
+FoldedValues foldedValues(const std::vector<PropertySpec> &specs, const PropertyTree &properties)
 {
     QStringList changed;
-    QStringList unchanged;
-    bool hasCodedDefault = false;
-    QString own; // The value of the setting that the title names.
     for (const PropertySpec &spec : specs) {
-        const bool isList = isListKind(spec.kind);
-        const PropertyTree *element = properties.find(spec.key);
-        const QByteArray value = propertyValue(spec, properties).trimmed();
-        const bool isChanged = isList
-            ? spec.defaultValue.isEmpty() && element && !element->children.empty()
-            : value != spec.defaultValue;
-        const bool isNamed = specText(spec.label) == title;
-        // Bytes, patterns and lists of codes tell the reader nothing until someone changes them.
-        const bool isCoded = spec.kind == PropertyKind::Text && spec.choices.empty()
-            && !value.isEmpty();
-        if (isCoded && !isChanged) {
-            hasCodedDefault = true;
-        } else if (isNamed && isList && isChanged && own.isEmpty()) {
-            QStringList names;
-            for (const PropertyTree &row : element->children)
-                names += QString::fromUtf8((row.children.empty() ? row : row.children[0]).text);
-            changed += own = names.join(u", "_s).simplified();
-        } else if (isNamed && isList) {
-            own = own.isEmpty() ? PropertyCheckTr::tr("none") : own;
-        } else if (isNamed || specs.size() == 1) {
-            own = valueText(spec, value);
-            const bool isPlain = isNamed || spec.kind == PropertyKind::ElementChoice
-                || (spec.kind == PropertyKind::Flag && spec.group != PropertyGroup::Automatic
-                    && spec.group != PropertyGroup::Response);
-            own = isPlain ? own : briefText(spec, properties);
-            changed += isChanged ? QStringList(own) : QStringList();
-        } else {
-            // "Use authentication: on" goes without saying before the username.
-            const bool isImplied = spec.kind == PropertyKind::Flag && value == "true"
-                && std::ranges::count(specs, spec.key, &PropertySpec::shownWhenKey) > 0
-                && spec.group == PropertyGroup::Authentication;
-            if (!isImplied)
-                (isChanged ? changed : unchanged) += briefText(spec, properties);
-        }
+        if (!differsFromDefault(spec, properties))
+            continue;
+        const QString value = isListKind(spec.kind)
+            ? QString::number(properties.find(spec.key)->children.size())
+            : valueText(spec, propertyValue(spec, properties));
+        changed << u"%1: %2"_s.arg(specText(spec.label), value);
     }
-
-    const bool isChanged = !changed.isEmpty();
-    if (!own.isEmpty() && !isChanged)
-        return {own.first(1).toUpper() + own.sliced(1), false};
-    if (hasCodedDefault && !isChanged)
-        return {PropertyCheckTr::tr("Default"), false};
-    if (!own.isEmpty())
-        return {changed.join(u" · "_s), true};
-    return {(changed + unchanged).join(u" · "_s), isChanged};
+    return {changed.join(u" · "_s), !changed.isEmpty()};
 }
 
 } // namespace millrace::ui

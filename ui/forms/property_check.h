@@ -36,17 +36,16 @@ std::vector<PropertyProblem> propertyProblems(const std::vector<PropertySpec> &s
 QString acceptedText(const PropertySpec &spec);
 /// Returns `value` for display, such as the label of a choice.
 QString valueText(const PropertySpec &spec, const QByteArray &value);
-/// Returns the label followed by the current value.
-QString briefText(const PropertySpec &spec, const PropertyTree &properties);
+/// Returns whether the setting has another value than its default.
+bool differsFromDefault(const PropertySpec &spec, const PropertyTree &properties);
 
 /// What a line says in place of the fields that are folded under it.
 struct FoldedValues
 {
-    QString text; ///< The settings, separated by " · ". Those that were changed come first.
+    QString text; ///< The settings, separated by " · ".
     bool isChanged = false; ///< Whether any of them differs from its default.
 };
-/// Describes the values of `specs` for a line with the given title, without repeating the title.
-FoldedValues foldedValues(const QString &title, const std::vector<PropertySpec> &specs,
-                          const PropertyTree &properties);
+/// Describes those of `specs` that differ from their defaults.
+FoldedValues foldedValues(const std::vector<PropertySpec> &specs, const PropertyTree &properties);
 
 } // namespace millrace::ui

@@ -42,6 +42,11 @@ void PropertyField::offerVariables(QWidget *editor)
         completeVariablesIn(editor, [this] { return m_variables; });
 }
 
+bool PropertyField::isChanged(const PropertyTree &properties) const
+{
+    return differsFromDefault(m_spec, properties);
+}
+
 void PropertyField::setProblem(const QString &sentence)
 {
     for (QWidget *part : m_parts) {
@@ -96,6 +101,16 @@ PropertyField *makePropertyField(const PropertySpec &spec,
             [&](const PropertySpec &other) { return other.key == prefix + "sendFirst"; });
         if (sendFirst != siblings.end())
             return new QueueField(spec, *sendFirst, parent);
+    }
+
+    if (spec.key.endsWith("useAuthentication")) {
+        const auto keyEndingWith = [&siblings](const char *end) {
+            const auto found = std::ranges::find_if(
+                siblings, [end](const PropertySpec &other) { return other.key.endsWith(end); });
+            return found == siblings.end() ? QByteArray() : found->key;
+        };
+        if (const QByteArray oAuthKey = keyEndingWith("OAuth/enabled"); !oAuthKey.isEmpty())
+            return new AuthenticationField(spec, oAuthKey, keyEndingWith("useProxyServer"), parent);
     }
 
     switch (spec.kind) {

@@ -26,6 +26,8 @@ public:
     virtual void read(const PropertyTree &properties) = 0;
     /// Stores the displayed value in `properties`.
     virtual void write(PropertyTree &properties) const = 0;
+    /// Returns whether the value in `properties` is not the default.
+    virtual bool isChanged(const PropertyTree &properties) const;
 
     /// Marks the field invalid and sets its accessible description. An empty string clears the
     /// mark.

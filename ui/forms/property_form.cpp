@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "ui/document/channel_document.h"
 #include "ui/forms/form_section.h"
+#include "ui/forms/form_tabs.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 
@@ -54,19 +55,15 @@ PropertyForm::PropertyForm(ChannelDocument &document, const ChannelList &channel
     connect(&document, &ChannelDocument::changed, this, &PropertyForm::refresh);
 }
 
-void PropertyForm::setLead(const QString &title, const QString &label, QWidget *field)
+void PropertyForm::useTabs(QWidget *lead)
 {
-    m_leadTitle = title;
-    m_lead = new QWidget(this);
-    m_leadLabel = makeFormLabel(label, field, m_lead);
-    auto *grid = new QGridLayout(m_lead);
-    grid->setContentsMargins(0, 0, 0, scaled(4, this));
-    grid->setHorizontalSpacing(scaled(12, this));
-    grid->setVerticalSpacing(scaled(4, this));
-    grid->addWidget(makeFormHeading(title, m_lead), 0, 0, 1, 2);
-    grid->addWidget(m_leadLabel, 1, 0);
-    grid->addWidget(field, 1, 1);
-    grid->setColumnStretch(1, 1);
+    m_tabs = new FormTabs(lead, this);
+    m_columns[int(FormColumn::Left)]->addWidget(m_tabs);
+    static_cast<QHBoxLayout *>(layout())->setStretch(int(FormColumn::Right), 0);
+    connect(m_tabs, &FormTabs::currentChanged, this, [this] {
+        if (m_current && !m_current->isVisibleTo(this))
+            m_current = nullptr;
+    });
 }
 
 void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, const QString &subject)
@@ -81,18 +78,24 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
     m_unvisited.clear();
     m_revealed.clear();
     m_warnings.clear();
-    m_rows.clear();
+    for (const FormRow *row : std::exchange(m_rows, {}))
+        row->field()->disconnect(this); // Deleting a field moves the focus.
+    if (m_tabs)
+        m_tabs->clear();
     for (FormSection *section : m_sections)
         delete section;
     m_sections.clear();
     for (const FormGroup &group : groups)
         m_specs.insert(m_specs.end(), group.specs.begin(), group.specs.end());
     for (const FormGroup &group : groups) {
-        auto *section = new FormSection(group, this);
-        if (m_lead && group.title == m_leadTitle)
-            section->hideHeading();
-        m_sections.push_back(section);
-        addRows(*section, group);
+        if (m_tabs) {
+            for (FormRow *row : makeRows(group, m_tabs))
+                m_tabs->addRow(group.title, row);
+            continue;
+        }
+        FormSection *section = m_sections.emplace_back(new FormSection(group, this));
+        for (FormRow *row : makeRows(group, section))
+            section->addRow(row);
     }
 
     refresh();
@@ -102,24 +105,19 @@ void PropertyForm::show(const std::vector<FormGroup> &groups, Locate locate, con
     setUpdatesEnabled(true);
 }
 
-void PropertyForm::addRows(FormSection &section, const FormGroup &group)
+std::vector<FormRow *> PropertyForm::makeRows(const FormGroup &group, QWidget *parent)
 {
+    std::vector<FormRow *> rows;
     std::vector<QByteArray> shown; // Settings already covered by a combined field.
     for (const PropertySpec &spec : group.specs) {
         if (std::find(shown.begin(), shown.end(), spec.key) != shown.end())
             continue;
-        PropertyField *field = makePropertyField(spec, m_specs, m_channels, &section);
+        PropertyField *field = makePropertyField(spec, m_specs, m_channels, parent);
         if (!field)
             continue;
         const auto keys = field->keys();
         shown.insert(shown.end(), keys.begin(), keys.end());
-        auto *row = new FormRow(field, &section);
-        section.addRow(row);
-        if (m_fillsHeight && isCode(spec) && !section.isRare(*row)
-            && group.column == FormColumn::Left) {
-            row->fillHeight();
-            static_cast<QBoxLayout *>(section.layout())->setStretchFactor(row, 1);
-        }
+        FormRow *row = rows.emplace_back(new FormRow(field, parent));
         m_rows.push_back(row);
         connect(field, &PropertyField::edited, this, [this, row] { commitEdit(*row); });
         connect(field, &PropertyField::entered, this, [this, field] {
@@ -132,8 +130,11 @@ void PropertyForm::addRows(FormSection &section, const FormGroup &group)
             std::erase(m_revealed, row);
             check(*row);
             showWarning(*row);
+            // The field may have lost the focus because the rows are being rearranged.
+            QMetaObject::invokeMethod(this, &PropertyForm::refreshTabs, Qt::QueuedConnection);
         });
     }
+    return rows;
 }
 
 const PropertyTree *PropertyForm::properties() const
@@ -155,8 +156,13 @@ void PropertyForm::commitEdit(FormRow &row)
             if (!properties)
                 return;
             field.write(*properties);
-            if (m_afterEdit)
-                m_afterEdit(document, field.spec());
+            if (!m_afterEdit)
+                return;
+            const std::vector<QByteArray> keys = field.keys();
+            for (auto spec = m_specs.rbegin(); spec != m_specs.rend(); ++spec) {
+                if (std::ranges::count(keys, spec->key) > 0)
+                    m_afterEdit(document, *spec);
+            }
         },
         u"field:%1:%2"_s.arg(m_subject, QString::fromUtf8(field.spec().key)));
     m_edited = nullptr;
@@ -169,6 +175,7 @@ void PropertyForm::commitEdit(FormRow &row)
         m_refused = &row;
         row.setProblem(done.error().message);
     }
+    refreshTabs();
 }
 
 void PropertyForm::check(FormRow &row)
@@ -200,16 +207,10 @@ void PropertyForm::setExternalProblems(std::map<QByteArray, QString> sentences)
 
 void PropertyForm::setWarnings(const std::map<QByteArray, QString> &sentences)
 {
-    const std::map<QByteArray, QString> before = std::exchange(m_warnings, sentences);
-    for (FormRow *row : m_rows) {
+    m_warnings = sentences;
+    for (FormRow *row : m_rows)
         showWarning(*row);
-
-        // The user may have folded a section whose warning they have read.
-        const bool isNew = sentences.contains(row->spec().key) && !before.contains(row->spec().key);
-        auto *section = static_cast<FormSection *>(row->parentWidget());
-        if (isNew && row->isWanted() && section->isRare(*row))
-            section->unfold();
-    }
+    refreshTabs();
 }
 
 void PropertyForm::showWarning(FormRow &row)
@@ -270,24 +271,13 @@ void PropertyForm::updateVisibility()
     m_moreHeading->setVisible(std::ranges::any_of(m_sections, [](const FormSection *section) {
         return section->isFolded() && !section->isHidden();
     }));
-    shareHeight();
+    refreshTabs();
 }
 
-// The spare height of the left column goes to its scripts and SQL, or else below its last row.
-void PropertyForm::shareHeight()
+void PropertyForm::refreshTabs()
 {
-    QVBoxLayout *left = m_columns[int(FormColumn::Left)];
-    bool isTaken = false;
-    for (FormSection *section : m_sections) {
-        const bool takes = m_fillsHeight && section->column() == FormColumn::Left
-            && std::ranges::any_of(section->rows(), [section](const FormRow *row) {
-                               return row->isWanted() && isCode(row->spec())
-                                   && !section->isRare(*row);
-                           });
-        isTaken = (left->setStretchFactor(section, takes ? 1 : 0) && takes) || isTaken;
-    }
-    if (left->count() > 0)
-        left->setStretch(left->count() - 1, isTaken ? 0 : 1);
+    if (const PropertyTree *tree = m_tabs ? properties() : nullptr)
+        m_tabs->refresh(*tree, m_edited);
 }
 
 // Waits for the layout, because a page that has just been opened or unfolded has no final size yet.
@@ -310,24 +300,21 @@ void PropertyForm::scrollTo(FormRow *row)
 
 bool PropertyForm::goTo(const QByteArray &key)
 {
-    for (FormSection *section : m_sections) {
-        for (FormRow *row : section->rows()) {
-            const auto keys = row->field()->keys();
-            if (std::find(keys.begin(), keys.end(), key) == keys.end())
-                continue;
-            if (!row->isWanted())
-                return false;
-            if (section->isRare(*row))
-                section->unfold();
-            if (!row->field()->isAncestorOf(QApplication::focusWidget()))
-                row->field()->editor()->setFocus(Qt::OtherFocusReason);
-            if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
-                line->selectAll(); // As Tab does.
-            scrollTo(row);
-            return true;
-        }
-    }
-    return false;
+    FormRow *row = rowOf(key);
+    if (!row || !row->isWanted())
+        return false;
+
+    if (m_tabs)
+        m_tabs->reveal(row);
+    else if (auto *section = static_cast<FormSection *>(row->parentWidget()); section->isRare(*row))
+        section->unfold();
+
+    if (!row->field()->isAncestorOf(QApplication::focusWidget()))
+        row->field()->editor()->setFocus(Qt::OtherFocusReason);
+    if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
+        line->selectAll(); // As Tab does.
+    scrollTo(row);
+    return true;
 }
 
 bool PropertyForm::goToFirstField()
@@ -339,9 +326,18 @@ bool PropertyForm::goToFirstField()
 
 void PropertyForm::startFilling()
 {
+    if (m_tabs)
+        m_tabs->showFirstTab();
+
+    // An error on another tab is shown at once, because nothing else would lead the user there.
     m_unvisited = m_rows;
-    for (FormRow *row : m_rows)
+    std::erase_if(m_unvisited, [this](const FormRow *row) {
+        return row->isWanted() && !row->isVisibleTo(this);
+    });
+    for (FormRow *row : m_unvisited)
         row->setProblem({});
+    refreshTabs();
+
     const auto first = std::ranges::find_if(m_rows, [this](const FormRow *row) {
         return row->isVisibleTo(this) && qobject_cast<QLineEdit *>(row->field()->editor());
     });
@@ -368,7 +364,7 @@ void PropertyForm::addBelow(const QByteArray &key, QWidget *widget)
     FormRow *row = rowOf(key);
     MILLRACE_CHECK(row);
     row->addBelow(widget);
-    chain();
+    arrange();
 }
 
 void PropertyForm::addLink(const QByteArray &key, QWidget *link)
@@ -377,12 +373,6 @@ void PropertyForm::addLink(const QByteArray &key, QWidget *link)
     MILLRACE_CHECK(row);
     row->addLink(link);
     arrange();
-}
-
-bool PropertyForm::isUnfolded(const QByteArray &key) const
-{
-    const FormRow *row = rowOf(key);
-    return row && !static_cast<const FormSection *>(row->parentWidget())->isRare(*row);
 }
 
 bool PropertyForm::insertVariable(const QString &text)
@@ -402,13 +392,13 @@ void PropertyForm::setSingleColumn(bool isSingle)
 void PropertyForm::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    if (fitsTwoColumns() != m_hasTwoColumns)
+    if (!m_tabs && fitsTwoColumns() != m_hasTwoColumns)
         arrange();
 }
 
 QSize PropertyForm::minimumSizeHint() const
 {
-    int widest = 0;
+    int widest = m_tabs ? m_tabs->minimumSizeHint().width() : 0;
     for (const FormSection *section : m_sections)
         widest = std::max(widest, section->minimumSizeHint().width());
     return {widest + 2 * scaled(edge, this), QWidget::minimumSizeHint().height()};
@@ -453,7 +443,7 @@ void PropertyForm::chain()
         std::stable_partition(sections.begin(), sections.end(), [](const FormSection *section) {
             return section->column() == FormColumn::Left;
         });
-    QWidget *before = m_leadLabel ? m_leadLabel->buddy() : nullptr;
+    QWidget *before = nullptr;
     for (const FormSection *section : sections) {
         for (QWidget *widget : section->focusOrder()) {
             if (before)
@@ -476,15 +466,13 @@ int PropertyForm::labelWidth(FormColumn column) const
 
 void PropertyForm::arrange()
 {
+    if (m_tabs)
+        return m_tabs->alignRows();
+
     m_hasTwoColumns = fitsTwoColumns();
     for (QVBoxLayout *column : m_columns) {
         while (QLayoutItem *item = column->takeAt(0))
             delete item; // the sections stay
-    }
-
-    if (m_lead) {
-        m_columns[int(FormColumn::Left)]->addWidget(m_lead);
-        m_leadLabel->setFixedWidth(labelWidth(FormColumn::Left));
     }
 
     const auto firstFolded = std::ranges::find_if(m_sections, &FormSection::isFolded);
@@ -498,7 +486,6 @@ void PropertyForm::arrange()
 
     for (QVBoxLayout *column : m_columns)
         column->addStretch(1);
-    shareHeight();
     static_cast<QHBoxLayout *>(layout())->setStretch(1, m_hasTwoColumns ? 1 : 0);
     static_cast<QHBoxLayout *>(layout())->setSpacing(m_hasTwoColumns ? scaled(columnGap, this) : 0);
     chain();

@@ -18,6 +18,7 @@ class ChannelDocument;
 class ChannelList;
 class FormRow;
 class FormSection;
+class FormTabs;
 class PropertyField;
 
 /// A form generated from property specs, used for connectors, data types and channel settings.
@@ -38,7 +39,7 @@ public:
     /// Replaces the form's fields. `subject` identifies the edited element, so that typing in
     /// different forms is not merged into one undo step.
     void show(const std::vector<FormGroup> &groups, Locate locate, const QString &subject);
-    /// Focuses the field for `key`, expanding its section. Returns false if it is unknown or
+    /// Focuses the field for `key`, opening its section or tab. Returns false if it is unknown or
     /// hidden.
     bool goTo(const QByteArray &key);
     /// Focuses the first field that is not folded away. Returns false if there is none.
@@ -49,8 +50,6 @@ public:
     void addBelow(const QByteArray &key, QWidget *widget);
     /// Places `link` at the label of the editor for `key`, which must exist, like addBelow().
     void addLink(const QByteArray &key, QWidget *link);
-    /// Returns whether `key` has a field that is not under a More line.
-    bool isUnfolded(const QByteArray &key) const;
     /// Returns the field that last had the focus, or null.
     PropertyField *currentField() const { return m_current; }
     /// Inserts `text` into the current field. Returns false if that is not a template.
@@ -73,11 +72,11 @@ public:
     /// Shows warnings by property key, until their field is edited or show() is called. An
     /// empty field that has just appeared shows none until the user has left it.
     void setWarnings(const std::map<QByteArray, QString> &sentences);
-    /// Starts the form with a heading and a row for `field`, which show() keeps. A group with the
-    /// same title continues below them. Takes ownership of `field`. Call it once, before show().
-    void setLead(const QString &title, const QString &label, QWidget *field);
-    /// Lets the code in the left column share the spare height, from the next show() on.
-    void fillHeight() { m_fillsHeight = true; }
+    /// Shows the groups as tabs, below a line with `lead` and the group that has no title. Takes
+    /// ownership of `lead`. Call it once, before show().
+    void useTabs(QWidget *lead);
+    /// Returns null unless useTabs() was called.
+    FormTabs *tabs() const { return m_tabs; }
     /// Forces a single column at any width.
     void setSingleColumn(bool isSingle);
     /// Returns the size for a single column, so that a scroll area can make the form narrower.
@@ -90,7 +89,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void addRows(FormSection &section, const FormGroup &group);
+    std::vector<FormRow *> makeRows(const FormGroup &group, QWidget *parent);
     FormRow *rowOf(const QByteArray &key) const;
     void commitEdit(FormRow &row); ///< Applies the user's edit to the document.
     void check(FormRow &row); ///< Updates the row's error message.
@@ -98,7 +97,7 @@ private:
     void refresh(); ///< Reloads the fields from the document.
     void updateVisibility();
     void arrange();
-    void shareHeight();
+    void refreshTabs();
     void scrollTo(FormRow *row);
     void chain();
     bool fitsTwoColumns() const;
@@ -120,11 +119,8 @@ private:
     PropertyField *m_current = nullptr;
     FormRow *m_edited = nullptr; ///< The row whose edit is being applied.
     FormRow *m_refused = nullptr; ///< The row whose edit the document rejected.
-    QWidget *m_lead = nullptr;
-    QString m_leadTitle;
-    QLabel *m_leadLabel = nullptr;
+    FormTabs *m_tabs = nullptr;
     QLabel *m_moreHeading; ///< Above the folded groups.
-    bool m_fillsHeight = false;
     QVBoxLayout *m_columns[2];
     bool m_isSingle = false;
     bool m_hasTwoColumns = false;

@@ -324,6 +324,55 @@ void QueueField::write(PropertyTree &properties) const
         properties.set(m_sendFirst.key, current == 1 ? "true" : "false");
 }
 
+AuthenticationField::AuthenticationField(const PropertySpec &usesPassword, QByteArray oAuthKey,
+                                         QByteArray proxyKey, QWidget *parent)
+    : PropertyField({.key = usesPassword.key,
+                     .kind = usesPassword.kind,
+                     .defaultValue = usesPassword.defaultValue,
+                     .label = tr("Method"),
+                     .help = tr("How the sender identifies itself. OAuth 2.0 gets an access token "
+                                "with the client credentials grant.")},
+                    parent),
+      m_oAuthKey(std::move(oAuthKey)), m_proxyKey(std::move(proxyKey)), m_box(new QComboBox(this))
+{
+    m_box->addItems({tr("None"), tr("Username and password"), u"OAuth 2.0"_s});
+    addBox(rowLayout(this), m_box);
+    adopt(m_box);
+    connect(m_box, &QComboBox::activated, this, [this](int row) {
+        if (std::exchange(m_shownRow, row) != row)
+            Q_EMIT edited();
+    });
+}
+
+int AuthenticationField::methodIn(const PropertyTree &properties) const
+{
+    return (properties.flag(spec().key, false) ? Password : NoMethod)
+        | (properties.flag(m_oAuthKey, false) ? OAuth : NoMethod);
+}
+
+void AuthenticationField::read(const PropertyTree &properties)
+{
+    m_shownRow = methodIn(properties);
+    if (m_shownRow != Both && !properties.flag(m_proxyKey, false))
+        m_box->removeItem(Both);
+    else if (m_box->count() == Both)
+        m_box->addItem(tr("OAuth 2.0 and proxy password"));
+    m_box->setCurrentIndex(m_shownRow);
+}
+
+void AuthenticationField::write(PropertyTree &properties) const
+{
+    const int method = m_box->currentIndex();
+    properties.set(spec().key, method & Password ? "true" : "false");
+    if ((method & OAuth) != (methodIn(properties) & OAuth))
+        properties.set(m_oAuthKey, method & OAuth ? "true" : "false");
+}
+
+bool AuthenticationField::isChanged(const PropertyTree &properties) const
+{
+    return methodIn(properties) != NoMethod;
+}
+
 } // namespace millrace::ui
 
 #include "moc_value_fields.cpp"

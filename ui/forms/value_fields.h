@@ -144,4 +144,29 @@ private:
     bool m_isReading = false;
 };
 
+/// Edits the switches for a password and for OAuth as one choice. Both together are offered only
+/// with a proxy, which then gets the password.
+class AuthenticationField : public PropertyField
+{
+    Q_OBJECT
+
+public:
+    AuthenticationField(const PropertySpec &usesPassword, QByteArray oAuthKey, QByteArray proxyKey,
+                        QWidget *parent);
+    std::vector<QByteArray> keys() const override { return {spec().key, m_oAuthKey}; }
+    void read(const PropertyTree &properties) override;
+    void write(PropertyTree &properties) const override;
+    bool isChanged(const PropertyTree &properties) const override;
+
+private:
+    /// The rows of the list, which are also bit masks.
+    enum Method { NoMethod, Password, OAuth, Both };
+    int methodIn(const PropertyTree &properties) const;
+
+    QByteArray m_oAuthKey;
+    QByteArray m_proxyKey;
+    QComboBox *m_box;
+    int m_shownRow = NoMethod;
+};
+
 } // namespace millrace::ui

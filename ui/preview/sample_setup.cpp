@@ -160,6 +160,14 @@ Result<void> chooseCsvHeader(PropertyTree &document, const StepList &list, Templ
     return setCsvHeader(document, list, side, header == CsvHeader::Yes);
 }
 
+Result<void> setSourceCsvHeader(PropertyTree &document, CsvHeader header)
+{
+    for (const StepList &list : readersOfSourceCsv(document))
+        RETURN_IF_ERROR(
+            setCsvHeader(document, list, TemplateSide::Inbound, header == CsvHeader::Yes));
+    return {};
+}
+
 Result<void> splitCsvRows(PropertyTree &document, const StepList &list, CsvHeader header,
                           const QByteArray &sample)
 {

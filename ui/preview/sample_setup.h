@@ -29,6 +29,9 @@ Result<void> useSampleFormat(PropertyTree &document, const authoring::SampleForm
 /// from `sample`.
 Result<void> chooseCsvHeader(PropertyTree &document, const StepList &list, TemplateSide side,
                              CsvHeader header, const QByteArray &sample);
+/// Says whether the CSV of a source that does not split it has a header. This also applies to the
+/// destinations to which the source passes it on.
+Result<void> setSourceCsvHeader(PropertyTree &document, CsvHeader header);
 /// Makes the source take one message for each row. Fails if `sample` lacks the header.
 Result<void> splitCsvRows(PropertyTree &document, const StepList &list, CsvHeader header,
                           const QByteArray &sample);

@@ -1,0 +1,382 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/forms/form_tabs.h"
+
+#include "engine/base/literals.h"
+#include "ui/forms/form_section.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
+#include "ui/theme/style.h"
+
+#include <QBoxLayout>
+#include <QPainter>
+#include <QResizeEvent>
+#include <QTabBar>
+
+#include <algorithm>
+#include <span>
+
+namespace millrace::ui {
+
+namespace {
+
+constexpr double wideTabsFrom = 760;
+constexpr double tabColumnGap = 24;
+constexpr double minTabLabelWidth = 104;
+
+// Each tab reserves the width of a mark, so that no tab moves when one appears.
+class MarkedTabBar : public QTabBar
+{
+public:
+    using QTabBar::QTabBar;
+
+    // `mark` is a short text, or the Token of a problem.
+    void setMark(int tab, const QVariant &mark, const QString &meaning)
+    {
+        setTabToolTip(tab, meaning);
+        const QString name = meaning.isEmpty() ? tabText(tab)
+                                               : u"%1. %2"_s.arg(tabText(tab), meaning);
+        if (accessibleTabName(tab) != name)
+            setAccessibleTabName(tab, name);
+        if (tabData(tab) != mark) {
+            setTabData(tab, mark);
+            update();
+        }
+    }
+
+protected:
+    QSize tabSizeHint(int tab) const override
+    {
+        return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(tab)) + scaled(32, this),
+                scaled(30, this)};
+    }
+
+    QSize minimumTabSizeHint(int tab) const override { return tabSizeHint(tab); }
+
+    // The wheel scrolls the form.
+    void wheelEvent(QWheelEvent *event) override { event->ignore(); }
+
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        painter.fillRect(0, height() - 1, width(), 1, Tokens::of(palette())[Token::Line]);
+        for (int tab = 0; tab < count(); ++tab) {
+            if (isTabVisible(tab))
+                paintTab(painter, tab);
+        }
+    }
+
+private:
+    void paintTab(QPainter &painter, int tab) const
+    {
+        const Tokens &tokens = Tokens::of(palette());
+        const bool isCurrent = tab == currentIndex();
+        const int gap = scaled(4, this);
+        const QRect place = tabRect(tab).adjusted(0, 0, -2 * gap, 0);
+        QRect title;
+        painter.setFont(isCurrent ? semibold(font()) : font());
+        painter.setPen(tokens[isCurrent ? Token::Text : Token::Text2]);
+        painter.drawText(place.adjusted(gap, 0, 0, 0), Qt::AlignVCenter, tabText(tab), &title);
+
+        const QVariant mark = tabData(tab);
+        const int side = scaled(14, this);
+        const QRect box(title.right() + gap, (height() - side) / 2, side, side);
+        if (mark.typeId() == QMetaType::Int) {
+            const auto token = Token(mark.toInt());
+            paintIcon(&painter, box, token == Token::Error ? u"error"_s : u"warning"_s,
+                      tokens[token]);
+        } else {
+            painter.setPen(tokens[Token::Accent]);
+            painter.drawText(box, int(Qt::AlignVCenter) | Qt::TextDontClip, mark.toString());
+        }
+
+        if (isCurrent)
+            painter.fillRect(place.adjusted(0, place.height() - 2, 0, 0), tokens[Token::Accent]);
+        if (isCurrent && hasFocus())
+            paintFocusRing(&painter, place, tokens[Token::Accent], 4);
+    }
+};
+
+void markTab(MarkedTabBar &bar, int tab, const std::vector<FormRow *> &rows,
+             const PropertyTree &properties)
+{
+    QStringList errors;
+    QStringList warnings;
+    QStringList changes;
+    QString changeMark = u"•"_s;
+    for (const FormRow *row : rows) {
+        const QString label = specText(row->spec().label);
+        if (row->hasProblem())
+            errors << label;
+        if (row->hasWarning())
+            warnings << label;
+
+        // Every connector has its own template or script.
+        if (isEditorKind(row->spec().kind) || !row->field()->isChanged(properties))
+            continue;
+        changes << label;
+        if (isListKind(row->spec().kind) && label == bar.tabText(tab))
+            changeMark = QString::number(properties.find(row->spec().key)->children.size());
+    }
+
+    if (!errors.isEmpty())
+        bar.setMark(tab, int(Token::Error), FormTabs::tr("Error: %1").arg(errors.join(u", ")));
+    else if (!warnings.isEmpty())
+        bar.setMark(tab, int(Token::Warning),
+                    FormTabs::tr("Warning: %1").arg(warnings.join(u", ")));
+    else if (!changes.isEmpty())
+        bar.setMark(tab, changeMark, FormTabs::tr("Not the default: %1").arg(changes.join(u", ")));
+    else
+        bar.setMark(tab, {}, {});
+}
+
+int widestLabelOf(std::span<FormRow *const> rows)
+{
+    int width = 0;
+    for (const FormRow *row : rows)
+        width = std::max({width, row->labelHint(), scaled(minTabLabelWidth, row)});
+    return width;
+}
+
+int widestFieldOf(std::span<FormRow *const> rows)
+{
+    int width = 0;
+    for (const FormRow *row : rows)
+        width = std::max(width, row->fieldHint());
+    return width;
+}
+
+} // namespace
+
+FormTabs::FormTabs(QWidget *lead, QWidget *parent)
+    : QWidget(parent), m_lead(lead), m_bar(new MarkedTabBar(this)), m_addressLine(new QHBoxLayout),
+      m_results(new QVBoxLayout), m_columns(new QHBoxLayout), m_left(new QVBoxLayout),
+      m_right(new QVBoxLayout), m_editors(new QVBoxLayout)
+{
+    m_bar->setObjectName(u"connectorTabs"_s);
+    m_bar->setAccessibleName(tr("Groups of settings"));
+    m_bar->setExpanding(false);
+    m_bar->setDrawBase(false);
+
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, scaled(4, this), 0, 0);
+    layout->setSpacing(scaled(4, this));
+    layout->addLayout(m_addressLine);
+    layout->addLayout(m_results);
+    layout->addWidget(m_bar);
+    layout->addSpacing(scaled(4, this));
+    layout->addLayout(m_columns);
+    layout->addLayout(m_editors, 1);
+    m_addressLine->setSpacing(scaled(12, this));
+    m_addressLine->addWidget(lead, 0, Qt::AlignTop | Qt::AlignLeft);
+    for (QBoxLayout *column : {m_left, m_right}) {
+        column->setSpacing(scaled(4, this));
+        m_columns->addLayout(column, 1);
+    }
+
+    connect(m_bar, &QTabBar::currentChanged, this, [this](int tab) {
+        m_chosenTitle = m_bar->tabText(tab);
+        // Hiding the focused field would pass the focus through all that follow it.
+        if (std::ranges::any_of(m_shown, [this](const FormRow *row) {
+                return row->isAncestorOf(window()->focusWidget());
+            }))
+            m_bar->setFocus(Qt::MouseFocusReason);
+        arrange();
+        Q_EMIT currentChanged();
+    });
+}
+
+void FormTabs::clear()
+{
+    const QSignalBlocker blocker(m_bar);
+    while (m_bar->count() > 0)
+        m_bar->removeTab(0);
+    m_shown.clear();
+
+    Rows rows = std::exchange(m_address, {});
+    for (const Rows &tab : std::exchange(m_tabs, {}))
+        rows.insert(rows.end(), tab.begin(), tab.end());
+    qDeleteAll(std::exchange(m_actions, {}));
+    qDeleteAll(rows);
+}
+
+void FormTabs::addRow(const QString &title, FormRow *row)
+{
+    row->hide();
+    if (title.isEmpty()) {
+        const bool isChoice = !row->spec().choices.empty();
+        if (isChoice)
+            row->hideLabel();
+        const int stretch = row->spec().kind == PropertyKind::Port ? 2 : 3;
+        m_addressLine->addWidget(row, isChoice ? 0 : stretch, Qt::AlignTop);
+        m_address.push_back(row);
+        return;
+    }
+
+    if (m_bar->tabText(m_bar->count() - 1) != title) {
+        const QSignalBlocker blocker(m_bar);
+        m_tabs.emplace_back();
+        m_bar->addTab(title);
+    }
+    m_tabs.back().push_back(row);
+    if (isEditorKind(row->spec().kind))
+        row->fillHeight();
+}
+
+void FormTabs::addAction(QWidget *button, QWidget *result)
+{
+    button->setMinimumHeight(m_lead->sizeHint().height());
+    m_addressLine->addWidget(button, 0, Qt::AlignTop | Qt::AlignRight);
+    m_results->addWidget(result);
+    m_actions << result << button;
+    alignRows();
+}
+
+FormTabs::Rows FormTabs::wantedRows(int tab) const
+{
+    Rows rows = tab < 0 ? Rows() : m_tabs[size_t(tab)];
+    std::erase_if(rows, [](const FormRow *row) { return !row->isWanted(); });
+    return rows;
+}
+
+void FormTabs::refresh(const PropertyTree &properties, const FormRow *edited)
+{
+    for (FormRow *row : m_address)
+        row->setVisible(row->isWanted());
+
+    const QSignalBlocker blocker(m_bar);
+    int current = -1;
+    for (int tab = 0; tab < m_bar->count(); ++tab) {
+        const Rows rows = wantedRows(tab);
+        if (m_bar->isTabVisible(tab) == rows.empty()) {
+            m_bar->setTabVisible(tab, !rows.empty());
+            m_bar->updateGeometry();
+        }
+        if (!rows.empty() && (current < 0 || m_bar->tabText(tab) == m_chosenTitle))
+            current = tab;
+        markTab(*static_cast<MarkedTabBar *>(m_bar), tab, rows, properties);
+    }
+    m_bar->setCurrentIndex(current);
+    m_bar->setVisible(current >= 0);
+
+    if (m_shown.empty() || wantedRows(current) != m_shown)
+        arrange(edited);
+}
+
+void FormTabs::reveal(const FormRow *row)
+{
+    for (size_t tab = 0; tab < m_tabs.size(); ++tab) {
+        if (std::ranges::count(m_tabs[tab], row) > 0)
+            m_bar->setCurrentIndex(int(tab));
+    }
+}
+
+void FormTabs::showFirstTab()
+{
+    for (int tab = 0; tab < m_bar->count(); ++tab) {
+        if (m_bar->isTabVisible(tab))
+            return m_bar->setCurrentIndex(tab);
+    }
+}
+
+bool FormTabs::isWide() const
+{
+    return width() >= scaled(wideTabsFrom, this);
+}
+
+// Returns how many of `fields` go into the left column.
+size_t FormTabs::leftColumnSize(const Rows &fields, const FormRow *edited) const
+{
+    size_t size = (fields.size() + 1) / 2;
+    const auto place = size_t(std::ranges::find(fields, edited) - fields.begin());
+    if (place < fields.size()) {
+        const int rowAtRight = m_right->indexOf(edited);
+        size = rowAtRight < 0 ? std::max(size, place + 1)
+                              : place - std::min(place, size_t(rowAtRight));
+    }
+
+    const std::span all(fields);
+    const int labels = 2 * widestLabelOf(m_tabs[size_t(m_bar->currentIndex())]);
+    const int needed = labels + widestFieldOf(all.first(size)) + widestFieldOf(all.subspan(size))
+        + scaled(tabColumnGap, this);
+    return isWide() && needed <= width() ? size : fields.size();
+}
+
+void FormTabs::arrange(const FormRow *edited)
+{
+    const Rows before = std::exchange(m_shown, wantedRows(m_bar->currentIndex()));
+    Rows fields;
+    Rows editors;
+    for (FormRow *row : m_shown)
+        (isEditorKind(row->spec().kind) ? editors : fields).push_back(row);
+
+    // A table that has a tab of its own takes the whole width.
+    const bool hasColumns = !fields.empty()
+        && !isListKind(m_tabs[size_t(m_bar->currentIndex())].front()->spec().kind);
+    const size_t leftSize = hasColumns ? leftColumnSize(fields, edited) : fields.size();
+    for (QBoxLayout *layout : {m_left, m_right, m_editors}) {
+        while (QLayoutItem *item = layout->takeAt(0))
+            delete item; // The rows stay.
+    }
+
+    for (size_t at = 0; at < fields.size(); ++at)
+        (at < leftSize ? m_left : m_right)->addWidget(fields[at]);
+    for (FormRow *row : editors)
+        m_editors->addWidget(row, 1);
+    m_left->addStretch(1);
+    m_right->addStretch(1);
+    if (editors.empty())
+        m_editors->addStretch(1);
+
+    m_columns->setStretch(1, hasColumns && isWide() ? 1 : 0);
+    m_columns->setSpacing(scaled(tabColumnGap, this));
+    m_addressLine->setDirection(isWide() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_addressLine->setSpacing(scaled(isWide() ? 12 : 4, this));
+    alignRows();
+
+    for (FormRow *row : Rows(m_shown))
+        row->show();
+    for (FormRow *row : before)
+        row->setVisible(std::ranges::count(m_shown, row) > 0);
+}
+
+void FormTabs::alignRows()
+{
+    QWidgetList order;
+    for (FormRow *row : m_address) {
+        row->setLabelWidth(isWide() ? row->labelHint() : widestLabelOf(m_address));
+        order << row->focusOrder();
+    }
+    order << m_actions << m_bar;
+
+    // Hidden rows count too, so that no field moves when they appear.
+    const int labelWidth = m_shown.empty() ? 0
+                                           : widestLabelOf(m_tabs[size_t(m_bar->currentIndex())]);
+    for (FormRow *row : m_shown) {
+        row->setLabelWidth(labelWidth);
+        order << row->focusOrder();
+    }
+
+    QWidget *previous = m_lead;
+    for (QWidget *widget : std::as_const(order)) {
+        if (widget->focusPolicy() != Qt::NoFocus)
+            setTabOrder(std::exchange(previous, widget), widget);
+    }
+}
+
+QSize FormTabs::minimumSizeHint() const
+{
+    int width = m_lead->minimumSizeHint().width();
+    for (const FormRow *row : m_shown)
+        width = std::max(width, row->minimumSizeHint().width());
+    return {width, QWidget::minimumSizeHint().height()};
+}
+
+void FormTabs::resizeEvent(QResizeEvent *event)
+{
+    if (event->size().width() != event->oldSize().width())
+        arrange();
+}
+
+} // namespace millrace::ui
+
+#include "moc_form_tabs.cpp"
