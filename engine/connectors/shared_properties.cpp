@@ -179,7 +179,7 @@ PropertySpec passwordSpec(const QByteArray &flagKey)
 ConnectorActionInfo testConnectionAction(const QByteArray &afterKey)
 {
     return {.id = "test-connection",
-            .label = SpecText::tr("Test Connection"),
+            .label = SpecText::tr("Test connection"),
             .help = SpecText::tr("Connects with these settings, without sending a message."),
             .afterKey = afterKey};
 }

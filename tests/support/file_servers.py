@@ -102,7 +102,7 @@ def stays_queued(box, reason, channel="writer"):
 
 
 def test_connection(box, *answers):
-    """Returns whether Test Connection succeeds for the writer, and what it says."""
+    """Returns whether Test connection succeeds for the writer, and what it says."""
     done = subprocess.run(
         [
             box.options.millrace,

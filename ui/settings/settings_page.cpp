@@ -550,7 +550,7 @@ void SettingsPage::makeEmailSection(QVBoxLayout *page)
     for (QCheckBox *box : {m_smtpAuth, m_smtpOAuth})
         connect(box, &QCheckBox::toggled, this, enableLogin);
 
-    m_testEmail = new QPushButton(tr("Send Test Email"), this);
+    m_testEmail = new QPushButton(tr("Send test email"), this);
     m_testEmail->setObjectName(u"sendTestEmail"_s);
     connect(m_testEmail, &QPushButton::clicked, this, &SettingsPage::sendTestEmail);
     layout->addWidget(m_testEmail, 0, Qt::AlignLeft);

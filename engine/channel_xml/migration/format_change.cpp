@@ -156,7 +156,7 @@ void convertHttpResponseBody(PropertyTree &tree, QStringList &)
                 {"dataTypeBinary", "false"}});
 }
 
-// The operations were only a cache, which Get Operations fills again.
+// The operations were only a cache, which Get operations fills again.
 void dropWsdlCache(PropertyTree &tree, QStringList &)
 {
     takeChild(tree, "wsdlCacheId");

@@ -192,7 +192,7 @@ void addDatabaseFeatures(ConnectorType &type)
 
     type.addAction(
         {.id = "insert-url-template",
-         .label = SpecText::tr("Insert URL Template"),
+         .label = SpecText::tr("Insert URL template"),
          .help = SpecText::tr("Replaces the URL with the pattern for the selected driver."),
          .afterKey = "url"},
         insertUrlTemplate);

@@ -237,7 +237,7 @@ ConnectorType DocumentWriter::descriptor()
         return std::unique_ptr<DestinationConnector>(std::make_unique<DocumentWriter>(context));
     };
 
-    type.addAction({"test-write", SpecText::tr("Test Write"),
+    type.addAction({"test-write", SpecText::tr("Test write"),
                     SpecText::tr("Checks that files can be created in the directory."), "host"},
                    testDocumentFolder);
     type.showWhile({"encrypt"}, [](const PropertyTree &settings) {

@@ -154,7 +154,7 @@ void addOAuthSettings(ConnectorType &type)
     }
     type.optionalElements.push_back({oAuthElement, oAuthSwitchKey, {"true"}});
     type.addAction({.id = "test-token",
-                    .label = SpecText::tr("Test Token Request"),
+                    .label = SpecText::tr("Request a token"),
                     .help = SpecText::tr("Asks for an access token, and discards it."),
                     .afterKey = oAuthKey("parameters")},
                    testTokenRequest);

@@ -204,7 +204,7 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
     };
 
     type.addAction({.id = "use-embedded-broker",
-                    .label = SpecText::tr("Use the Embedded Broker"),
+                    .label = SpecText::tr("Use the embedded broker"),
                     .help = SpecText::tr("Clears the provider settings and the login."),
                     .afterKey = "useJndi"},
                    useEmbeddedBroker);

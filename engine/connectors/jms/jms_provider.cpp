@@ -24,7 +24,7 @@ Error otherProvider(const QString &key, const QString &problem)
 {
     return {ErrorCode::Unsupported,
             u"%1 %2 Millrace speaks AMQP 1.0 and loads no JMS provider. Enter the broker's AMQP "
-            "address as for Qpid JMS, or choose Use the Embedded Broker."_s.arg(key, problem)};
+            "address as for Qpid JMS, or choose Use the embedded broker."_s.arg(key, problem)};
 }
 
 // Unlike the Password setting, these would be stored with every message that is sent.

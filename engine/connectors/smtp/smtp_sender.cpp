@@ -440,7 +440,7 @@ ConnectorType SmtpSender::descriptor()
     addMailLoginConditions(type);
     type.addAction(testConnectionAction("smtpPort"), testSmtpConnection);
     type.addAction({.id = "send-test-email",
-                    .label = SpecText::tr("Send Test Email"),
+                    .label = SpecText::tr("Send test email"),
                     .help = SpecText::tr("Sends a short fixed text to the addresses in To."),
                     .afterKey = "from"},
                    sendTestEmail);

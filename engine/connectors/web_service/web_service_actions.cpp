@@ -164,13 +164,13 @@ Result<ActionOutcome> testServiceConnection(const WsdlSession &session)
 void addWebServiceActions(ConnectorType &type)
 {
     type.addAction(
-        {"get-operations", SpecText::tr("Get Operations"),
+        {"get-operations", SpecText::tr("Get operations"),
          SpecText::tr("Reads the WSDL and fills in the service, port, operation and SOAP action."),
          "wsdlUrl"},
         withWsdl(Wsdl::Schemas::Skip, getOperations));
     type.addAction(testConnectionAction("locationURI"),
                    withWsdl(Wsdl::Schemas::Skip, testServiceConnection));
-    type.addAction({"generate-envelope", SpecText::tr("Generate Envelope"),
+    type.addAction({"generate-envelope", SpecText::tr("Generate envelope"),
                     SpecText::tr("Writes a sample request for the operation."), "operation"},
                    withWsdl(Wsdl::Schemas::Load, generateEnvelope));
 }
