@@ -184,6 +184,33 @@ QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
     return {{u"timings"_s, rows}};
 }
 
+QJsonArray activitiesJson(const std::vector<ThreadActivity> &activities,
+                          const std::vector<ChannelSnapshot> &channels)
+{
+    static constexpr std::array states{"in_stage", "between_stages", "waiting_for_retry",
+                                       "waiting_for_turn"};
+    QJsonArray rows;
+    for (const ThreadActivity &activity : activities) {
+        const auto channel = std::ranges::find(channels, activity.channelId, &ChannelSnapshot::id);
+        if (channel == channels.end())
+            continue;
+
+        const ChannelWork &work = activity.work;
+        const QString connector = connectorIn(*channel, work.metaDataId).name;
+        const bool isInStage = activity.state == ThreadActivity::State::InStage;
+        rows.append(QJsonObject{
+            {u"channel"_s, channel->name},
+            {u"channelId"_s, channel->id},
+            {u"connectorName"_s, connector},
+            {u"messageId"_s, work.messageId > 0 ? QJsonValue(work.messageId) : QJsonValue()},
+            {u"state"_s, QLatin1String(states[size_t(activity.state)])},
+            {u"detail"_s, isInStage ? workPhrase(work, connector) : activity.sender},
+            {u"milliseconds"_s, activity.milliseconds},
+            {u"thread"_s, activity.thread}});
+    }
+    return rows;
+}
+
 QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels)
 {
     const UndeliveredWork &work = attention.work;

@@ -9,6 +9,7 @@
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/message_trace.h"
+#include "engine/model/thread_activity.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -23,6 +24,9 @@ QJsonObject queuesJson(const std::vector<QueueState> &queues,
 /// Returns the output of `millrace timings`. `channels` supplies names.
 QJsonObject timingsJson(const std::vector<ChannelTiming> &timings,
                         const std::vector<ChannelSnapshot> &channels);
+/// Returns the member `activities` of `millrace status --threads`. `channels` supplies names.
+QJsonArray activitiesJson(const std::vector<ThreadActivity> &activities,
+                          const std::vector<ChannelSnapshot> &channels);
 /// Returns the member `undelivered` of `millrace status`.
 QJsonObject undeliveredJson(const UndeliveredWork &work);
 /// Returns what needs attention, and the failures and warnings in all and by channel.

@@ -9,6 +9,7 @@
 #include "engine/model/engine_state.h"
 #include "engine/model/event.h"
 #include "engine/model/message_trace.h"
+#include "engine/model/thread_activity.h"
 #include "engine/model/volume.h"
 
 #include <QFuture>
@@ -52,6 +53,9 @@ public:
     virtual QFuture<Result<std::vector<SharedMapState>>> sharedMaps() = 0;
     /// Returns the sorted names of the engine's threads.
     virtual QFuture<Result<std::vector<QString>>> threadNames() = 0;
+    /// Returns what the busy threads of the deployed channels are doing, by channel and oldest
+    /// first.
+    virtual QFuture<Result<std::vector<ThreadActivity>>> threadActivities() = 0;
     /// Returns, by alert ID, how often each alert has fired since the engine started.
     virtual QFuture<Result<std::map<QString, qint64>>> alertCounts() = 0;
     /// Follows a stored message to the channels that it came from and went to. Fails with NotFound.

@@ -124,6 +124,15 @@ std::optional<std::chrono::milliseconds> maxWaitOf(const SourceSettings &setting
     return awaitsDelivery ? std::nullopt : options.earlyReply.maxWait;
 }
 
+QString senderAddressOf(const RawMessage &raw)
+{
+    const auto address = raw.sourceMap.constFind(u"remoteAddress"_s);
+    const auto port = raw.sourceMap.constFind(u"remotePort"_s);
+    if (address == raw.sourceMap.cend() || port == raw.sourceMap.cend())
+        return {};
+    return address.value().toText() + u':' + port.value().toText();
+}
+
 QString dispatchThreadName(const CompiledChannel &compiled)
 {
     return u"Channel Dispatch Thread on %1 < %2"_s.arg(compiled.threadSuffix,
@@ -958,10 +967,16 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
     ASSIGN_OR_RETURN(const auto visit, enterBatch(admission));
+
+    std::optional<WorkList::Scope> waiting(std::in_place, *m_compiled.work,
+                                           ThreadActivity::State::WaitingForTurn, 0,
+                                           sourceMetaDataId, senderAddressOf(raw));
     // Declared after `visit`, whose end lets the semaphore be replaced.
     ASSIGN_OR_RETURN(Turn turn,
                      waitForTurn(raw.trail.get(),
                                  maxWait ? Deadline::clock::now() + *maxWait : Deadline::max()));
+    waiting.reset();
+
     // A reprocessing job looks up its own progress, which saves a connection for each message.
     if (!raw.inputId.isEmpty() && !raw.reprocessing) {
         Result<DispatchResult> earlier = findEarlierDispatch(m_compiled, raw.inputId);

@@ -412,7 +412,8 @@ private:
             components.queue = std::make_shared<DestinationQueue>(DestinationQueue::Options{
                 m_compiled.config.id, config.metaDataId, settings, threadNameSuffix,
                 [maps = sharedMaps(m_compiled)](const QString &key) { return maps.shared(key); },
-                isPreview() ? RetrySettings() : RetrySettings::from(config.properties)});
+                isPreview() ? RetrySettings() : RetrySettings::from(config.properties),
+                m_compiled.work});
         }
         return std::make_unique<Destination>(config, *type, std::move(components));
     }

@@ -123,7 +123,7 @@ struct CompiledChannel
     ConnectorHost *host = nullptr;
     MessageStore *store = nullptr;
     StoreOutage *storeOutage = nullptr; ///< Set by the Channel, which owns it.
-    std::unique_ptr<WorkList> work = std::make_unique<WorkList>();
+    std::shared_ptr<WorkList> work = std::make_shared<WorkList>();
     std::unique_ptr<ScriptClock> scriptClock = std::make_unique<ScriptClock>();
     std::unique_ptr<Timings> timings = std::make_unique<Timings>();
     std::unique_ptr<LoggedWarnings> loggedWarnings = std::make_unique<LoggedWarnings>();

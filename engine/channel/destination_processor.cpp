@@ -194,6 +194,8 @@ DestinationProcessor::Processed DestinationProcessor::retry()
 // Exceeding the budget is final even with a queue, because every attempt would exceed it.
 DestinationProcessor::Processed DestinationProcessor::runStage(Stage stage)
 {
+    const WorkList::Scope listed(*m_compiled.work, ThreadActivity::State::BetweenStages,
+                                 m_message.messageId, m_message.metaDataId);
     m_stage = stage;
     std::optional<Processed> processed;
     const auto done = withinBudget(

@@ -353,6 +353,8 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
 // Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
 Result<void> MessageProcessor::processToTheEnd()
 {
+    const WorkList::Scope listed(*m_compiled.work, ThreadActivity::State::BetweenStages,
+                                 m_processing.messageId);
     if (m_processing.storage.storeMaps)
         editRun(m_source).inputs = m_compiled.inputs.digest();
 

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_state.h"
+#include "engine/model/thread_activity.h"
 
 #include <chrono>
 #include <list>
 #include <mutex>
+#include <thread>
 
 namespace millrace {
 
 /// Records the scripts and sends that a channel is running, so that a start or stop can say what it
-/// waits for. Thread-safe; cannot fail.
+/// waits for, and the user can see what its threads do. Thread-safe; cannot fail.
 class WorkList
 {
     struct Entry
     {
-        ChannelWork work;
+        ThreadActivity activity;
+        std::thread::id thread;
         std::chrono::steady_clock::time_point began;
     };
 
@@ -26,17 +28,24 @@ public:
     public:
         /// `list` must outlive this object.
         Scope(WorkList &list, const ChannelWork &work);
+        Scope(WorkList &list, ThreadActivity::State state, MessageId messageId,
+              MetaDataId metaDataId = 0, QString sender = {});
         ~Scope();
         Scope(const Scope &) = delete;
         Scope &operator=(const Scope &) = delete;
 
     private:
+        void enter(ThreadActivity activity);
+
         WorkList &m_list;
         std::list<Entry>::iterator m_entry;
     };
 
-    /// Returns the work that has been running for at least `duration`, oldest first.
+    /// Returns the stages that have been running for at least `duration`, oldest first.
     std::vector<ChannelWork> runningFor(std::chrono::milliseconds duration) const;
+    /// Returns each thread's innermost activity, with the duration of its outermost one, oldest
+    /// first. The channel ID is left empty.
+    std::vector<ThreadActivity> activities() const;
 
 private:
     mutable std::mutex m_mutex;

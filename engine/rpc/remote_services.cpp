@@ -575,6 +575,10 @@ public:
     QFuture<Result<std::vector<ChannelTiming>>> timings() override { return call(__func__); }
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override { return call(__func__); }
     QFuture<Result<std::vector<QString>>> threadNames() override { return call(__func__); }
+    QFuture<Result<std::vector<ThreadActivity>>> threadActivities() override
+    {
+        return call(__func__);
+    }
     QFuture<Result<std::map<QString, qint64>>> alertCounts() override { return call(__func__); }
     QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override
     {

@@ -310,6 +310,7 @@ Methods serviceMethods(const EngineServices &services)
     monitor.add("timings", &MonitorService::timings);
     monitor.add("sharedMaps", &MonitorService::sharedMaps);
     monitor.add("threadNames", &MonitorService::threadNames);
+    monitor.add("threadActivities", &MonitorService::threadActivities);
     monitor.add("alertCounts", &MonitorService::alertCounts);
     monitor.add("trace", &MonitorService::trace);
     monitor.add("serverEvents", &MonitorService::serverEvents);

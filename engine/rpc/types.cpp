@@ -9,6 +9,7 @@
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/api/test_service.h"
+#include "engine/model/thread_activity.h"
 #include "engine/rpc/protocol.h"
 #include "engine/rpc/scalar_codecs.h"
 
@@ -206,6 +207,7 @@ ENUM(ChannelState, Undeployed, Deploying, Undeploying, Starting, Started, Pausin
      Stopped);
 ENUM(ChannelTiming::Stage, AttachmentHandler, Preprocessor, Transformer, Sending,
      ResponseTransformer, Postprocessor, Storage);
+ENUM(ThreadActivity::State, InStage, BetweenStages, WaitingForRetry, WaitingForTurn);
 ENUM(ChannelWork::Kind, DeployScript, UndeployScript, SourceConnector, AttachmentHandler,
      Preprocessor, Transformer, Sending, ResponseTransformer, Postprocessor);
 ENUM(CodeContext, None, GlobalDeploy, GlobalUndeploy, GlobalPreprocessor, GlobalPostprocessor,
@@ -346,6 +348,7 @@ STRUCT(ConnectorStatistics, current, lifetime);
 STRUCT(ConnectorSnapshot, metaDataId, name, transportName, endpoint, chainId, orderId, enabled,
        state, connection, connectionCount, statistics, isRetrying);
 STRUCT(ChannelWork, kind, messageId, metaDataId);
+STRUCT(ThreadActivity, state, work, sender, channelId, thread, milliseconds);
 STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
        needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
        connectors, storageProblem, waitingFor, lastModified, hasSourceQueue, areStatisticsKnown);

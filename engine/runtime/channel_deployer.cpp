@@ -687,6 +687,19 @@ std::vector<SharedMapState> ChannelDeployer::globalChannelMaps() const
     return maps;
 }
 
+std::vector<ThreadActivity> ChannelDeployer::threadActivities() const
+{
+    std::vector<ThreadActivity> rows;
+    for (const ChannelId &id : m_repository.ids()) {
+        const auto deployed = m_deployments.channel(id);
+        if (!deployed)
+            continue;
+        for (ThreadActivity &activity : deployed->compiled().work->activities())
+            rows.emplace_back(std::move(activity)).channelId = id;
+    }
+    return rows;
+}
+
 std::vector<ChannelTiming> ChannelDeployer::timings() const
 {
     std::vector<ChannelTiming> rows;

@@ -6,6 +6,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
+#include "engine/model/thread_activity.h"
 
 #include <atomic>
 #include <chrono>
@@ -132,6 +133,8 @@ public:
     std::vector<SharedMapState> globalChannelMaps() const;
     /// Returns Timings::totals() for all deployed channels.
     std::vector<ChannelTiming> timings() const;
+    /// Returns WorkList::activities() for all deployed channels.
+    std::vector<ThreadActivity> threadActivities() const;
     /// Returns the map of a deployed channel, which lives as long as this object, or else null.
     SharedMap *globalChannelMap(const ChannelId &id) const;
     /// Returns whether the deployment at startup is in progress.

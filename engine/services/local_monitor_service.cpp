@@ -196,6 +196,11 @@ QFuture<Result<std::vector<QString>>> LocalMonitorService::threadNames()
     return readyFuture(Result(ThreadName::all()));
 }
 
+QFuture<Result<std::vector<ThreadActivity>>> LocalMonitorService::threadActivities()
+{
+    return readyFuture(Result(m_deployer.threadActivities()));
+}
+
 QFuture<Result<std::map<QString, qint64>>> LocalMonitorService::alertCounts()
 {
     return readyFuture(Result(m_alerts.counts()));

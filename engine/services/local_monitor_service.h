@@ -46,6 +46,7 @@ public:
     QFuture<Result<std::vector<ChannelTiming>>> timings() override;
     QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override;
     QFuture<Result<std::vector<QString>>> threadNames() override;
+    QFuture<Result<std::vector<ThreadActivity>>> threadActivities() override;
     QFuture<Result<std::map<QString, qint64>>> alertCounts() override;
     QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override;
     QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override;

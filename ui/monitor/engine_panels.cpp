@@ -2,6 +2,7 @@
 #include "ui/monitor/engine_panels.h"
 
 #include "engine/base/literals.h"
+#include "ui/core/message_text.h"
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/display_text.h"
@@ -10,7 +11,6 @@
 
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
-#include <QRegularExpression>
 #include <QTableView>
 
 #include <utility>
@@ -126,35 +126,87 @@ ThreadsPanel::ThreadsPanel(MonitorService &monitorService, const ChannelList &ch
                            QWidget *parent)
     : StatePanel({u"threads"_s,
                   tr("Threads"),
-                  tr("No engine threads are running."),
-                  {tr("Thread"), tr("Channel"), tr("Count")},
-                  {320, 240}},
+                  tr("No channel is deployed."),
+                  {tr("Channel"), tr("Connector"), tr("Message"), tr("Duration"), tr("Activity"),
+                   tr("Thread")},
+                  {170, 140, 90, 90, 310},
+                  {2, 3},
+                  2},
                  parent),
       m_monitorService(monitorService), m_channels(channels)
 {}
 
 void ThreadsPanel::read()
 {
-    readOnce([this] { return m_monitorService.threadNames(); },
-             [this](const auto &names) { showThreads(names); });
+    readOnce([this] { return m_monitorService.threadActivities(); },
+             [this](const auto &activities) { showThreads(activities); });
 }
 
-// Threads with the same name share a row.
-void ThreadsPanel::showThreads(const std::vector<QString> &names)
+QString ThreadsPanel::activityText(const ThreadActivity &activity)
 {
-    static const QRegularExpression idInName(u"\\s+on\\s.*?\\(([0-9a-fA-F-]{36})\\)"_s);
-    std::map<QString, int> counts;
-    for (const QString &name : names)
-        ++counts[name];
-    std::vector<StateRow> rows;
-    for (const auto &[name, count] : counts) {
-        const QRegularExpressionMatch match = idInName.match(name);
-        const QString channel = match.hasMatch() ? m_channels.name(match.captured(1)) : QString();
-        const QString thread = channel.isEmpty()
-            ? name
-            : name.left(match.capturedStart()) + name.mid(match.capturedEnd());
-        rows.push_back({name, {thread.simplified(), channel, grouped(count)}});
+    using enum ThreadActivity::State;
+    switch (activity.state) {
+    case WaitingForTurn:
+        return activity.sender.isEmpty() ? tr("A sender is waiting for its turn")
+                                         : tr("%1 is waiting for its turn").arg(activity.sender);
+    case WaitingForRetry: return tr("Waiting to retry");
+    case BetweenStages:
+        return activity.work.metaDataId == sourceMetaDataId
+            ? tr("Storing, or waiting for another chain")
+            : tr("Preparing or storing");
+    case InStage: break;
     }
+
+    switch (activity.work.kind) {
+    case ChannelWork::Kind::DeployScript: return tr("Deploy script");
+    case ChannelWork::Kind::UndeployScript: return tr("Undeploy script");
+    case ChannelWork::Kind::SourceConnector: return tr("Starting or stopping");
+    case ChannelWork::Kind::AttachmentHandler: return tr("Attachment handler");
+    case ChannelWork::Kind::Preprocessor: return tr("Preprocessor");
+    case ChannelWork::Kind::Transformer: return tr("Filter and transformer");
+    case ChannelWork::Kind::ResponseTransformer: return tr("Response transformer");
+    case ChannelWork::Kind::Postprocessor: return tr("Postprocessor");
+    case ChannelWork::Kind::Sending: break;
+    }
+    return tr("Sending");
+}
+
+StateRow ThreadsPanel::rowOf(const ChannelSnapshot &channel, const ThreadActivity &activity)
+{
+    const ChannelWork &work = activity.work;
+    const auto connector = std::ranges::find(channel.connectors, work.metaDataId,
+                                             &ConnectorSnapshot::metaDataId);
+    const bool hasName = work.metaDataId != sourceMetaDataId
+        && connector != channel.connectors.end();
+    const bool hasMessage = work.messageId > 0;
+    // The rest of a thread's name repeats the channel and the connector.
+    const QString thread = activity.thread.section(u" on "_s, 0, 0);
+    return {{},
+            {channel.name, connectorLabel(work.metaDataId, hasName ? connector->name : QString()),
+             hasMessage ? QString::number(work.messageId) : QString(),
+             durationText(activity.milliseconds), activityText(activity), thread},
+            hasMessage ? NavigationTarget{PageId::Messages, channel.id,
+                                          MessagesPlace{.message = work.messageId}}
+                       : NavigationTarget()};
+}
+
+// Busy channels come first, because a workspace may have hundreds of idle ones.
+void ThreadsPanel::showThreads(const std::vector<ThreadActivity> &activities)
+{
+    std::vector<StateRow> rows;
+    std::vector<StateRow> idle;
+    for (const ChannelSnapshot &channel : m_channels.all()) {
+        int count = 0;
+        for (const ThreadActivity &activity : activities) {
+            if (activity.channelId != channel.id)
+                continue;
+            rows.push_back(rowOf(channel, activity));
+            rows.back().key = channel.id + u'/' + QString::number(++count);
+        }
+        if (count == 0 && channel.state != ChannelState::Undeployed)
+            idle.push_back({channel.id, {channel.name, {}, {}, {}, tr("Idle"), {}}});
+    }
+    rows.insert(rows.end(), idle.begin(), idle.end());
     setRows(std::move(rows));
 }
 

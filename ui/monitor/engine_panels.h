@@ -53,7 +53,7 @@ private:
     bool m_isMasked = false;
 };
 
-/// Lists the engine's threads, like `millrace status --threads`.
+/// Shows for each deployed channel which message each thread has, for how long, and who is waiting.
 class ThreadsPanel : public StatePanel
 {
     Q_OBJECT
@@ -67,7 +67,9 @@ protected:
     void read() override;
 
 private:
-    void showThreads(const std::vector<QString> &names);
+    static QString activityText(const ThreadActivity &activity);
+    static StateRow rowOf(const ChannelSnapshot &channel, const ThreadActivity &activity);
+    void showThreads(const std::vector<ThreadActivity> &activities);
 
     MonitorService &m_monitorService;
     const ChannelList &m_channels;

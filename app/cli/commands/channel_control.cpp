@@ -93,6 +93,8 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         ASSIGN_OR_RETURN(const auto names, awaitResult(services.monitor.threadNames()));
         json.insert(u"threads"_s,
                     QJsonArray::fromStringList(QStringList(names.begin(), names.end())));
+        ASSIGN_OR_RETURN(const auto activities, awaitResult(services.monitor.threadActivities()));
+        json.insert(u"activities"_s, activitiesJson(activities, services.channels.snapshots()));
     } else {
         ASSIGN_OR_RETURN(const Attention attention, awaitResult(services.monitor.attention()));
         engine.refresh(); // Counting can take seconds.
@@ -349,7 +351,7 @@ void addChannelControlCommands(CommandList &list)
 {
     list.add(Topic::Channel, "status", status,
              "Print what needs attention, and the channels' states")
-        .flag("--threads", "Print the engine's threads instead")
+        .flag("--threads", "Print the threads and their messages instead")
         .example("status")
         .example("status --ssh millrace@server --json");
     list.add(Topic::Channel, "deploy", deploy, "Deploy channels")

@@ -29,7 +29,9 @@ const std::vector<CommandTables> &commandTables()
     using enum TableColumn::Kind;
     // clang-format off
     static const std::vector<CommandTables> all{
-        {"status", "--threads", {{{{"THREAD", ""}}, "threads"}}},
+        {"status", "--threads", {{{{"THREAD", ""}}, "threads"}, {{
+            {"CHANNEL", "channel"}, {"MESSAGE", "messageId", Number}, {"STATE", "state"},
+            {"MS", "milliseconds", Number}, {"DETAIL", "detail"}}, "activities"}}},
         {"status", "", {{{
             {"NEEDS ATTENTION", "name"}, {"CONNECTOR", "connectorName"}, {"PROBLEM", "kind"},
             {"SINCE", "since", Time}, {"WAITING", "waiting", Number}, {"FAILED", "failed", Number},

@@ -265,6 +265,8 @@ void DestinationQueue::waitForRetry(int number, MessageId id, std::chrono::milli
     const std::stop_callback onStop(stop, endWait);
     const std::stop_callback onRetry(retry, endWait);
     report(QDateTime::currentMSecsSinceEpoch() + interval.count());
+    const WorkList::Scope waiting(*m_options.work, ThreadActivity::State::WaitingForRetry, id,
+                                  m_options.metaDataId);
     m_buffer.waitHolding(id, either.get_token(), interval);
     report(0);
 }

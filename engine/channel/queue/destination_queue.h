@@ -5,6 +5,7 @@
 #include "engine/channel/queue/give_up_limit.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
+#include "engine/channel/work_list.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/retry_settings.h"
 
@@ -35,6 +36,7 @@ public:
             threadSuffix; ///< "<channel> (<id>), <destination> (<metadata id>)", for thread names.
         ThreadAssignment::Lookup sharedValue;
         RetrySettings retrySettings = {};
+        std::shared_ptr<WorkList> work = std::make_shared<WorkList>(); ///< That of the channel.
     };
     explicit DestinationQueue(Options options);
     ~DestinationQueue() { stop(); }
