@@ -19,6 +19,10 @@ public:
 
     /// Sends a message on a new connection and waits for the reply. Canceling the future interrupts
     /// it. Fails with Invalid for a bad request. A network error is the exchange's `problem`.
+    ///
+    /// Of several messages, returns the first with a problem, after which no more are begun; or
+    /// else the first with a negative reply; or else the last. Its time and duration are those of
+    /// them all.
     virtual QFuture<Result<TestExchange>> send(const TestRequest &request) = 0;
 
     /// Starts the listener, which replaces a running one and its exchanges. Fails with Invalid for

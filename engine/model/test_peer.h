@@ -28,6 +28,12 @@ struct TestRequest
     QByteArrayList headers = {}; ///< HTTP only. Each is "Name: value".
     /// For connecting, and for each period of silence while waiting for the reply.
     std::chrono::milliseconds timeout{10'000};
+    /// How often to send it. If more than once, `${n}` in the content becomes 1, 2, 3 and so on.
+    int count = 1;
+    int connections = 1; ///< How many of those messages are under way at a time.
+
+    static constexpr int maxCount = 10'000;
+    static constexpr int maxConnections = 64;
 };
 
 /// A message or a reply as it was transferred.
@@ -53,6 +59,8 @@ struct TestExchange
     bool isNegative = false; ///< The reply is a NACK or has an HTTP error status.
     QString problem; ///< Why the message or the reply is missing or incomplete.
     qint64 milliseconds = 0; ///< From `time` to the end of the exchange.
+    int repliedCount = 0; ///< How many messages of a TestRequest have got a reply.
+    int negativeCount = 0; ///< How many of those replies were negative.
 };
 
 /// What the test listener does with each message.

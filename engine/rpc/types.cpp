@@ -586,8 +586,8 @@ STRUCT(SampleRequest, setup, samples, baseline);
 STRUCT(SampleOutcome, verdict, newFailure, effect, test, problem, quoted, levels);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
-       milliseconds);
-STRUCT(TestRequest, protocol, address, content, method, headers, timeout);
+       milliseconds, repliedCount, negativeCount);
+STRUCT(TestRequest, protocol, address, content, method, headers, timeout, count, connections);
 STRUCT(TestListenerAddress, protocol, host, port);
 STRUCT(TestReply, kind, text, delay);
 STRUCT(TestListenerNews, exchanges, revision, finishedCount);

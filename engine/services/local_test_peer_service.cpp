@@ -28,9 +28,10 @@ QFuture<Result<TestExchange>> LocalTestPeerService::send(const TestRequest &requ
     const QString address = url.toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery
                                          | QUrl::RemoveFragment);
     return m_runner.runCancelable(
-        RequestRunner::Audit{
-            u"Send test message"_s,
-            {{u"address"_s, address}, {u"size"_s, QString::number(request.content.size())}}},
+        RequestRunner::Audit{u"Send test message"_s,
+                             {{u"address"_s, address},
+                              {u"size"_s, QString::number(request.content.size())},
+                              {u"count"_s, QString::number(request.count)}}},
         [request](const std::stop_token &stop) { return sendTestMessage(request, stop); });
 }
 

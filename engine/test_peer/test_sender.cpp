@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/test_peer/test_sender.h"
 
+#include "engine/base/worker_pool.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/net/socket.h"
 #include "engine/test_peer/test_messages.h"
@@ -8,6 +9,8 @@
 #include <QDateTime>
 #include <QElapsedTimer>
 #include <QUrl>
+
+#include <mutex>
 
 namespace millrace {
 
@@ -128,20 +131,100 @@ Result<void> exchangeByHttp(const TestRequest &request, const std::stop_token &s
     return {};
 }
 
+// Hands out the messages of a request to its connections, and keeps the exchange to report.
+class TestSeries
+{
+public:
+    TestSeries(const TestRequest &request, std::stop_token stop)
+        : m_request(request), m_stop(std::move(stop))
+    {}
+
+    void sendRemaining()
+    {
+        while (const int number = takeNumber())
+            record(send(number));
+    }
+
+    const Result<TestExchange> &result() const { return m_result; }
+
+private:
+    bool hasFailed() const { return !m_result || !m_result->problem.isEmpty(); }
+
+    // Returns 0 at the end.
+    int takeNumber()
+    {
+        const std::lock_guard lock(m_mutex);
+        if (hasFailed() || m_begun == m_request.count)
+            return 0;
+        if (m_stop.stop_requested()) {
+            m_result->problem = u"canceled"_s;
+            return 0;
+        }
+        return ++m_begun;
+    }
+
+    Result<TestExchange> send(int number) const
+    {
+        TestRequest request = m_request;
+        if (request.count > 1)
+            request.content.replace("${n}", QByteArray::number(number));
+
+        TestExchange exchange;
+        const auto exchangeBy = request.protocol == TestProtocol::Mllp ? exchangeByMllp
+                                                                       : exchangeByHttp;
+        RETURN_IF_ERROR(exchangeBy(request, m_stop, exchange));
+        return exchange;
+    }
+
+    void record(const Result<TestExchange> &exchange)
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!exchange)
+            m_result = exchange;
+        if (!m_result)
+            return;
+
+        const bool hasReply = exchange->problem.isEmpty();
+        const int replied = m_result->repliedCount + hasReply;
+        const int negative = m_result->negativeCount + exchange->isNegative;
+        if (!hasFailed() && (!hasReply || !m_result->isNegative))
+            m_result = exchange;
+        m_result->repliedCount = replied;
+        m_result->negativeCount = negative;
+    }
+
+    const TestRequest &m_request;
+    const std::stop_token m_stop;
+    std::mutex m_mutex;
+    int m_begun = 0; // Guarded by m_mutex, like m_result.
+    Result<TestExchange> m_result = TestExchange();
+};
+
 } // namespace
 
 Result<TestExchange> sendTestMessage(const TestRequest &request, const std::stop_token &stop)
 {
-    TestExchange exchange;
-    exchange.time = QDateTime::currentMSecsSinceEpoch();
+    if (request.count < 1 || request.count > TestRequest::maxCount || request.connections < 1
+        || request.connections > TestRequest::maxConnections)
+        return Error{ErrorCode::Invalid,
+                     u"The count or the number of connections is out of range"_s};
+
+    const Timestamp began = QDateTime::currentMSecsSinceEpoch();
     QElapsedTimer clock;
     clock.start();
-    const Result<void> isValid = request.protocol == TestProtocol::Mllp
-        ? exchangeByMllp(request, stop, exchange)
-        : exchangeByHttp(request, stop, exchange);
-    if (!isValid)
-        return isValid.error();
-    exchange.milliseconds = clock.elapsed();
+
+    TestSeries series(request, stop);
+    WorkerPool others;
+    for (int started = 1; started < std::min(request.connections, request.count); ++started)
+        others.run([&series] { series.sendRemaining(); });
+    series.sendRemaining();
+    others.shutDown();
+
+    Result<TestExchange> exchange = series.result();
+    if (exchange) {
+        exchange->time = began;
+        exchange->milliseconds = clock.elapsed();
+    }
     return exchange;
 }
 

@@ -83,8 +83,10 @@ SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QW
     layout->setSpacing(scaled(6, this));
     layout->addLayout(addressRow);
     layout->addLayout(optionRow);
+    layout->addLayout(makeCountRow());
     layout->addWidget(m_headers);
     layout->addWidget(coveredWhileMasked(m_content), 1);
+    layout->addWidget(m_totals);
     layout->addWidget(m_view, 1);
 
     connect(m_send, &QAction::triggered, this, &SenderPane::sendOrCancel);
@@ -98,6 +100,34 @@ SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QW
 SenderPane::~SenderPane()
 {
     m_sending.cancel();
+}
+
+QLayout *SenderPane::makeCountRow()
+{
+    const auto makeBox = [this](const QString &name, const QString &label, int maximum) {
+        auto *box = new QSpinBox(this);
+        box->setObjectName(name);
+        box->setAccessibleName(label);
+        box->setRange(1, maximum);
+        return box;
+    };
+    m_count = makeBox(u"senderCount"_s, tr("Count"), TestRequest::maxCount);
+    m_count->setToolTip(tr("If it is more than 1, ${n} in the message becomes 1, 2, 3 and so on"));
+    m_connections = makeBox(u"senderConnections"_s, tr("Parallel connections"),
+                            TestRequest::maxConnections);
+    setTabOrder(m_method, m_count);
+    setTabOrder(m_count, m_connections);
+
+    m_totals = new QLabel(this);
+    m_totals->setObjectName(u"senderTotals"_s);
+    m_totals->setWordWrap(true);
+
+    QHBoxLayout *row = makeFieldRow(m_count->accessibleName(), this);
+    row->addWidget(m_count);
+    row->addLayout(makeFieldRow(m_connections->accessibleName(), this));
+    row->addWidget(m_connections);
+    row->addStretch();
+    return row;
 }
 
 void SenderPane::suggestPort(int port)
@@ -160,13 +190,22 @@ void SenderPane::sendOrCancel()
     request.headers = editedContent(*m_headers).split('\n');
     request.headers.removeAll(QByteArray());
     request.timeout = std::chrono::seconds(m_timeout->value());
+    request.count = m_count->value();
+    request.connections = m_connections->value();
+
+    m_totals->clear();
     m_view->setExchange({});
     m_isSending = true;
     showSending();
-    const auto showResult = [this](const Result<TestExchange> &result) {
+    const auto showResult = [this, count = request.count](const Result<TestExchange> &result) {
         TestExchange exchange = result ? *result : TestExchange();
         if (!result)
             exchange.problem = result.error().message;
+        else if (count > 1)
+            m_totals->setText(tr("%1 of %2 answered, %3 negative")
+                                  .arg(exchange.repliedCount)
+                                  .arg(count)
+                                  .arg(exchange.negativeCount));
         m_view->setExchange(exchange);
         m_isSending = false;
         showSending();

@@ -6,6 +6,8 @@
 #include <QWidget>
 
 class QComboBox;
+class QLabel;
+class QLayout;
 class QLineEdit;
 class QMenu;
 class QPlainTextEdit;
@@ -35,6 +37,7 @@ public:
     void suggestPort(int port);
 
 private:
+    QLayout *makeCountRow();
     void fillListenerMenu(QMenu *menu, const ChannelList &channels);
     void showProtocol();
     void sendOrCancel();
@@ -48,6 +51,9 @@ private:
     QLineEdit *m_address;
     QPushButton *m_button;
     QSpinBox *m_timeout;
+    QSpinBox *m_count = nullptr;
+    QSpinBox *m_connections = nullptr;
+    QLabel *m_totals = nullptr;
     QComboBox *m_method;
     QPlainTextEdit *m_headers;
     QPlainTextEdit *m_content;

@@ -72,6 +72,12 @@ Result<TestRequest> readTestRequest(const CommandLine &line)
     ASSIGN_OR_RETURN(const auto timeout,
                      line.number(u"--timeout"_s, request.timeout.count(), 1, maxTestMilliseconds));
     request.timeout = std::chrono::milliseconds(timeout);
+
+    ASSIGN_OR_RETURN(const auto count, line.number(u"--count"_s, 1, 1, TestRequest::maxCount));
+    ASSIGN_OR_RETURN(const auto connections,
+                     line.number(u"--connections"_s, 1, 1, TestRequest::maxConnections));
+    request.count = int(count);
+    request.connections = int(connections);
     return request;
 }
 
@@ -141,6 +147,12 @@ ExitCode testSend(const CommandLine &line)
     if (!exchange)
         return misused(exchange.error());
     printExchange(line, *exchange);
+    if (request->count > 1) {
+        printError(u"%1 of %2 answered, %3 negative"_s.arg(exchange->repliedCount)
+                       .arg(request->count)
+                       .arg(exchange->negativeCount),
+                   LogLevel::Info);
+    }
     if (!exchange->problem.isEmpty())
         return failed({ErrorCode::Io, u"%1: %2"_s.arg(exchange->peer, exchange->problem)});
     return exchange->isNegative ? failed({ErrorCode::Invalid, u"the reply is negative"_s})
@@ -186,6 +198,8 @@ void addTestPeerCommands(CommandList &list)
         .option("--method", "METHOD", "The HTTP method instead of POST")
         .option("--header", "'NAME: VALUE'", "Add an HTTP header (repeatable)")
         .option("--timeout", "MS", "How long to wait for a connection or reply; 10000 by default")
+        .option("--count", "N", "Send it N times, with its number in place of ${n}")
+        .option("--connections", "N", "Send up to N of those at a time")
         .example("test-send --to 127.0.0.1:6661 admission.hl7");
     list.add(Topic::Test, "test-listen", testListen, "Receive MLLP or HTTP messages and print them")
         .option("--port", "N", "The port (required)")
