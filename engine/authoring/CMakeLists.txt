@@ -19,6 +19,7 @@ millrace_add_module(millrace_authoring
         millrace_connectors
     SOURCES
         alerts.cpp
+        adt_example.cpp
         as4_example.cpp
         built_in_channels.cpp
         channel_parts.cpp

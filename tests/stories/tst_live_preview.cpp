@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Uses the preview, completion and the reference in each kind of editor, with the real engine.
+#include "engine/authoring/adt_example.h"
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
@@ -241,8 +242,10 @@ private Q_SLOTS:
                                 StepPart::Filter)});
         setMessageTemplate(document, {2}, TemplateSide::Inbound, admission("Direct"));
         connectorElement(document, 2)->set("enabled", "false");
-        const ChannelId lab = savePreviewChannel(engine(),
-                                                 *authoring::readElement(exampleLabChannel()));
+        const ChannelId lab = savePreviewChannel(
+            engine(),
+            *authoring::readElement(
+                authoring::adt_example::labFile(freePort(), engine().dataDir())));
         connectorElement(document, 2)->set("properties/channelId", lab.toUtf8());
         start(document);
         go(u"steps"_s, u"2/filter"_s);

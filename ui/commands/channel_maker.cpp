@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/commands/channel_maker.h"
 
+#include "engine/authoring/adt_example.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/warning_levels.h"
@@ -12,11 +13,7 @@
 
 namespace millrace::ui {
 
-namespace {
-
-constexpr size_t exampleMessageCount = 5;
-
-} // namespace
+namespace adt_example = authoring::adt_example;
 
 ChannelMaker::ChannelMaker(ChannelService &channelService, DeploymentService &deploymentService,
                            MessageService &messageService,
@@ -53,7 +50,7 @@ void ChannelMaker::installExample(Example example, const QString &folder)
                 [this, id](const QStringList &acceptedQueues) { deploy(id, {}, acceptedQueues); });
         };
         if (!isDeployed && example == Example::Admissions && m_channels.find(exampleLabId()))
-            prepareReceiver(exampleLabId(), exampleLabChannel(), deployExample);
+            prepareLab(folder, deployExample);
         else if (!isDeployed)
             deployExample();
         return;
@@ -63,20 +60,53 @@ void ChannelMaker::installExample(Example example, const QString &folder)
         return make(exampleChannel(0, example, folder));
     std::deque<QByteArray> messages;
     for (const SampleMessage &sample : sampleMessages()) {
-        if (messages.size() < exampleMessageCount)
+        if (std::ssize(messages) < adt_example::sampleCount)
             messages.push_back(sample.content);
     }
 
-    whenReady(this, m_channelService.findFreePort(defaultPortOf(example)),
-              [this, example, folder, messages](int port) {
-                  const QByteArray xml = exampleChannel(port, example, folder);
-                  if (example == Example::Admissions)
-                      prepareReceiver(exampleLabId(), exampleLabChannel(), [this, xml, messages] {
-                          make(connectedToExampleLab(xml), messages);
-                      });
-                  else
-                      make(xml, messages);
+    const auto makeOnPort = [this, example, folder, messages](int port) {
+        if (example == Example::Admissions)
+            make(adt_example::channelFile(port, folder,
+                                          m_channelService.channelConfig(exampleLabId())),
+                 messages);
+        else
+            make(exampleChannel(port, example, folder), messages);
+    };
+    const auto choosePort = [this, example, makeOnPort] {
+        whenReady(this, m_channelService.findFreePort(defaultPortOf(example)), makeOnPort);
+    };
+    if (example == Example::Admissions)
+        prepareLab(folder, choosePort);
+    else
+        choosePort();
+}
+
+void ChannelMaker::prepareLab(const QString &folder, const std::function<void()> &next)
+{
+    whenReady(this, m_channelService.findFreePort(adt_example::firstLabPort),
+              [this, folder, next](int port) {
+                  prepareReceiver(exampleLabId(), adt_example::labFile(port, folder), next);
               });
+}
+
+void ChannelMaker::sendNumberedMessages()
+{
+    const std::vector<QByteArray> messages = adt_example::numberedMessages();
+    sendInOrder(exampleChannelId(), {messages.begin(), messages.end()}, [] {});
+}
+
+void ChannelMaker::switchExampleLab(ChannelAction action)
+{
+    const auto report = [this](const Result<void> &switched) {
+        if (!switched)
+            Q_EMIT failed(tr("The lab could not be started or stopped."), switched.error().message);
+    };
+    whenReviewed(m_deploymentService, {exampleLabId()}, this,
+                 [this, action, report](const QStringList &acceptedQueues) {
+                     whenReady(this,
+                               m_deploymentService.apply(action, exampleLabId(), acceptedQueues),
+                               report);
+                 });
 }
 
 void ChannelMaker::prepareDocumentType(const std::function<void()> &next)
@@ -252,27 +282,25 @@ void ChannelMaker::deploy(const ChannelId &id, std::deque<QByteArray> messages,
                       Q_EMIT failed(tr("The channel was created but could not be deployed."),
                                     result.error().message);
                   else
-                      sendNext(id, messages);
+                      sendInOrder(id, messages, [this, id] { Q_EMIT finished(id); });
               });
 }
 
-void ChannelMaker::sendNext(const ChannelId &id, std::deque<QByteArray> messages)
+void ChannelMaker::sendInOrder(const ChannelId &id, std::deque<QByteArray> messages,
+                               const std::function<void()> &next)
 {
-    if (messages.empty()) {
-        Q_EMIT finished(id);
-        return;
-    }
+    if (messages.empty())
+        return next();
+
     RawMessage message;
     message.content = messages.front();
     messages.pop_front();
     whenReady(this, m_messageService.send(id, message),
-              [this, id, messages = std::move(messages)](const Result<SendOutcome> &result) {
+              [this, id, next, messages = std::move(messages)](const Result<SendOutcome> &result) {
                   if (!result.ok())
-                      Q_EMIT failed(
-                          tr("The channel is running, but a sample message was rejected."),
-                          result.error().message);
+                      Q_EMIT failed(tr("A sample message was rejected."), result.error().message);
                   else
-                      sendNext(id, messages);
+                      sendInOrder(id, messages, next);
               });
 }
 

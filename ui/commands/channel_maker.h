@@ -33,6 +33,10 @@ public:
     /// only deployed, since the user may have changed it. `folder` is created for its output
     /// unless it is empty.
     void makeExample(Example example, const QString &folder);
+    /// Sends Example::Admissions 20 numbered messages, one after the other.
+    void sendNumberedMessages();
+    /// Starts or stops the channel that Example::Admissions sends to.
+    void switchExampleLab(ChannelAction action);
     /// Creates a channel and deploys it unless the template is blank. `templateIndex` must be a
     /// valid index into channelTemplates().
     void makeFromTemplate(int templateIndex, const TemplateValues &values);
@@ -59,6 +63,7 @@ private:
     /// Creates and deploys the channel that an example sends to, unless that is done.
     void prepareReceiver(const ChannelId &id, const QByteArray &xml,
                          const std::function<void()> &next);
+    void prepareLab(const QString &folder, const std::function<void()> &next);
     /// Saves the document type of Example::Broker, unless it exists.
     void prepareDocumentType(const std::function<void()> &next);
     void installExample(Example example, const QString &folder);
@@ -67,7 +72,8 @@ private:
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
     void deploy(const ChannelId &id, std::deque<QByteArray> messages,
                 const QStringList &acceptedQueues = {});
-    void sendNext(const ChannelId &id, std::deque<QByteArray> messages);
+    void sendInOrder(const ChannelId &id, std::deque<QByteArray> messages,
+                     const std::function<void()> &next);
 
     ChannelService &m_channelService;
     DeploymentService &m_deploymentService;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/commands/channel_template.h"
 
-#include "engine/authoring/documents.h"
+#include "engine/authoring/adt_example.h"
 #include "engine/base/literals.h"
 #include "ui/theme/icons.h"
 
@@ -82,34 +82,7 @@ QByteArray exampleChannel(int port, Example example, const QString &folder)
 
 QString exampleLabId()
 {
-    return u"5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d04"_s;
-}
-
-QByteArray exampleLabChannel()
-{
-    PropertyTree lab = *authoring::readElement(authoring::builtInFile(u":/templates/blank.xml"_s));
-    lab.set("id", exampleLabId().toUtf8());
-    lab.set("name", "Example lab");
-    lab.set("description", "Stands in for the laboratory system that the ADT example sends to.");
-    lab.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
-            "Auto-generate (After source transformer)");
-    const PropertyTree discarding = *authoring::readElement(
-        authoring::builtInFile(u":/templates/mllp_to_nowhere.xml"_s));
-    for (const char *element : {"nextMetaDataId", "destinationConnectors"})
-        *lab.child(element) = *discarding.child(element);
-    return writeProperties(lab);
-}
-
-QByteArray connectedToExampleLab(const QByteArray &admissions)
-{
-    PropertyTree channel = *authoring::readElement(admissions);
-    std::vector<PropertyTree> &destinations = channel.child("destinationConnectors")->children;
-    PropertyTree &lab = destinations.at(0);
-    const PropertyTree &channelWriter = destinations.at(1);
-    for (const char *element : {"properties", "transportName"})
-        *lab.child(element) = *channelWriter.child(element);
-    lab.set("properties/channelId", exampleLabId().toUtf8());
-    return writeProperties(channel);
+    return authoring::adt_example::labId;
 }
 
 QString exampleSubscriberId()

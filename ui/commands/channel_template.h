@@ -41,18 +41,13 @@ constexpr int examplePort = 6661;
 /// Returns the port in the example's file, or 0 if it does not listen.
 int defaultPortOf(Example example);
 QString exampleChannelId(Example example = Example::Admissions);
-/// Returns the example's channel file, set to listen on `port`. An example with a database keeps it
+/// Returns the example's channel file, set to listen on `port`. An example with output keeps it
 /// in `folder`, or in the home folder if that is empty.
 QByteArray exampleChannel(int port, Example example = Example::Admissions,
                           const QString &folder = {});
 
-/// Returns the ID of exampleLabChannel().
+/// Returns the ID of the channel that Example::Admissions sends to.
 QString exampleLabId();
-/// Returns the file of a channel that stands in for a laboratory system by acknowledging messages.
-QByteArray exampleLabChannel();
-/// Changes the file of Example::Admissions, in which a script simulates the laboratory so that the
-/// channel runs on its own, to send to exampleLabChannel() instead.
-QByteArray connectedToExampleLab(const QByteArray &admissions);
 
 using authoring::exampleDocumentType;
 /// Returns the ID of exampleSubscriberChannel().

@@ -147,6 +147,11 @@ QTreeView *DashboardPage::view() const
     return m_view;
 }
 
+void DashboardPage::addBelowHeader(QWidget *widget)
+{
+    static_cast<QBoxLayout *>(layout())->insertWidget(1, widget);
+}
+
 void DashboardPage::setNewChannelMenu(QMenu *menu)
 {
     m_new->setMenu(menu);

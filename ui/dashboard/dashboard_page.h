@@ -53,6 +53,8 @@ public:
     QTreeView *view() const;
     /// Sets the menu of the button New channel.
     void setNewChannelMenu(QMenu *menu);
+    /// Inserts `widget`, a child of this page, above everything whose height can change.
+    void addBelowHeader(QWidget *widget);
     void showAttention(const Attention &attention);
 
 Q_SIGNALS:

@@ -42,6 +42,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         deploy_check.cpp
         edit_commands.cpp
         environment_label.cpp
+        example_links.cpp
         keys_page.cpp
         locator.cpp
         locator_index.cpp

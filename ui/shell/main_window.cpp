@@ -343,8 +343,8 @@ void MainWindow::makeCommands()
     };
 
     const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
-    addExample(u"help.admissionsExample"_s, Example::Admissions, tr("Admissions example"), {});
-    addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), {});
+    addExample(u"help.admissionsExample"_s, Example::Admissions, tr("ADT example"), output);
+    addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), output);
     addExample(u"help.databaseExample"_s, Example::Database, tr("Database example"), output);
     addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
     auto *as4Example = new As4Example(m_services, *m_notice, this);

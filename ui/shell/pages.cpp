@@ -48,6 +48,7 @@
 #include "ui/settings/configuration_page.h"
 #include "ui/settings/resources_page.h"
 #include "ui/settings/settings_page.h"
+#include "ui/shell/example_links.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_editors.h"
@@ -97,6 +98,10 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
     auto *page = new DashboardPage(context.channels, context.services.monitor, context.commands,
                                    parent);
     page->setNewChannelMenu(context.newChannelMenu);
+    auto *links = new ExampleLinks(context.channels, context.maker, page);
+    QObject::connect(links, &ExampleLinks::navigationRequested, page, &Page::navigationRequested);
+    page->addBelowHeader(links);
+
     QObject::connect(page, &DashboardPage::groupMenuFilled, page, context.fillGroupMenu);
     page->showAttention(context.undelivered.attention());
     QObject::connect(

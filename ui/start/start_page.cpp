@@ -175,7 +175,7 @@ QWidget *StartPage::makeChoices()
     m_template->extra()->addWidget(makeNameForm());
 
     connect(m_example, &StartChoice::clicked, this,
-            [this] { Q_EMIT exampleRequested(Example::Admissions, {}); });
+            [this] { Q_EMIT exampleRequested(Example::Admissions, outputFolder()); });
     connect(m_template, &StartChoice::clicked, this,
             [this] { m_templateButtons.first()->setFocus(Qt::TabFocusReason); });
     connect(import, &StartChoice::clicked, this, &StartPage::importRequested);
@@ -204,8 +204,8 @@ QBoxLayout *StartPage::makeExampleButtons()
                 [this, example, folder] { Q_EMIT exampleRequested(example, folder); });
     };
 
-    add(Example::Admissions, tr("Admissions"), {});
-    add(Example::Fhir, tr("HL7 to FHIR"), {});
+    add(Example::Admissions, tr("ADT example"), outputFolder());
+    add(Example::Fhir, tr("HL7 to FHIR"), outputFolder());
     add(Example::Database, tr("HL7 into a database"), outputFolder());
     add(Example::Broker, tr("Broker"), outputFolder());
     connect(addButton(u"exampleAs4"_s, tr("AS4")), &QPushButton::clicked, this,

@@ -4,6 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "engine/api/as4_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/authoring/adt_example.h"
 #include "engine/authoring/as4_example.h"
 #include "engine/authoring/built_in_channels.h"
 #include "engine/authoring/documents.h"
@@ -140,20 +141,23 @@ public:
 
     Result<QJsonObject> installAdmissions()
     {
+        using namespace authoring::adt_example;
         constexpr int defaultPort = 6661;
-        constexpr int sampleCount = 5;
-        const auto element = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
-        ASSIGN_OR_RETURN(const int port,
-                         awaitResult(m_services.channels.findFreePort(defaultPort)));
-        QByteArray xml = authoring::builtInFile(u":/examples/adt_example.xml"_s);
-        RETURN_IF_ERROR(add(xml.replace(element(defaultPort), element(port))));
+        ChannelService &channels = m_services.channels;
+        const QString folder = QDir(m_services.dataDir).filePath(u"out"_s);
+        RETURN_IF_ERROR(awaitResult(channels.createFolder(folder)));
+        ASSIGN_OR_RETURN(const int labPort, awaitResult(channels.findFreePort(firstLabPort)));
+        RETURN_IF_ERROR(add(labFile(labPort, folder)));
+        ASSIGN_OR_RETURN(const int port, awaitResult(channels.findFreePort(defaultPort)));
+        RETURN_IF_ERROR(add(channelFile(port, folder, channels.channelConfig(labId))));
         RETURN_IF_ERROR(deploy());
+
         const QDir samples(u":/examples/messages"_s);
         const QStringList names = samples.entryList(QDir::Files, QDir::Name).mid(0, sampleCount);
         for (const QString &name : names) {
             RawMessage message;
             message.content = authoring::builtInFile(samples.filePath(name)).replace('\n', '\r');
-            RETURN_IF_ERROR(awaitResult(m_services.messages.send(m_ids.front(), message)));
+            RETURN_IF_ERROR(awaitResult(m_services.messages.send(m_ids.back(), message)));
         }
         return QJsonObject{{u"channels"_s, m_names}, {u"sent"_s, sampleCount}};
     }
@@ -278,7 +282,7 @@ void addExampleCommands(CommandList &list)
     list.add(Topic::Channel, "example", runExample, "Install and start an example",
              {" EXAMPLE", 1, 1})
         .footer("Choices:\n"
-                "  admissions        Receives HL7 v2 over MLLP, and is sent five sample messages\n"
+                "  admissions        Queues HL7 v2 for a local lab, starting with five samples\n"
                 "  broker            Publishes the rows of a table through the broker\n"
                 "  as4               Sends a large file between two local AS4 partners")
         .example("example admissions")

@@ -5,6 +5,7 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/example_lab.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
@@ -92,6 +93,7 @@ void tst_MessageWorkflows::init()
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     find<QAbstractButton>("startExample")->click();
     QVERIFY(waitForIdle());
+    QVERIFY(waitForExampleLab(m_workspace->engine().messages(), 5));
     find<MessageBar>("notice")->dismiss();
     m_window->navigateTo(targetForMessages(exampleChannelId()));
     QVERIFY(waitForIdle());
@@ -228,6 +230,22 @@ void tst_MessageWorkflows::newSearchClearsThePanes()
 
 void tst_MessageWorkflows::pathLeadsThroughChannels()
 {
+    saveExample([](PropertyTree &tree) {
+        const PropertyTree standalone = *authoring::readElement(exampleChannel(0));
+        PropertyTree &lab = *tree.find("destinationConnectors/connector");
+        for (const char *element : {"properties", "transportName"})
+            *lab.child(
+                element) = *standalone.child("destinationConnectors")->children[1].child(element);
+        lab.set("properties/channelId", exampleLabId().toUtf8());
+    });
+    QVERIFY(
+        await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, exampleChannelId())));
+    RawMessage transfer;
+    transfer.content = sampleMessages()[4].content;
+    QVERIFY(await(m_workspace->engine().messages().send(exampleChannelId(), transfer)));
+    m_window->navigateTo(targetForMessage(exampleChannelId(), 6));
+    QVERIFY(waitForIdle());
+
     const auto page = [this] { return m_window->pages()->current(); };
     const auto path = [page] {
         QString text;
@@ -236,11 +254,11 @@ void tst_MessageWorkflows::pathLeadsThroughChannels()
                 + QLatin1Char(char(*step.status));
         return text;
     };
-    QCOMPARE(path(), u">ADT example 5 T>D1 Lab S>Example lab S,D2 Archive S,D3 Ward list F"_s);
+    QCOMPARE(path(), u">ADT example 6 T>D1 Lab S>Example lab S,D2 Archive S,D3 Ward list F"_s);
     page()->findChildren<QAbstractButton *>(u"pathStep"_s).at(2)->click();
     QVERIFY(waitForIdle());
-    QCOMPARE(page()->location(), targetForMessage(exampleLabId(), 5));
-    QVERIFY2(path().startsWith(u">ADT example S>Example lab 5 T>"_s), qPrintable(path()));
+    QCOMPARE(page()->location(), targetForMessage(exampleLabId(), 6));
+    QVERIFY2(path().startsWith(u">ADT example S>Example lab 6 T>"_s), qPrintable(path()));
 }
 
 void tst_MessageWorkflows::maximizesViewerAndTable()

@@ -4,6 +4,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/example_lab.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_commands.h"
@@ -64,6 +65,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void exampleWithOneClick();
+    void exampleQueuesWhileTheLabIsStopped();
     void startPageLeadsToServers();
     void aFailureToStartIsDismissedOnceTheChannelRuns();
     void showsThatASaveIsWaiting();
@@ -245,6 +247,7 @@ void tst_MainWindow::exampleWithOneClick()
     click(find<QAbstractButton>("startExample"));
     QVERIFY(waitForIdle());
     QVERIFY(notice()->isVisible() && notice()->text().contains(u"is running"_s));
+    QVERIFY(waitForExampleLab(m_workspace->engine().messages(), 5));
     const ChannelSnapshot *example = channel(u"ADT example"_s);
     QVERIFY(example);
     QCOMPARE(example->state, ChannelState::Started);
@@ -279,6 +282,34 @@ void tst_MainWindow::exampleWithOneClick()
     click(find<QAbstractButton>("startExample"));
     QVERIFY(pages->current()->findChild<QTreeView *>(u"dashboardTree"_s));
     QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 5);
+}
+
+void tst_MainWindow::exampleQueuesWhileTheLabIsStopped()
+{
+    MessageService &messages = m_workspace->engine().messages();
+    click(find<QAbstractButton>("startExample"));
+    QVERIFY(waitForIdle() && waitForExampleLab(messages, 5));
+    auto *lab = find<QAbstractButton>("exampleLab");
+    QVERIFY(lab->isVisible());
+    click(lab);
+    QTRY_COMPARE_WITH_TIMEOUT(lab->text(), u"Start the lab"_s, pollTimeoutMs);
+
+    click(find<QAbstractButton>("exampleSend"));
+    QTRY_COMPARE_WITH_TIMEOUT(channel(u"ADT example"_s)->statistics.current.queued, 20,
+                              pollTimeoutMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/archive/25.hl7"_s));
+
+    click(find<QAbstractButton>("exampleThreads"));
+    const QAbstractItemModel *threads =
+        m_window->pages()->current()->findChild<QTableView *>()->model();
+    const auto cell = [threads](int column) { return threads->index(0, column).data().toString(); };
+    QTRY_COMPARE_WITH_TIMEOUT(cell(4), u"Waiting to retry"_s, pollTimeoutMs);
+    QCOMPARE((QStringList{cell(0), cell(1), cell(2)}.join(u'|')), u"ADT example|D1 Lab|6"_s);
+
+    m_window->navigateTo({PageId::Dashboard});
+    click(find<QAbstractButton>("exampleLab"));
+    QVERIFY(waitForExampleLab(messages, 6));
 }
 
 void tst_MainWindow::aFailureToStartIsDismissedOnceTheChannelRuns()

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/example_links.h"
+
+#include "engine/authoring/connector_forms.h"
+#include "ui/commands/channel_maker.h"
+#include "ui/messages/browser/messages_page.h"
+#include "ui/theme/fonts.h"
+#include "ui/widgets/link_button.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+
+namespace millrace::ui {
+
+ExampleLinks::ExampleLinks(const ChannelList &channels, ChannelMaker &maker, QWidget *parent)
+    : QWidget(parent), m_channels(channels)
+{
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto *layout = new QHBoxLayout(this);
+    layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), scaled(4, this));
+    layout->setSpacing(scaled(16, this));
+    layout->addWidget(new QLabel(tr("Try the example:"), this));
+
+    const auto addLink = [this, layout](const QString &name, const QString &text,
+                                        const std::function<void()> &action) {
+        auto *link = new LinkButton(text, this);
+        link->setObjectName(name);
+        connect(link, &LinkButton::clicked, this, action);
+        layout->addWidget(link);
+        return link;
+    };
+    addLink(u"exampleSend"_s, tr("Send 20 messages"), [&maker] { maker.sendNumberedMessages(); });
+    addLink(u"exampleThreads"_s, tr("Watch the threads"),
+            [this] { Q_EMIT navigationRequested({PageId::Threads}); });
+    addLink(u"exampleReceived"_s, tr("See what the lab received"),
+            [this] { Q_EMIT navigationRequested(targetForMessages(exampleLabId())); });
+    m_switch = addLink(u"exampleLab"_s, {}, [this, &maker] {
+        maker.switchExampleLab(m_isLabRunning ? ChannelAction::Stop : ChannelAction::Start);
+    });
+    layout->addStretch();
+
+    connect(&channels, &ChannelList::listChanged, this, &ExampleLinks::refresh);
+    connect(&channels, &ChannelList::channelsChanged, this, &ExampleLinks::refresh);
+    refresh();
+}
+
+void ExampleLinks::refresh()
+{
+    const auto isDeployed = [](const ChannelSnapshot *channel) {
+        return channel && channel->state != ChannelState::Undeployed
+            && !channel->connectors.empty();
+    };
+    const ChannelSnapshot *lab = m_channels.find(exampleLabId());
+    // The lab of version 1.3 has no listener, and nothing queues for it.
+    const bool labListens = isDeployed(lab)
+        && authoring::testProtocolFor(lab->connectors.front().transportName);
+    setVisible(labListens && isDeployed(m_channels.find(exampleChannelId())));
+
+    m_isLabRunning = lab && lab->state != ChannelState::Stopped;
+    m_switch->setText(m_isLabRunning ? tr("Stop the lab") : tr("Start the lab"));
+    m_switch->setAccessibleName(m_switch->text());
+}
+
+} // namespace millrace::ui
+
+#include "moc_example_links.cpp"
