@@ -47,7 +47,7 @@ void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataCo
         list.push_back(writeMetaDataColumn(column));
 }
 
-QByteArray withDatabaseFolder(QByteArray example, const QString &folder)
+QByteArray withOutputFolder(QByteArray example, const QString &folder)
 {
     QString literal = folder;
     literal.replace(u'\\', uR"(\\)"_s).replace(u'\'', uR"(\')"_s);

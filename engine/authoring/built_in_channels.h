@@ -27,8 +27,8 @@ QByteArray filledTemplate(const QString &resource, const TemplateValues &values)
 /// Replaces the custom metadata columns in a `<channel>` element.
 void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns);
 
-/// Makes an example that keeps a database in the home folder keep it in `folder`.
-QByteArray withDatabaseFolder(QByteArray example, const QString &folder);
+/// Makes an example that keeps its output in the home folder keep it in `folder`.
+QByteArray withOutputFolder(QByteArray example, const QString &folder);
 /// Returns the type of the documents that the broker example publishes.
 publisher::DocumentType exampleDocumentType();
 

@@ -2,7 +2,7 @@
   <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d02</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>HL7 to FHIR</name>
-  <description>Answers an HL7 v2 message with a FHIR Patient resource. POST the message to this channel's port as text/plain.</description>
+  <description>Answers an HL7 v2 message with a FHIR Patient resource, and writes that to millrace-fhir in your home folder. POST the message to this channel's port as text/plain.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
@@ -14,7 +14,7 @@
         <port>8090</port>
       </listenerConnectorProperties>
       <sourceConnectorProperties version="4.5.2">
-        <responseVariable>d1</responseVariable>
+        <responseVariable>patient</responseVariable>
         <respondAfterProcessing>true</respondAfterProcessing>
         <processBatch>false</processBatch>
         <firstResponse>false</firstResponse>
@@ -85,7 +85,10 @@ tmp.identifier = list(identifiers);
 tmp.name = list(names);
 tmp.gender = {F: 'female', M: 'male', O: 'other'}[text(pid['PID.8']['PID.8.1'])] || 'unknown';
 if (born)
-    tmp.birthDate = born.slice(1).filter(Boolean).join('-');</script>
+    tmp.birthDate = born.slice(1).filter(Boolean).join('-');
+
+responseMap.put('patient', JSON.stringify(tmp));
+channelMap.put('status', '200');</script>
         </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
       </elements>
       <outboundTemplate encoding="base64">e30=</outboundTemplate>
@@ -148,8 +151,8 @@ if (born)
   <destinationConnectors>
     <connector version="4.5.2">
       <metaDataId>1</metaDataId>
-      <name>Respond</name>
-      <properties version="4.5.2" class="com.mirth.connect.connectors.js.JavaScriptDispatcherProperties">
+      <name>Patient file</name>
+      <properties version="4.5.2" class="com.mirth.connect.connectors.file.FileDispatcherProperties">
         <pluginProperties></pluginProperties>
         <destinationConnectorProperties version="4.5.2">
           <queueEnabled>false</queueEnabled>
@@ -171,8 +174,24 @@ if (born)
           <queueBufferSize>0</queueBufferSize>
           <reattachAttachments>true</reattachAttachments>
         </destinationConnectorProperties>
-        <script>channelMap.put('status', '200');
-return connectorMessage.getEncodedData();</script>
+        <scheme>FILE</scheme>
+        <host>${folder}/millrace-fhir</host>
+        <outputPattern>patient-${message.messageId}.json</outputPattern>
+        <anonymous>true</anonymous>
+        <username>anonymous</username>
+        <password>anonymous</password>
+        <timeout>10000</timeout>
+        <keepConnectionOpen>true</keepConnectionOpen>
+        <maxIdleTime>0</maxIdleTime>
+        <secure>true</secure>
+        <passive>true</passive>
+        <validateConnection>true</validateConnection>
+        <outputAppend>false</outputAppend>
+        <errorOnExists>false</errorOnExists>
+        <temporary>false</temporary>
+        <binary>false</binary>
+        <charsetEncoding>UTF-8</charsetEncoding>
+        <template>${message.encodedData}</template>
       </properties>
       <transformer version="4.5.2">
         <elements></elements>
@@ -211,17 +230,17 @@ return connectorMessage.getEncodedData();</script>
       <filter version="4.5.2">
         <elements></elements>
       </filter>
-      <transportName>JavaScript Writer</transportName>
+      <transportName>File Writer</transportName>
       <mode>DESTINATION</mode>
       <enabled>true</enabled>
       <waitForPrevious>true</waitForPrevious>
     </connector>
   </destinationConnectors>
-  <preprocessingScript>// This status remains unless the message reaches the destination.
+  <preprocessingScript>// This status remains unless the message can be converted.
 channelMap.put('status', '400');
 return message;</preprocessingScript>
   <postprocessingScript>return;</postprocessingScript>
-  <deployScript>return;</deployScript>
+  <deployScript>globalChannelMap.put('folder', java.lang.System.getProperty('user.home'));</deployScript>
   <undeployScript>return;</undeployScript>
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>

@@ -77,7 +77,7 @@ QByteArray exampleChannel(int port, Example example, const QString &folder)
     const auto portElement = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
     QByteArray xml = authoring::builtInFile(fileOf(example).resource);
     xml.replace(portElement(defaultPortOf(example)), portElement(port));
-    return folder.isEmpty() ? xml : authoring::withDatabaseFolder(xml, folder);
+    return folder.isEmpty() ? xml : authoring::withOutputFolder(xml, folder);
 }
 
 QString exampleLabId()

@@ -175,7 +175,7 @@ public:
         for (const QString &name : {u"receive"_s, u"publish"_s}) {
             const QByteArray xml = authoring::builtInFile(
                 u":/examples/%1_admissions.xml"_s.arg(name));
-            RETURN_IF_ERROR(add(authoring::withDatabaseFolder(xml, folder)));
+            RETURN_IF_ERROR(add(authoring::withOutputFolder(xml, folder)));
         }
         RETURN_IF_ERROR(deploy());
         return QJsonObject{{u"channels"_s, m_names}};
