@@ -12,7 +12,6 @@ namespace {
 
 constexpr int sampleCount = 20;
 constexpr double rowBytes = 90; // The overhead of a row and its index entries.
-constexpr double typicalMessage = 1500; // Used if there is no message to measure.
 constexpr qint64 millisPerDay = 24 * 60 * 60 * 1000;
 
 double bytesOf(const std::optional<Content> &content)
@@ -31,24 +30,6 @@ double bytesOf(const ValueMap &map)
     for (auto it = map.begin(); it != map.end(); ++it)
         bytes += double(it.key().size()) + double(it.value().toText().toUtf8().size());
     return bytes;
-}
-
-// A rough estimate for content that could not be measured: message contents are about the raw size,
-// responses and maps are small.
-double estimate(StorageRow row, double raw)
-{
-    switch (row) {
-    case StorageRow::Raw:
-    case StorageRow::ProcessedRaw:
-    case StorageRow::SourceEncoded: return raw;
-    case StorageRow::Transformed:
-    case StorageRow::DestinationContents: return 2 * raw;
-    case StorageRow::ResponseContents:
-    case StorageRow::SourceMap:
-    case StorageRow::Maps: return 200;
-    case StorageRow::Metadata: return 3 * rowBytes;
-    default: return 0;
-    }
 }
 
 } // namespace
@@ -88,9 +69,7 @@ std::array<double, storageRowCount> messageBytes(const Message &message)
 
 StorageMeter::StorageMeter(MessageService &messageService, ChannelId id, QObject *parent)
     : QObject(parent), m_messageService(messageService), m_id(std::move(id))
-{
-    finish(); // an estimate until more is known
-}
+{}
 
 void StorageMeter::measure()
 {
@@ -164,15 +143,8 @@ void StorageMeter::finish()
     m_cost = {};
     m_cost.measuredMessages = m_count;
     m_cost.messagesPerDay = m_perDay;
-    const double known = std::max(m_sums[size_t(StorageRow::Raw)],
-                                  m_sums[size_t(StorageRow::SourceEncoded)]);
-    const double raw = m_count > 0 && known > 0 ? known / m_count : typicalMessage;
-    for (int row = 0; row < storageRowCount; ++row) {
-        const double measured = m_count > 0 ? m_sums[size_t(row)] / m_count : 0;
-        const bool isMeasured = measured > 0 || StorageRow(row) == StorageRow::Attachments;
-        m_cost.bytes[size_t(row)] = isMeasured ? measured : estimate(StorageRow(row), raw);
-        m_cost.isEstimated[size_t(row)] = !isMeasured;
-    }
+    for (size_t row = 0; m_count > 0 && row < m_sums.size(); ++row)
+        m_cost.bytes[row] = m_sums[row] / m_count;
 }
 
 } // namespace millrace::ui

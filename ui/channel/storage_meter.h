@@ -11,8 +11,8 @@ namespace millrace::ui {
 /// Returns the size of `message` in bytes, indexed by StorageRow.
 std::array<double, storageRowCount> messageBytes(const Message &message);
 
-/// Measures a channel's storage cost per message by sampling its latest messages. Content that they
-/// lack is estimated, and if they cannot be read the whole cost is an estimate. UI thread only.
+/// Measures a channel's storage cost per message by sampling its latest messages. Those that cannot
+/// be read are left out. UI thread only.
 class StorageMeter : public QObject
 {
     Q_OBJECT

@@ -237,8 +237,7 @@ QString StorageTableModel::costText(StorageRow row) const
     const size_t at = size_t(row);
     if (row >= StorageRow::Meaning || !keeps(row, m_mode) || m_cost.bytes[at] <= 0)
         return {};
-    const QString size = byteSize(qint64(m_cost.bytes[at] + 0.5));
-    return m_cost.isEstimated[at] ? tr("≈ %1").arg(size) : size;
+    return byteSize(qint64(m_cost.bytes[at] + 0.5));
 }
 
 double StorageTableModel::totalBytes() const
@@ -259,11 +258,11 @@ double StorageTableModel::bytesAfter() const
     return total;
 }
 
-bool StorageTableModel::isEstimated() const
+bool StorageTableModel::keepsUnmeasuredContent() const
 {
-    for (int row = 0; row < int(StorageRow::Meaning); ++row) {
-        if (keeps(StorageRow(row), m_mode) && m_cost.isEstimated[size_t(row)]
-            && m_cost.bytes[size_t(row)] > 0)
+    for (const StorageRow row :
+         {StorageRow::Raw, StorageRow::Transformed, StorageRow::SourceEncoded}) {
+        if (keeps(row, m_mode) && m_cost.bytes[size_t(row)] == 0)
             return true;
     }
     return false;

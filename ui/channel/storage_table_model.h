@@ -37,8 +37,7 @@ inline constexpr int storageRowCount = int(StorageRow::Pruner) + 1;
 struct StorageCost
 {
     std::array<double, storageRowCount> bytes{};
-    std::array<bool, storageRowCount> isEstimated{};
-    int measuredMessages = 0; ///< 0 if everything is estimated.
+    int measuredMessages = 0; ///< 0 if the cost is unknown.
     double messagesPerDay = 0; ///< 0 if unknown.
 };
 
@@ -80,7 +79,8 @@ public:
     double totalBytes() const;
     /// Returns the bytes per message that remain after removal on completion.
     double bytesAfter() const;
-    bool isEstimated() const;
+    /// Returns whether the mode keeps a stage that the measured messages lack.
+    bool keepsUnmeasuredContent() const;
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;

@@ -261,6 +261,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
         Q_EMIT foldingChosen();
     });
     connect(m_meter, &StorageMeter::measured, this, &StorageView::showCost);
+    connect(m_meter, &StorageMeter::measured, this, &StorageView::layOutColumns);
     connect(&document, &ChannelDocument::changed, this, &StorageView::syncWithDocument);
     syncWithDocument();
     applyFolding();
@@ -471,18 +472,16 @@ void StorageView::showCost()
 {
     const StorageCost &cost = m_meter->cost();
     m_model->setCost(cost);
-    if (cost.measuredMessages == 0)
-        m_measured->setText(tr("Cost estimated: this channel has no messages to measure"));
-    else if (cost.measuredMessages == 1)
-        m_measured->setText(tr("Cost measured on the last message of this channel"));
-    else
-        m_measured->setText(tr("Cost measured on the last %n messages of this channel", nullptr,
-                               cost.measuredMessages));
+    m_measured->setText(cost.measuredMessages == 0
+                            ? QString()
+                            : tr("Messages measured: %1").arg(cost.measuredMessages));
+    m_total->setVisible(cost.measuredMessages > 0);
+
     const double total = m_model->totalBytes();
     const double left = m_model->bytesAfter();
     const bool hasRate = cost.messagesPerDay > 0;
     const auto size = [&](double bytes) {
-        return (m_model->isEstimated() ? tr("≈ %1") : u"%1"_s)
+        return (m_model->keepsUnmeasuredContent() ? u"≥ %1"_s : u"%1"_s)
             .arg(byteSize(qint64(bytes * (hasRate ? cost.messagesPerDay : 1))));
     };
 
@@ -532,8 +531,9 @@ void StorageView::layOutColumns()
     const bool isOpen = m_fold->isChecked();
     const int modes = modesWidth(this);
     const int rest = width - modes - rowLabelWidth(*m_model, this);
-    const bool hasCost = isOpen && rest >= scaled(costWidth, this);
-    const bool hasAfter = isOpen && rest >= scaled(costWidth + afterWidth, this);
+    const bool hasCost = isOpen && m_meter->cost().measuredMessages > 0
+        && rest >= scaled(costWidth, this);
+    const bool hasAfter = hasCost && rest >= scaled(costWidth + afterWidth, this);
     m_table->setColumnHidden(0, !isOpen);
     m_table->setColumnHidden(StorageTableModel::costColumn, !hasCost);
     m_table->setColumnHidden(StorageTableModel::afterColumn, !hasAfter);

@@ -271,7 +271,7 @@ private Q_SLOTS:
     {
         StorageMeter meter(engine().messages(), m_document->id());
         QCOMPARE(meter.cost().measuredMessages, 0);
-        QVERIFY(meter.cost().isEstimated[size_t(StorageRow::Raw)]);
+        QVERIFY(!m_view->findChild<QWidget *>(u"storageCost"_s)->isVisible());
         saveAndDeploy();
         for (int count = 0; count < 3; ++count)
             QVERIFY(ui::test::await(engine().messages().send(m_document->id(), message())).ok());
@@ -279,7 +279,6 @@ private Q_SLOTS:
         meter.measure();
         QVERIFY(measured.wait(10000));
         QCOMPARE(meter.cost().measuredMessages, 3);
-        QVERIFY(!meter.cost().isEstimated[size_t(StorageRow::Raw)]);
         QCOMPARE(meter.cost().bytes[size_t(StorageRow::Raw)], double(message().content.size()));
         m_view->storage()->measure();
         shoot(u"measured"_s);
