@@ -14,6 +14,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
+#include "ui/forms/form_section.h"
 #include "ui/forms/metadata_columns.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
@@ -277,8 +278,7 @@ QWidget *SummaryView::makeLeft()
     m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
-    addJavaRows(*layout);
-    addVersionRows(*layout);
+    addFoldedRows(*layout);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
     m_columns->setColumns(m_document.channel().metaDataColumns);
@@ -316,6 +316,24 @@ QWidget *SummaryView::makeLeft()
         editDependencies(ids);
     });
     return left;
+}
+
+void SummaryView::addFoldedRows(QBoxLayout &layout)
+{
+    m_more = new MoreLine(tr("Java, resources and ID"), this);
+    m_more->setObjectName(u"summaryMore"_s);
+    m_more->setAccessibleName(m_more->text());
+    auto *folded = new QWidget(this);
+    auto *rows = new QVBoxLayout(folded);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(layout.spacing());
+    addJavaRows(*rows);
+    addVersionRows(*rows);
+
+    layout.addWidget(m_more);
+    layout.addWidget(folded);
+    folded->hide();
+    connect(m_more, &MoreLine::toggled, folded, &QWidget::setVisible);
 }
 
 void SummaryView::addVersionRows(QBoxLayout &layout)
@@ -560,6 +578,8 @@ void SummaryView::goTo(const QString &item)
     for (const auto &[name, widget] : others) {
         if (item != name)
             continue;
+        if (widget == m_java || widget == m_resources)
+            m_more->setChecked(true);
         if (QWidget *field = focusTarget(widget))
             field->setFocus(Qt::OtherFocusReason);
         m_scroll->ensureWidgetVisible(widget);

@@ -22,6 +22,7 @@ class MetaDataColumnsTable;
 class PropertyForm;
 class RoutePicture;
 class StorageView;
+class MoreLine;
 struct FormGroup;
 
 /// The Summary: the route, ID, name, initial state, data types, attachments, tags, dependencies,
@@ -59,6 +60,7 @@ private:
     QWidget *makeStorage();
     QWidget *makeLeft();
     QWidget *makeRow(const QString &label, QWidget *field);
+    void addFoldedRows(QBoxLayout &layout);
     void addJavaRows(QBoxLayout &layout);
     void addVersionRows(QBoxLayout &layout);
     void openDataTypes();
@@ -93,6 +95,7 @@ private:
     QWidget *m_dependenciesRow = nullptr;
     QWidget *m_attachments = nullptr;
     QWidget *m_java = nullptr;
+    MoreLine *m_more = nullptr;
     ChipRow *m_resources = nullptr;
     ChipRow *m_libraries = nullptr;
     QWidget *m_left = nullptr;

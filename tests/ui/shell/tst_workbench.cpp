@@ -458,6 +458,7 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
+        QVERIFY(window.click(window.find("summaryMore")));
         QCOMPARE(window.find<QLabel>("channelId")->text(), window.id());
         QVERIFY(window.click(window.find("copyChannelId")));
         QCOMPARE(QApplication::clipboard()->text(), window.id());
