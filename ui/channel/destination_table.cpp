@@ -70,20 +70,21 @@ public:
         }
 
         // The chain's bracket has corners in its first and last rows.
-        const bool isAlone = begins && ends;
-        painter->setPen(QPen(tokens[isAlone ? Token::Control : Token::Accent], isAlone ? 1 : 2));
+        painter->setPen(QPen(tokens[Token::Accent], 2));
         const int x = cell.left() + scaled(bracketLeft, font);
         const int corner = scaled(8, font);
-        const int half = scaled(5, font);
         const int middle = cell.center().y() + 1;
-        const int top = begins ? (isAlone ? middle - half : middle) : cell.top();
-        const int bottom = ends ? (isAlone ? middle + half : middle) : cell.bottom() + 1;
-        painter->drawLine(x, top, x, bottom);
-        if (begins)
-            painter->drawLine(x, top, x + corner, top);
-        if (ends)
-            painter->drawLine(x, bottom, x + corner, bottom);
-        if (const QVariant order = index.data(DestinationTableModel::OrderRole); order.isValid()) {
+        if (!begins)
+            painter->drawLine(x, cell.top(), x, middle);
+        if (!ends)
+            painter->drawLine(x, middle, x, cell.bottom() + 1);
+        if (begins != ends)
+            painter->drawLine(x, middle, x + corner, middle);
+
+        // The bracket says the same, so the switch appears only where it may be wanted.
+        const QVariant order = index.data(DestinationTableModel::OrderRole);
+        if (order.isValid()
+            && (option.state & (QStyle::State_Selected | QStyle::State_MouseOver))) {
             const QRect box = orderIn(cell, font, index);
             painter->setRenderHint(QPainter::Antialiasing);
             painter->setPen(tokens[Token::Control]);
@@ -181,6 +182,7 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::DoubleClicked);
     setTabKeyNavigation(false);
     setMouseTracking(true);
+    viewport()->setAttribute(Qt::WA_Hover);
     setWordWrap(false);
     setTextElideMode(Qt::ElideMiddle);
     verticalHeader()->hide();

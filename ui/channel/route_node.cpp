@@ -116,6 +116,11 @@ void RouteNode::fit(Size size, int maxWidth)
     update();
 }
 
+bool RouteNode::isTitleCut() const
+{
+    return fontMetrics().horizontalAdvance(shownTitle()) > m_titleRect.width();
+}
+
 void RouteNode::paintEvent(QPaintEvent *)
 {
     const Tokens &tokens = Tokens::of(palette());

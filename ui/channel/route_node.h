@@ -38,6 +38,8 @@ public:
     void setStop(const RouteStop &stop);
     /// Resizes the box. Apart from its counts, it gets at most `maxWidth` pixels.
     void fit(Size size, int maxWidth);
+    /// Returns whether the last fit() has left too little width for the title.
+    bool isTitleCut() const;
     /// Returns the box and its counts, in the order of the Tab key.
     QWidgetList links();
     QSize sizeHint() const override { return size(); }

@@ -23,6 +23,7 @@ constexpr double routeEdge = 10;
 constexpr double routeRowGap = 6;
 constexpr double routeColumnGap = 28;
 constexpr double routeArrowLength = 16;
+constexpr int maxCutRouteTitles = 3;
 
 QPoint entryOf(const QWidget *node)
 {
@@ -208,7 +209,10 @@ void RoutePicture::arrange()
             });
         const bool isLowEnough = size == WithDetail ? needed.height() <= maxHeight
                                                     : areChainsInView;
-        if (isLowEnough && needed.width() <= width())
+        const bool isReadable = std::ranges::count_if(nodesOf(RouteStop::Kind::Destination),
+                                                      &RouteNode::isTitleCut)
+            <= maxCutRouteTitles;
+        if (isLowEnough && isReadable && needed.width() <= width())
             break;
     }
     widget()->resize(needed);

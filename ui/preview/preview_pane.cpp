@@ -32,6 +32,8 @@
 #include <QTimer>
 #include <QToolButton>
 
+#include <map>
+
 namespace millrace::ui {
 
 namespace {
@@ -420,14 +422,27 @@ std::pair<QString, Token> PreviewPane::status() const
     if (checked != run->fhirProblems.end())
         statuses << tr("Valid FHIR R4 (profiles and invariants are not checked)");
     const auto input = previewInput(run->channel, m_session->sample(), m_session->connector());
+    constexpr size_t maxListedConnectors = 5;
+    const bool areMany = shown->connectorMessages.size() > maxListedConnectors;
+    std::map<MessageStatus, std::vector<MetaDataId>> others;
     bool hasError = false;
     for (const ConnectorMessage &one : shown->connectorMessages) {
+        hasError |= one.status == MessageStatus::Error;
+        if (areMany && !one.isSource() && one.metaDataId != connector()) {
+            others[one.status].push_back(one.metaDataId);
+            continue;
+        }
         const QString name = one.isSource() ? connectorLabel(sourceMetaDataId, {})
                                             : u"D%1"_s.arg(one.metaDataId);
         statuses << name + u": "_s
                 + (one.isSource() && input && input->skipsSource ? tr("skipped")
                                                                  : messageStatusLabel(one.status));
-        hasError |= one.status == MessageStatus::Error;
+    }
+    for (const auto &[status, ids] : others) {
+        const QString names = ids.size() == 1
+            ? u"D%1"_s.arg(ids.front())
+            : tr("D%1 and %2 more").arg(ids.front()).arg(ids.size() - 1);
+        statuses << names + u": "_s + messageStatusLabel(status);
     }
 
     // For example, a file name that still contains a variable is sent, but is no success.
