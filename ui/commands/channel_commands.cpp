@@ -36,8 +36,7 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
     addAction(RedeployAll, tr("Redeploy all…"), {}, {},
               tr("Undeploy all channels, then deploy the enabled ones"));
     addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"), tr("Start receiving"));
-    addAction(Pause, tr("&Pause"), u"pause"_s, key("Ctrl+Alt+F9"),
-              tr("Stop receiving; queues keep sending"));
+    addAction(Pause, tr("&Pause"), u"pause"_s, {}, tr("Stop receiving; queues keep sending"));
     addAction(Stop, tr("S&top"), u"stop"_s, key("Ctrl+Shift+F9"),
               tr("Finish current messages, then stop"));
     addAction(Halt, tr("&Halt"), u"halt"_s, {},

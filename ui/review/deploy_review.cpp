@@ -157,7 +157,7 @@ private:
                 view->addLines(owner + u" › "_s + difference.title,
                                difference.lines.mid(0, maxLines));
                 if (view->blockCount() > maxLines) {
-                    view->addLines(tr("There may be more changes. See Tools > Revisions."), {});
+                    view->addLines(tr("There may be more changes. See Code > Revisions."), {});
                     return view;
                 }
             }

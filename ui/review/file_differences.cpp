@@ -70,7 +70,7 @@ QWidget *makeFileDifferencesNotice(const QStringList &differences, QWidget *pare
         FileDifferencesTr::tr(
             "The files do not match the workspace. "
             "If you continue, the workspace's version is used, which may match no commit. "
-            "To decide first, see Tools > Files for git.")
+            "To decide first, see Code > Files for git.")
         + u"\n\n"_s + lines.join(u'\n'));
     auto *row = new QHBoxLayout(notice);
     row->setContentsMargins({});

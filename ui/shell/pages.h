@@ -62,7 +62,7 @@ struct PageType
                          QWidget *parent)>
         make;
     /// If set, the page has no subject and gets a command "tools.<pageName>" with this title in the
-    /// Tools menu and the locator.
+    /// View menu and the locator.
     QString (*title)() = nullptr;
     const char *keys = ""; ///< The default shortcut of that command.
 };

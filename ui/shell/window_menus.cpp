@@ -48,6 +48,10 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
                           {"view.dashboard", "-", "go.locator", "go.command", "-", "go.back",
                            "go.forward", "-", "view.mask", "-", "view.channelList",
                            "view.outline"});
+    // A narrow window has no side bar.
+    auto *pages = new QMenu(tr("&Pages"), view);
+    addAll(pages, u"tools."_s);
+    view->insertMenu(view->actions().at(1), pages);
     addAll(view, u"view.panel."_s);
     view->addSeparator();
     addAll(view->addMenu(tr("&Theme")), u"view.theme."_s);
@@ -68,36 +72,6 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
          {"channel.removeMessages", "channel.clearStatistics", "channel.storage"});
     m_pageMenu = addMenu(tr("&Page"), {});
     m_debugMenu = addMenu(tr("&Debug"), {});
-    QMenu *tools = addMenu(tr("&Tools"),
-                           {"tools.codeTemplates",
-                            "tools.globalScripts",
-                            "tools.lookupTables",
-                            "tools.search",
-                            "tools.history",
-                            "tools.files",
-                            "-",
-                            "tools.tests",
-                            "tools.testPeer",
-                            "-",
-                            "tools.servers",
-                            "tools.broker",
-                            "tools.as4",
-                            "-",
-                            "tools.queues",
-                            "tools.connections",
-                            "tools.globalMaps",
-                            "tools.threads",
-                            "tools.timings",
-                            "tools.alerts",
-                            "tools.events",
-                            "-",
-                            "tools.settings",
-                            "tools.configurationMap",
-                            "tools.certificates",
-                            "tools.resources",
-                            "tools.keys"});
-    fold(tools, tr("Diagnostics"),
-         {"tools.connections", "tools.globalMaps", "tools.threads", "tools.timings"});
     addMenu(tr("&Window"),
             {"window.nextTab", "window.previousTab", "-", "window.split", "window.moveAside",
              "window.moveOut", "window.moveBack", "-", "window.closeTab", "window.closeOthers", "-",
