@@ -10,7 +10,7 @@ bool ChannelProblem::isAboutPortability() const
 
 bool ChannelProblem::isAboutPruner() const
 {
-    return is("pruner-off"_code) || is("archiving-off"_code);
+    return is("pruner-off"_code);
 }
 
 QString ChannelProblem::capitalizedText() const

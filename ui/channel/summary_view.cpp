@@ -131,7 +131,7 @@ std::vector<FormGroup> pruningGroups()
               {.key = pruning + "archiveEnabled",
                .kind = PropertyKind::Flag,
                .defaultValue = "true",
-               .label = SummaryView::tr("Allow message archiving"),
+               .label = SummaryView::tr("Allow archiving (if it is on in Settings)"),
                .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
                                        "enabled for the Data Pruner.")}}}};
 }

@@ -584,25 +584,15 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
 std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
                                          const PrunerSettings &pruner)
 {
-    if (!channel.metadataDays && !channel.contentDays)
+    if (pruner.enabled || (!channel.metadataDays && !channel.contentDays))
         return {};
 
     ProblemReport report;
-    const auto warn = [&report](const QString &key, const Diagnostic &found) {
-        report
-            .add(found, {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/"_s + key},
-                 {})
-            .cause = found.text();
-    };
-
-    if (!pruner.enabled) {
-        warn(channel.metadataDays ? u"pruneMetaDataDays"_s : u"pruneContentDays"_s,
-             diagnostic("pruner-off"_code));
-    }
-
-    if (channel.archive && !pruner.archives) {
-        warn(u"archiveEnabled"_s, diagnostic("archiving-off"_code));
-    }
+    const Diagnostic found = diagnostic("pruner-off"_code);
+    const QString key = channel.metadataDays ? u"pruneMetaDataDays"_s : u"pruneContentDays"_s;
+    report
+        .add(found, {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/"_s + key}, {})
+        .cause = found.text();
     return report.take();
 }
 

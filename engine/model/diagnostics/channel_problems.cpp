@@ -294,11 +294,6 @@ std::vector<DiagnosticType> mandatoryWarningRows()
 std::vector<DiagnosticType> settingWarningRows()
 {
     return {
-        {.code = "archiving-off",
-         .traits = ProblemTrait::DependsOnMachine,
-         .meaning = "The channel asks for archiving, but the Data Pruner does not archive. "
-                    "It is listed once the channel has received a message.",
-         .texts = {{"", "Pruned messages are not archived: archiving is off in Settings."}}},
         {.code = "cannot-append",
          .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A File Writer is set to append, but its method or other settings "

@@ -110,7 +110,7 @@ def the_pruner_is_mentioned_once_there_is_a_message(w):
         expect(w.json("validate"), [])
         for name in "ab":
             w.send(name, b"text")
-    expect(listed(w), [("pruner-off", ["a", "b"]), ("archiving-off", ["a", "b"])])
+    expect(listed(w), [("pruner-off", ["a", "b"])])
 
 
 @check

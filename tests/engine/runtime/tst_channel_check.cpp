@@ -270,8 +270,7 @@ void TestChannelCheck::finds_data()
         "Source (TCP Listener), Local port: it is \"99999\", but it must be");
     row("pruning without a schedule",
         setting("exportData/metadata/pruningSettings/pruneContentDays", "7"),
-        {"Warning pruner-off - Summary exportData/metadata/pruningSettings/pruneContentDays:0",
-         "Warning archiving-off - Summary exportData/metadata/pruningSettings/archiveEnabled:0"},
+        {"Warning pruner-off - Summary exportData/metadata/pruningSettings/pruneContentDays:0"},
         "schedule is off");
     row("a negative pruning period",
         setting("exportData/metadata/pruningSettings/pruneMetaDataDays", "-1"),
