@@ -60,7 +60,7 @@ public:
     void setEditorData(QWidget *editor, const QModelIndex &index) const override
     {
         auto *box = static_cast<QComboBox *>(editor);
-        box->setCurrentIndex(box->findData(index.data(Qt::UserRole)));
+        box->setCurrentIndex(box->findData(index.data(Qt::UserRole).toInt()));
     }
     void setModelData(QWidget *editor, QAbstractItemModel *model,
                       const QModelIndex &index) const override
