@@ -19,6 +19,7 @@
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
@@ -31,7 +32,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int alwaysShownRows = 6;
-constexpr double minFormHeight = 324; // Keeps the preview in place for most connectors.
+constexpr double minFormHeight = 300; // Keeps the preview in place for most connectors.
 
 bool isAmong(const std::vector<MetaDataId> &ids, MetaDataId id)
 {
@@ -58,6 +59,26 @@ bool isAnyInState(const ChannelConfig &channel, const std::vector<MetaDataId> &i
     });
 }
 
+// A letter selects the next entry that begins with it. QMenu only knows mnemonics.
+class TypeAheadMenu : public QMenu
+{
+public:
+    using QMenu::QMenu;
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override
+    {
+        const QList<QAction *> entries = actions();
+        const qsizetype current = entries.indexOf(activeAction());
+        for (qsizetype step = 1; !event->text().isEmpty() && step <= entries.size(); ++step) {
+            QAction *entry = entries[(current + step) % entries.size()];
+            if (entry->text().startsWith(event->text(), Qt::CaseInsensitive))
+                return setActiveAction(entry);
+        }
+        QMenu::keyPressEvent(event);
+    }
+};
+
 } // namespace
 
 DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList &channels,
@@ -67,7 +88,7 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
       m_table(new DestinationTable(*m_model)),
       m_pane(new ConnectorPane(document, m_types, channels)), m_channels(channels),
       m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
-      m_addMenu(new QMenu(tr("Add destination"), this))
+      m_addMenu(new TypeAheadMenu(tr("Add destination"), this))
 {
     makeCommands();
     fillAddMenu();

@@ -556,11 +556,10 @@ private Q_SLOTS:
     void aNewDestinationIsNamedByItsIdAndNotRed()
     {
         QVERIFY(start(u"TCP Sender"_s));
-        for (QAction *action :
-             window().page()->findChild<QMenu *>(u"addDestinationMenu"_s)->actions()) {
-            if (action->text() == u"File Writer")
-                action->trigger();
-        }
+        QVERIFY(window().run(u"page.addDestination"_s));
+        auto *menu = window().page()->findChild<QMenu *>(u"addDestinationMenu"_s);
+        QTest::keyClicks(menu, u"f"_s);
+        QTest::keyClick(menu, Qt::Key_Return);
         QVERIFY(waitForIdle());
         const ConnectorConfig added = document()->channel().destinations.back();
         QCOMPARE(added.name, u"Destination %1"_s.arg(added.metaDataId));
