@@ -260,7 +260,11 @@ void SettingsPage::goTo(const NavigationTarget &location)
     m_search->clear();
     m_currentSection = (*section)->objectName();
     const bool isSection = place == *section;
-    if (QWidget *field = isSection ? focusTarget(place) : place)
+    QWidget *field = isSection ? focusTarget(place) : place;
+    // A disabled field follows the check box that enables it.
+    while (field && !place->isEnabled() && !qobject_cast<QCheckBox *>(field))
+        field = field->previousInFocusChain();
+    if (field)
         field->setFocus(Qt::OtherFocusReason);
     const auto scroll = [this, place, isSection] {
         const QScopedValueRollback jumping(m_isJumping, true);

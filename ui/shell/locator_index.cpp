@@ -5,7 +5,6 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-#include "engine/settings/property_values.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
 #include "ui/core/message_text.h"
@@ -56,7 +55,8 @@ std::vector<LocatorItem> shownConnectorSettings(PageArea &pages)
         const QString owner = connectorLabel(id,
                                              connector->isSource() ? QString() : connector->name);
         for (const PropertySpec &spec : authoring::formSpecs(*type, connector->properties)) {
-            if (isInUse(spec, *type, connector->properties))
+            if (spec.kind != PropertyKind::Hidden
+                && authoring::settingApplies(*type, spec.key, connector->properties))
                 items.push_back({specText(spec.label),
                                  owner,
                                  type->iconName,
@@ -235,9 +235,17 @@ const LocatorIndex::Items &LocatorIndex::settings()
 const LocatorIndex::Items &LocatorIndex::itemsOf(const ChannelSnapshot &channel)
 {
     Parts &parts = m_parts[channel.id];
-    if (!parts.items.empty() && parts.revision == channel.revision)
+    const auto documents = m_pages.context().documents.all();
+    const auto edited = std::ranges::find_if(documents, [&channel](const auto &document) {
+        return document->id() == channel.id && document->isModified();
+    });
+    if (edited != documents.end())
+        parts = {-1, partsOf(channel, (*edited)->channel())};
+    else if (parts.items.empty() || parts.revision != channel.revision)
+        parts = {channel.revision, partsOf(channel, m_channelService.channelConfig(channel.id))};
+    else
         return parts.items;
-    parts = {channel.revision, partsOf(channel)};
+
     const Items own{
         {channel.name, tr("Channel"), u"channel"_s, {}, {PageId::Channel, channel.id}},
         {tr("%1 · Messages").arg(channel.name),
@@ -251,10 +259,10 @@ const LocatorIndex::Items &LocatorIndex::itemsOf(const ChannelSnapshot &channel)
 }
 
 // Returns the channel's connectors, steps and scripts.
-LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel) const
+LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel,
+                                          const Result<ChannelConfig> &config) const
 {
     Items items;
-    const Result<ChannelConfig> config = m_channelService.channelConfig(channel.id);
     if (!config)
         return items;
 

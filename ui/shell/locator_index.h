@@ -73,12 +73,12 @@ private:
     const Items &itemsOf(const ChannelSnapshot &channel);
     void indexNextChannel();
     const Items &settings();
-    Items partsOf(const ChannelSnapshot &channel) const;
+    Items partsOf(const ChannelSnapshot &channel, const Result<ChannelConfig> &config) const;
     Items message(const QString &number) const;
 
     struct Parts
     {
-        int revision = 0;
+        int revision = 0; ///< -1 for unsaved edits, which are read each time.
         Items items;
     };
 

@@ -570,6 +570,21 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && window().find("problem.properties/host"));
     }
 
+    void theLocatorFindsUnsavedPartsAndDisabledSettings()
+    {
+        QVERIFY(start(u"TCP Sender"_s, {u"Pharmacy"_s}));
+        const auto locate = [this](const QString &text) {
+            window().run(u"go.locator"_s);
+            QTest::keyClicks(QApplication::focusWidget(), text);
+            return waitForIdle() && window().press(Qt::Key_Return);
+        };
+        QVERIFY(locate(u"Transformer of Pharmacy"_s));
+        QCOMPARE(window().page()->location().page, PageId::Steps);
+        QVERIFY(locate(u"Client secret"_s));
+        QCOMPARE(QApplication::focusWidget()->objectName(), u"smtpOAuth"_s);
+        QVERIFY(isInSight(u"smtpOAuth"_s) && isInSight(u"smtpOAuthClientSecret"_s));
+    }
+
     void theSentenceFollowsTheOptions()
     {
         ChannelConfig channel;
