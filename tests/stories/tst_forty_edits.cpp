@@ -85,8 +85,10 @@ void tst_FortyEdits::editTheSource()
     QVERIFY(isStep(m_person->write(portField, u"46001"_s)));
     QVERIFY(isStep(
         m_person->write("field.properties/listenerConnectorProperties/host", u"localhost"_s)));
+    QVERIFY(m_person->clickTab("connectorTabs", u"Response"_s));
     QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable",
                                     u"Auto-generate (before processing)"_s)));
+    QVERIFY(m_person->clickTab("connectorTabs", u"Connection"_s));
     QVERIFY(isStep(m_person->click("field.properties/keepConnectionOpen")));
 }
 
@@ -111,6 +113,7 @@ void tst_FortyEdits::editTheDestinations()
     QVERIFY(isStep(m_person->write("field.properties/template", u"${message.rawData}"_s)));
     QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s})));
     QVERIFY(isStep(m_person->write("field.properties/remoteAddress", u"lab.test"_s)));
+    QVERIFY(m_person->clickTab("connectorTabs", u"Queue"_s));
     QVERIFY(isStep(
         m_person->click("field.properties/destinationConnectorProperties/queueEnabled.onFailure")));
     const int last = table()->model()->rowCount() - 1;

@@ -89,7 +89,7 @@ std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelLi
     for (const ConnectorConfig &destination : channel.destinations) {
         rows.push_back({connectorLabel(destination.metaDataId, destination.name),
                         targetForConnector(id, destination.metaDataId), 1,
-                        destination.enabled ? QString() : OutlineTr::tr("disabled"),
+                        destination.enabled ? QString() : OutlineTr::tr("off"),
                         destination.enabled});
         addStepRows(rows, id, destination);
     }

@@ -357,30 +357,22 @@ private Q_SLOTS:
         }
     }
 
-    void newFieldsAreQuietAndTheirSectionCanBeFolded()
+    void newFieldsAreQuiet()
     {
         configure(showConnector(u"HTTP Sender"_s), u"host=http://127.0.0.1:1/"_s);
         auto *pane = child<ConnectorPane>({});
         const QByteArray oAuth = "pluginProperties/millrace.OAuth/";
         QVERIFY(pane->goTo(oAuth + "enabled"));
-        QTest::keyClick(m_page->focusWidget(), Qt::Key_Space);
+        QTest::keyClick(m_page->focusWidget(), Qt::Key_End);
         QVERIFY(waitForIdle());
 
-        const auto sections = pane->findChildren<MoreLine *>();
-        const auto open = std::ranges::find_if(sections, &MoreLine::isChecked);
-        QVERIFY(open != sections.end());
-        const auto warningCount = [&open] {
-            return int(std::ranges::count_if((*open)->parentWidget()->findChildren<ErrorLine *>(),
-                                             &QWidget::isVisible));
+        const auto warningCount = [pane] {
+            return int(
+                std::ranges::count_if(pane->findChildren<ErrorLine *>(), &QWidget::isVisible));
         };
         QCOMPARE(warningCount(), 0);
         QVERIFY(pane->goTo(oAuth + "tokenUrl") && pane->goTo("host"));
         QCOMPARE(warningCount(), 1);
-
-        (*open)->click();
-        replaceText(line("host"), u"http://127.0.0.1:2/"_s);
-        QVERIFY(waitForIdle());
-        QVERIFY(!(*open)->isChecked());
     }
 
     void databaseScriptsGetTheScriptEditor()
@@ -604,6 +596,7 @@ private Q_SLOTS:
         QCOMPARE(table()->model()->index(1, DestinationTableModel::Endpoint).data().toString(),
                  u"lab.test:6660"_s);
         // The queue, by its switch.
+        QVERIFY(destinations()->pane()->goTo("destinationConnectorProperties/queueEnabled"));
         QTest::mouseClick(
             child<QAbstractButton>(
                 u"field.properties/destinationConnectorProperties/queueEnabled.onFailure"_s),
@@ -786,7 +779,7 @@ private Q_SLOTS:
         // It is shown only with a queue: as near as can be.
         m_page->goTo(ui::test::targetAt(u"channel"_s, m_id, {u"source"_s, u"bufferSize"_s}));
         QLineEdit *bufferSize = line("bufferSize");
-        QVERIFY(bufferSize); // behind "More", unfolded now
+        QVERIFY(bufferSize); // Its tab is open now.
         QVERIFY(waitForIdle());
         QVERIFY(bufferSize->hasFocus());
         QCOMPARE(ui::test::pathOf(m_page->location()), (QStringList{u"source"_s, u"bufferSize"_s}));

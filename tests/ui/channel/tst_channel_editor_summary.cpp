@@ -374,8 +374,11 @@ private Q_SLOTS:
         QTest::mouseClick(child<QAbstractButton>("addMetaDataColumn"), Qt::LeftButton);
         auto *table = child<QTableWidget>("metaDataColumns");
         QTest::keyClicks(table->viewport()->findChild<QLineEdit *>(), u"mrn"_s);
-        QTest::keyClick(table->viewport()->findChild<QLineEdit *>(), Qt::Key_Return);
+        QTest::keyClick(table->viewport()->findChild<QLineEdit *>(), Qt::Key_Tab);
+        QVERIFY(waitForIdle() && table->findChild<QComboBox *>());
+        QTest::keyClick(table->findChild<QComboBox *>(), Qt::Key_Return);
         QVERIFY(waitForIdle());
+        QCOMPARE(table->item(int(last), 1)->text(), u"String"_s);
         QCOMPARE(channel().metaDataColumns.size(), last + 1);
         QCOMPARE(channel().metaDataColumns[last].name, u"MRN"_s);
         table->item(int(last), 2)->setText(u"patientMrn"_s);

@@ -14,10 +14,14 @@
 #include "ui/channel/destinations_view.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/document/step_text.h"
+#include "ui/document/table_edits.h"
+#include "ui/forms/property_form.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
+#include <QCheckBox>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -25,6 +29,7 @@
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTabBar>
 #include <QTableWidget>
 
 namespace tst_destinations_page {
@@ -49,6 +54,12 @@ private:
         return window()->documents().open(window().id());
     }
     DestinationTable *table() { return window().find<DestinationTable>("destinationTable"); }
+    ConnectorPane *pane()
+    {
+        const auto panes = window().page()->findChildren<ConnectorPane *>();
+        return *std::ranges::find_if(panes, &QWidget::isVisible);
+    }
+    QTabBar *tabs() { return window().find<QTabBar>("connectorTabs"); }
     QString request() { return window().find<QPlainTextEdit>("sentRequest")->toPlainText(); }
     bool edit(const ChannelDocument::Change &change)
     {
@@ -121,6 +132,40 @@ private:
                 return false;
         }
         return widget;
+    }
+    static void showMostSettings(const ConnectorTypeInfo &type, PropertyTree &properties)
+    {
+        for (const PropertySpec &spec : type.properties) {
+            const bool revealsOthers = std::ranges::any_of(
+                type.properties, [&spec](const PropertySpec &other) {
+                    return other.shownWhenKey == spec.key
+                        && other.shownWhenValues.front() == "true";
+                });
+            if (spec.key == "scheme")
+                properties.set(spec.key, "SFTP");
+            else if (revealsOthers && spec.kind == PropertyKind::Flag
+                     && isInUse(spec, type, properties))
+                properties.set(spec.key, "true");
+            updateOptionalElements(type, properties, spec.key);
+        }
+    }
+    QStringList flawsOfTabs(const QString &connector, Qt::Orientations fixed)
+    {
+        QStringList flaws;
+        const auto *area = pane()->findChild<QScrollArea *>();
+        for (int tab = 0; tab < tabs()->count(); ++tab) {
+            if (!tabs()->isTabVisible(tab))
+                continue;
+            tabs()->setCurrentIndex(tab);
+            const QString name = connector + u'-' + tabs()->tabText(tab);
+            if (!waitForIdle() || area->horizontalScrollBar()->maximum() > 0)
+                flaws << name + u" scrolls sideways"_s;
+            if (fixed.testFlag(Qt::Vertical) && area->verticalScrollBar()->maximum() > 0)
+                flaws << name + u" scrolls"_s;
+            keepScreen(*window(), u"form-"_s + name);
+            flaws << layoutFlaws(*pane()->form(), LayoutCheck::Labels);
+        }
+        return flaws;
     }
     QStringList names()
     {
@@ -232,8 +277,6 @@ private Q_SLOTS:
         for (int number = 1; number <= 6; ++number)
             six << u"Laboratory results, building %1"_s.arg(number);
         QVERIFY(start(type, six, language));
-        settings << u"destinationConnectorProperties/queueEnabled=true"_s
-                 << u"destinationConnectorProperties/retryIntervalMillis=5000"_s;
         QVERIFY(configure(settings));
         keepScreen(*window(), u"six-%1-%2"_s.arg(type, language));
         QVERIFY(isInSight(u"destinationTable"_s) && isInSight(u"sentRequest"_s));
@@ -254,15 +297,20 @@ private Q_SLOTS:
               content->height(), window().find("sentRequest")->height());
         QCOMPARE(area->verticalScrollBar()->maximum(), 0);
         QVERIFY(request().contains(u"Sampleson"_s));
+
+        QVERIFY(configure({u"destinationConnectorProperties/queueEnabled=true"_s}));
+        QVERIFY(pane()->goTo("destinationConnectorProperties/retryIntervalMillis")
+                && waitForIdle());
+        QCOMPARE(area->verticalScrollBar()->maximum(), 0);
     }
 
-    void everyConnectorHasTwoColumns_data()
+    void everyTabFits_data()
     {
         QTest::addColumn<QString>("language");
         for (const QString &language : languages())
             QTest::newRow(qPrintable(language)) << language;
     }
-    void everyConnectorHasTwoColumns()
+    void everyTabFits()
     {
         QFETCH(QString, language);
         QVERIFY(start(u"TCP Sender"_s, {u"Lab"_s}, language));
@@ -274,22 +322,81 @@ private Q_SLOTS:
             QVERIFY(edit([&](PropertyTree &tree) {
                 setConnectorType(tree, isSource ? sourceMetaDataId : destination, type, nullptr);
             }));
-            keepScreen(*window(), u"form-%1-%2"_s.arg(type.transportName, language));
-            const QWidget *form = window().find("connectorType")->parentWidget()->parentWidget();
-            for (QAbstractButton *more :
-                 form->findChildren<QAbstractButton *>(QRegularExpression(u"^more\\."_s)))
-                more->setChecked(true);
-            QVERIFY(waitForIdle());
-            const QWidget *right = window().find(
-                isSource ? "field.properties/sourceConnectorProperties/processBatch"
-                         : "field.properties/destinationConnectorProperties/queueEnabled");
-            if (right->mapTo(form, QPoint()).x() < form->width() / 3)
-                flaws << type.transportName + u" has one column"_s;
-            if (form->width() > form->parentWidget()->width())
-                flaws << type.transportName + u" scrolls sideways"_s;
-            flaws << layoutFlaws(*form, LayoutCheck::Labels);
+            flaws << flawsOfTabs(type.transportName, Qt::Horizontal);
         }
         QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join(u"; "_s)));
+    }
+
+    void noTabScrollsOnALargeScreen()
+    {
+        QStringList many;
+        for (int number = 1; number <= 26; ++number)
+            many << u"Ward %1"_s.arg(number);
+        QVERIFY(start(u"TCP Sender"_s, many, u"en"_s, {1920, 1080}));
+        const MetaDataId destination = document()->channel().destinations.front().metaDataId;
+
+        QStringList flaws;
+        for (const QString &name : {u"HTTP Sender"_s, u"TCP Sender"_s, u"File Writer"_s,
+                                    u"HTTP Listener"_s, u"TCP Listener"_s, u"File Reader"_s}) {
+            const ConnectorTypeInfo &type = typeNamed(name);
+            const bool isSource = type.mode == ConnectorMode::Source;
+            const MetaDataId id = isSource ? sourceMetaDataId : destination;
+            QVERIFY(window().open(u"channel"_s, {isSource ? u"source"_s : u"destinations"_s}));
+            QVERIFY(edit([&](PropertyTree &tree) {
+                setConnectorType(tree, id, type, nullptr);
+                showMostSettings(type, *connectorElement(tree, id)->child("properties"));
+            }));
+            flaws << flawsOfTabs(name + u" with everything"_s, Qt::Horizontal | Qt::Vertical);
+        }
+        QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join(u"; "_s)));
+    }
+
+    void tabsShowChangesAndProblems()
+    {
+        QVERIFY(start(u"HTTP Sender"_s) && configure({u"host=https://a.test"_s}));
+        const auto marks = [this] {
+            QStringList marked;
+            for (int tab = 0; tab < tabs()->count(); ++tab) {
+                if (!tabs()->tabToolTip(tab).isEmpty())
+                    marked << tabs()->accessibleTabName(tab).section(u':', 0, 0);
+            }
+            return marked.join(u'|');
+        };
+        QCOMPARE(marks(), QString());
+        QVERIFY(configure({u"headers=A:1"_s, u"socketTimeout=soon"_s}));
+        QCOMPARE(marks(), u"Headers. Not the default|Options. Error"_s);
+        document()->undoStack()->undo();
+        QTRY_COMPARE(marks(), QString());
+    }
+
+    void authenticationIsOneChoice()
+    {
+        QVERIFY(start(u"HTTP Sender"_s) && pane()->goTo("useAuthentication"));
+        const auto properties = [this] { return document()->channel().destinations[0].properties; };
+        const PropertyTree before = properties();
+        const char oAuth[] = "pluginProperties/millrace.OAuth/enabled";
+        QVERIFY(window().press(Qt::Key_Down));
+        QVERIFY(properties().flag("useAuthentication", false) && !properties().find(oAuth));
+        QVERIFY(window().press(Qt::Key_End));
+        QVERIFY(!properties().flag("useAuthentication", true) && properties().flag(oAuth, false));
+        QVERIFY(isInSight(u"action.test-token"_s));
+        QVERIFY(window().press(Qt::Key_Home));
+        QVERIFY(properties() == before);
+
+        QVERIFY(configure({u"useProxyServer=true"_s}) && window().press(Qt::Key_End));
+        QVERIFY(properties().flag("useAuthentication", false) && properties().flag(oAuth, false));
+    }
+
+    void theSourceOffersCsvWithHeader()
+    {
+        QVERIFY(start(u"TCP Sender"_s) && window().open(u"channel"_s, {u"source"_s}));
+        QVERIFY(pane()->goTo("transformer/inboundDataType"));
+        QTest::keyClicks(QApplication::focusWidget(), u"Del"_s);
+        QVERIFY(waitForIdle() && window().find("csvHeader"));
+        for (const bool isOn : {true, false}) {
+            window().find<QCheckBox>("csvHeader")->click();
+            QCOMPARE(formatsOf(document()->tree(), {}).inbound.hasHeader, isOn);
+        }
     }
 
     void showsTheWholeRequest_data()
@@ -516,7 +623,7 @@ private Q_SLOTS:
         QVERIFY(!window().find(notice));
     }
 
-    void aNewChannelShowsItsSlider_data() { everyConnectorHasTwoColumns_data(); }
+    void aNewChannelShowsItsSlider_data() { everyTabFits_data(); }
     void aNewChannelShowsItsSlider()
     {
         QFETCH(QString, language);

@@ -154,7 +154,8 @@ private Q_SLOTS:
             ConnectorRegistry({millrace::test::PigeonSender::descriptor()}).typeInfos();
         add(types.front());
         QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
-        QCOMPARE(connectorGroups(types.front().properties).at(1).specs.back().key,
+        const std::vector<FormGroup> groups = connectorGroups(types.front().properties);
+        QCOMPARE(std::ranges::find(groups, contentTitle(), &FormGroup::title)->specs.back().key,
                  QByteArray("note"));
 
         ConnectorPane pane(*m_document, types, *m_channels);
@@ -565,7 +566,9 @@ private Q_SLOTS:
         QVERIFY(!editor<QLineEdit>("rare")->isVisible());
         auto *more = m_form->findChild<QAbstractButton *>(u"more.Settings"_s);
         QVERIFY(more->isVisible());
-        QCOMPARE(more->accessibleName(), u"More: Rare: 7"_s);
+        QCOMPARE(more->accessibleName(), u"More: "_s);
+        setSetting("rare", "8");
+        QCOMPARE(more->accessibleName(), u"More: Rare: 8"_s);
         QVERIFY(m_form->goTo("rare"));
         QVERIFY(editor<QLineEdit>("rare")->isVisible());
         QVERIFY(editor<QLineEdit>("rare")->hasFocus());
@@ -686,29 +689,6 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(topLeft("b").x(), topLeft("a").x());
         QVERIFY(topLeft("b").y() > topLeft("a").y());
-    }
-
-    void builtInFormsFitASmallWindow()
-    {
-        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
-            m_area->resize(1500, 600);
-            m_form->show(
-                connectorGroups(type.properties),
-                [id = m_id](PropertyTree &document) {
-                    return connectorElement(document, id)->child("properties");
-                },
-                type.transportName);
-            QVERIFY(waitForIdle());
-            m_area->resize(810, 600); // What remains of a window that is 1280 pixels wide.
-            QVERIFY(waitForIdle());
-            QVERIFY2(m_form->layout()->minimumSize().width() <= m_area->viewport()->width(),
-                     qPrintable(type.transportName));
-            for (const PropertySpec &each : type.properties) {
-                const PropertyField *field = m_form->field(each.key);
-                if (isEditorKind(each.kind) && field->isVisible())
-                    QVERIFY2(field->width() >= 340, qPrintable(type.transportName));
-            }
-        }
     }
 
     void everyFormOfTheBuiltInConnectorsIsNamedAndReachable()

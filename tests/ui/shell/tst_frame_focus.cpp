@@ -253,15 +253,16 @@ void tst_FrameFocus::focusMovesFromTypeToFields()
         press(Qt::Key_Tab);
         QVERIFY2(focused().startsWith(u"field."_s), qPrintable(focused()));
         const QString first = focused();
-        // Backwards it is the same way, and the usual fields come before what is folded away.
+        // Backwards it is the same way, and the address comes before the tabs.
         press(Qt::Key_Backtab);
         QCOMPARE(QApplication::focusWidget(), type);
         QStringList way;
-        for (int steps = 0; steps < 40 && !focused().startsWith(u"more."_s); ++steps) {
+        for (int steps = 0; steps < 40 && focused() != u"connectorTabs"; ++steps) {
             press(Qt::Key_Tab);
             way << focused();
         }
         QCOMPARE(way.value(0), first);
+        QVERIFY2(way.size() < 10, qPrintable(way.join(u' ')));
     }
 }
 
