@@ -224,30 +224,6 @@ private Q_SLOTS:
         QVERIFY(bar && bar->isVisible() && bar->kind() == MessageBar::Kind::Error);
     }
 
-    // README shows these two screens.
-    void showsTheExample()
-    {
-        m_window.emplace(QSize(1440, 900));
-        QVERIFY(window().open(u"channel"_s));
-        MetaDataId id = 0;
-        QVERIFY(edit([&id](PropertyTree &tree) {
-            id = addDestination(tree, u"Pharmacy"_s, typeNamed(u"TCP Sender"_s));
-            PropertyTree &properties = *connectorElement(tree, id)->child("properties");
-            properties.set("remoteAddress", "pharmacy.example.org");
-            properties.set("destinationConnectorProperties/queueEnabled", "true");
-        }));
-        QVERIFY(window().run(u"file.save"_s));
-
-        QVERIFY(window().open(u"channel"_s, {u"summary"_s}));
-        keepScreen(*window(), u"example-summary"_s);
-        QVERIFY(isInSight(u"storageSlider"_s));
-
-        QVERIFY(window().open(u"channel"_s, {u"destinations"_s, QString::number(id)}));
-        QVERIFY(isInSight(u"destinationTable"_s));
-        QTRY_VERIFY(request().contains(u"MSH|"));
-        keepScreen(*window(), u"example-destinations"_s);
-    }
-
     void sixDestinationsFitWithTheirSettings_data()
     {
         QTest::addColumn<QString>("type");

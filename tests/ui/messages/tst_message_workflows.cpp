@@ -32,6 +32,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTableWidget>
@@ -56,6 +57,7 @@ private Q_SLOTS:
     void cleanup();
     void showsRowsAndStages_data();
     void showsRowsAndStages();
+    void showsTheExampleInTheEditor();
     void movingThroughMessagesMovesNoPane();
     void newSearchClearsThePanes();
     void pathLeadsThroughChannels();
@@ -226,6 +228,26 @@ void tst_MessageWorkflows::newSearchClearsThePanes()
     QVERIFY(!m_window->registry()->find(u"messages.trace"_s)->isEnabled());
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->panes()->message()->messageId, MessageId(5));
+}
+
+// README shows these screens.
+void tst_MessageWorkflows::showsTheExampleInTheEditor()
+{
+    const ChannelId id = exampleChannelId();
+    m_window->navigateTo({PageId::Channel, id, SummaryPlace()});
+    QTRY_VERIFY(waitForIdle() && find<QWidget>("storageCost")->isVisible());
+    keepScreen(*m_window, u"example-summary"_s);
+
+    m_window->navigateTo(
+        {PageId::Channel, id, ConnectorPlace{1, "destinationConnectorProperties/threadCount"}});
+    QTRY_VERIFY(waitForIdle()
+                && find<QPlainTextEdit>("sentRequest")->toPlainText().contains(u"|LABSYS|"));
+    keepScreen(*m_window, u"example-destinations"_s);
+
+    m_window->navigateTo(
+        {PageId::Steps, id, StepPlace{sourceMetaDataId, StepPart::Transformer, u"0"_s}});
+    QVERIFY(waitForIdle());
+    keepScreen(*m_window, u"example-transformer"_s);
 }
 
 void tst_MessageWorkflows::pathLeadsThroughChannels()
