@@ -28,9 +28,15 @@ if ! grep -qx ready <&3; then
 fi
 
 "$program" example admissions >/dev/null
+# The lab gets its messages from a queue.
+for _ in {1..100}; do
+    list=$("$program" messages --channel 'ADT example' --csv)
+    [[ $list =~ QUEUED|PENDING ]] || break
+    sleep 0.1
+done
 echo
 # The list is newest first. Every cell is in quotes, and none of the example's contains one.
-"$program" messages --all-channels --csv | awk -F '","' '
+echo "$list" | awk -F '","' '
     NR == 1 { for (i = 1; i <= NF; ++i) column[$i] = i }
     { row[NR] = sprintf("%-3s %-8s %-10s %s", $column["ID"], $column["TYPE"], $column["Outcome"], $column["Destinations"]) }
     END { print row[1]; for (i = NR; i > 1; --i) print row[i] }'

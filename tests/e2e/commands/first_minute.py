@@ -12,7 +12,7 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
-from driver import TESTS, Mllp, adt, desktop_program, reserve_port
+from driver import TESTS, Mllp, adt, desktop_program, reserve_port, until
 from harness import check, expect, main
 
 ROOT = TESTS.parent
@@ -94,6 +94,55 @@ def examples_and_templates_have_no_problems(box):
         box.run("create-channel", name, "--name", name, *options)
     expect(box.json("validate"), [])
     assert b"OIE has no AS4" in box.run("export", "--channel", "file-to-as4").stderr
+
+
+@check
+def the_queue_of_the_first_example_survives_a_crash(box):
+    box.serve()
+    box.run("example", "admissions")
+    box.wait_for("ADT example", received=5, queued=0)
+    box.run("stop", "--channel", "Example lab")
+    for control in b"first", b"second":
+        box.send("ADT example", adt(control))
+    box.kill()
+    box.serve()
+    box.wait_for("ADT example", received=7, queued=2)
+
+    box.run("start", "--channel", "Example lab")
+    box.wait_for("ADT example", queued=0, error=0)
+    received = sorted((box.data / "out/lab").iterdir())[5:]
+    expect([file.read_text().split("|")[9] for file in received], ["first", "second"])
+
+
+@check
+def parallel_test_messages_show_in_the_threads(box):
+    port, gate = reserve_port(), box.folder / "gate"
+    source = {
+        "listenerConnectorProperties/host": "127.0.0.1",
+        "listenerConnectorProperties/port": port,
+        "sourceConnectorProperties/processingThreads": 4,
+        "sourceConnectorProperties/responseVariable": "reply",
+    }
+    step = f"""while (!new java.io.File('{gate}').exists()) java.lang.Thread.sleep(20);
+        responseMap.put('reply', 'MSH|^~\\\\&|||||||ACK\\rMSA|' + (msg == '3' ? 'AE|' : 'AA|') + msg);"""
+    box.serve(box.channel("slow", ("TCP Listener", "TcpReceiver", source), step=step))
+    command = ["test-send", "--to", f"127.0.0.1:{port}", *box.files(["${n}"]), "--count", 7]
+    sender = box.spawn(*command, "--connections", 5, "--timeout", 120000, stderr=subprocess.PIPE)
+
+    def activities():
+        rows = box.json("status", "--threads")[0]["activities"]
+        return sorted((row["state"], row["messageId"], row["detail"][:9]) for row in rows)
+
+    busy = [("in_stage", number, f"message {number}") for number in range(1, 5)]
+    until(lambda: activities() == [*busy, ("waiting_for_turn", None, "127.0.0.1")], "five senders")
+    gate.touch()
+    output, errors = sender.communicate()
+    expect(sender.returncode, 1)
+    assert b"MSA|AE|3" in output and b"7 of 7 answered, 1 negative" in errors, (output, errors)
+    until(lambda: not activities(), "idle threads")
+
+    box.engine.stop()
+    assert b"0 of 7 answered" in box.run(*command, code=1).stderr
 
 
 @check
