@@ -496,8 +496,13 @@ bool MessageProcessor::runPreprocessor()
 
     // As in OIE, a failed preprocessor's map changes are discarded. Its attachments are stored.
     before.run = m_source.run;
+    const Diagnostics known = std::exchange(before.warnings, m_source.warnings);
     m_source = before;
-    failSource(outcome.failure->text(u"Preprocessor"_s), outcome.failure->location);
+
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::PreprocessorFailed);
+    storeNewWarnings(batch, known); // They may explain the failure.
+    addSourceFailure(batch, outcome.failure->text(u"Preprocessor"_s), outcome.failure->location);
+    m_pending.submit(std::move(batch), m_processing.durability);
     return false;
 }
 
