@@ -60,7 +60,7 @@ bool isAnyInState(const ChannelConfig &channel, const std::vector<MetaDataId> &i
 }
 
 // A letter selects the next entry that begins with it. QMenu only knows mnemonics.
-class TypeAheadMenu : public QMenu
+class SelectByTypingMenu : public QMenu
 {
 public:
     using QMenu::QMenu;
@@ -88,7 +88,7 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
       m_table(new DestinationTable(*m_model)),
       m_pane(new ConnectorPane(document, m_types, channels)), m_channels(channels),
       m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
-      m_addMenu(new TypeAheadMenu(tr("Add destination"), this))
+      m_addMenu(new SelectByTypingMenu(tr("Add destination"), this))
 {
     makeCommands();
     fillAddMenu();
