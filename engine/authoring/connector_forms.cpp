@@ -40,6 +40,8 @@ bool isOption(const PropertySpec &spec, const ConnectorTypeInfo &type)
         return false;
     if (spec.group == PropertyGroup::Content && spec.kind == PropertyKind::Flag)
         return false;
+    if (spec.key == "keepConnectionOpen" || spec.shownWhenKey == "keepConnectionOpen")
+        return false;
     return spec.kind == PropertyKind::Duration || spec.kind == PropertyKind::Encoding
         || (spec.kind == PropertyKind::Flag && !revealsField(spec, type.properties));
 }
@@ -116,6 +118,9 @@ std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs)
     if (next != specs.end()
         && (next->kind == PropertyKind::Port || targetOf(*next) == TemplateTarget::FileName))
         address.push_back(*next);
+    if (const auto path = std::ranges::find(specs, QByteArray("contextPath"), &PropertySpec::key);
+        path != specs.end())
+        address.push_back(*path);
     return address;
 }
 

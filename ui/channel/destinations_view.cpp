@@ -181,7 +181,7 @@ void DestinationsView::enablePreview(Previews &previews)
     shareHeight();
 }
 
-// The table shows its rows, but more than six only while they take less than a third of the page.
+// The table shows its rows, but more than six only while they take less than a quarter of the page.
 // The preview gets what the form can spare, up to two fifths of the rest. A script can spare
 // nothing.
 void DestinationsView::shareHeight()
@@ -190,7 +190,7 @@ void DestinationsView::shareHeight()
     m_table->setMaximumHeight(m_table->heightForRows(rows));
     if (m_isSplitByUser)
         return;
-    while (rows > alwaysShownRows && m_table->heightForRows(rows) > height() / 3)
+    while (rows > alwaysShownRows && m_table->heightForRows(rows) > height() / 4)
         --rows;
     const int table = m_table->heightForRows(rows);
     const int rest = height() - table - (m_rows->count() - 1) * m_rows->handleWidth();

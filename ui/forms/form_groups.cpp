@@ -89,8 +89,11 @@ OrderedGroup generalGroupOf(const std::vector<PropertySpec> &specs,
 {
     const bool polls =
         std::ranges::count(specs, QByteArray("pollConnectorProperties"), parentElementOf) > 0;
-    if (polls && std::ranges::count(address, PropertyKind::Folder, &PropertySpec::kind) > 0)
-        return {GroupOrder::Main, FormGroupsTr::tr("Files")};
+    const bool isAboutFiles = std::ranges::any_of(address, [polls](const PropertySpec &spec) {
+        return spec.protocolKey.isEmpty() ? spec.kind == PropertyKind::Folder : polls;
+    });
+    if (isAboutFiles)
+        return {polls ? GroupOrder::Main : GroupOrder::Connection, FormGroupsTr::tr("Files")};
     return {address.empty() ? GroupOrder::Main : GroupOrder::Connection,
             FormGroupsTr::tr("Connection")};
 }

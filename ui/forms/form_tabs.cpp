@@ -11,6 +11,7 @@
 #include <QPainter>
 #include <QResizeEvent>
 #include <QTabBar>
+#include <QTableView>
 
 #include <algorithm>
 #include <span>
@@ -21,6 +22,7 @@ namespace {
 
 constexpr double wideTabsFrom = 760;
 constexpr double tabColumnGap = 24;
+constexpr double formTabHeight = 30;
 constexpr double minTabLabelWidth = 104;
 
 // Each tab reserves the width of a mark, so that no tab moves when one appears.
@@ -47,7 +49,7 @@ protected:
     QSize tabSizeHint(int tab) const override
     {
         return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(tab)) + scaled(32, this),
-                scaled(30, this)};
+                scaled(formTabHeight, this)};
     }
 
     QSize minimumTabSizeHint(int tab) const override { return tabSizeHint(tab); }
@@ -137,6 +139,23 @@ int widestLabelOf(std::span<FormRow *const> rows)
     return width;
 }
 
+// Returns how many of `rows` take about half of their height.
+size_t upperHalfOf(std::span<FormRow *const> rows)
+{
+    constexpr int linesOfTable = 4;
+    const auto linesOf = [](const FormRow *row) {
+        return row->findChild<QTableView *>() ? linesOfTable : 1;
+    };
+    int excess = 0;
+    for (const FormRow *row : rows)
+        excess += linesOf(row);
+
+    size_t count = 0;
+    while (count < rows.size() && linesOf(rows[count]) <= excess)
+        excess -= 2 * linesOf(rows[count++]);
+    return count;
+}
+
 int widestFieldOf(std::span<FormRow *const> rows)
 {
     int width = 0;
@@ -156,6 +175,8 @@ FormTabs::FormTabs(QWidget *lead, QWidget *parent)
     m_bar->setAccessibleName(tr("Groups of settings"));
     m_bar->setExpanding(false);
     m_bar->setDrawBase(false);
+    // A hidden QTabBar does not tell its layout when it gets its first tab.
+    m_bar->setFixedHeight(scaled(formTabHeight, this));
 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, scaled(4, this), 0, 0);
@@ -204,7 +225,7 @@ void FormTabs::addRow(const QString &title, FormRow *row)
     row->hide();
     if (title.isEmpty()) {
         const bool isChoice = !row->spec().choices.empty();
-        if (isChoice)
+        if (row->spec().kind == PropertyKind::Choice)
             row->hideLabel();
         const int stretch = row->spec().kind == PropertyKind::Port ? 2 : 3;
         m_addressLine->addWidget(row, isChoice ? 0 : stretch, Qt::AlignTop);
@@ -286,7 +307,7 @@ bool FormTabs::isWide() const
 // Returns how many of `fields` go into the left column.
 size_t FormTabs::leftColumnSize(const Rows &fields, const FormRow *edited) const
 {
-    size_t size = (fields.size() + 1) / 2;
+    size_t size = upperHalfOf(fields);
     const auto place = size_t(std::ranges::find(fields, edited) - fields.begin());
     if (place < fields.size()) {
         const int rowAtRight = m_right->indexOf(edited);
@@ -310,8 +331,9 @@ void FormTabs::arrange(const FormRow *edited)
         (isEditorKind(row->spec().kind) ? editors : fields).push_back(row);
 
     // A table that has a tab of its own takes the whole width.
-    const bool hasColumns = !fields.empty()
-        && !isListKind(m_tabs[size_t(m_bar->currentIndex())].front()->spec().kind);
+    const bool isOneTable = !fields.empty() && isListKind(fields.front()->spec().kind)
+        && specText(fields.front()->spec().label) == m_bar->tabText(m_bar->currentIndex());
+    const bool hasColumns = !fields.empty() && !isOneTable;
     const size_t leftSize = hasColumns ? leftColumnSize(fields, edited) : fields.size();
     for (QBoxLayout *layout : {m_left, m_right, m_editors}) {
         while (QLayoutItem *item = layout->takeAt(0))

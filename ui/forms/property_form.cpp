@@ -36,6 +36,16 @@ QScrollArea *scrollAreaOf(QWidget *widget)
     return nullptr;
 }
 
+// A field may edit several settings.
+QString sentenceFor(const FormRow &row, const std::map<QByteArray, QString> &sentences)
+{
+    for (const QByteArray &key : row.field()->keys()) {
+        if (const auto found = sentences.find(key); found != sentences.end())
+            return found->second;
+    }
+    return {};
+}
+
 } // namespace
 
 PropertyForm::PropertyForm(ChannelDocument &document, const ChannelList &channels, QWidget *parent)
@@ -189,8 +199,7 @@ void PropertyForm::check(FormRow &row)
         row.setProblem(*problem);
         return;
     }
-    const auto found = m_found.find(row.spec().key);
-    row.setProblem(found == m_found.end() ? QString() : found->second);
+    row.setProblem(sentenceFor(row, m_found));
 }
 
 void PropertyForm::setExternalProblems(std::map<QByteArray, QString> sentences)
@@ -221,8 +230,7 @@ void PropertyForm::showWarning(FormRow &row)
         || std::ranges::count(m_revealed, &row) > 0;
     const bool awaitsValue = isUntouched && tree && tree->trimmed(key).isEmpty();
 
-    const auto found = m_warnings.find(key);
-    row.setWarning(found == m_warnings.end() || awaitsValue ? QString() : found->second);
+    row.setWarning(awaitsValue ? QString() : sentenceFor(row, m_warnings));
 }
 
 void PropertyForm::refresh()

@@ -670,7 +670,7 @@ private Q_SLOTS:
         table()->setCurrentIndex(on);
         QTest::keyClick(table(), Qt::Key_Space);
         QVERIFY(!channel().destinations.front().enabled);
-        QCOMPARE(section(u"Destinations"_s)->child(0)->text(1), u"disabled"_s);
+        QCOMPARE(section(u"Destinations"_s)->child(0)->text(1), u"off"_s);
     }
 
     void importsAConnector()

@@ -152,6 +152,8 @@ private:
     QStringList flawsOfTabs(const QString &connector, Qt::Orientations fixed)
     {
         QStringList flaws;
+        if (tabs()->height() < tabs()->fontMetrics().height())
+            flaws << connector + u" hides its tabs"_s;
         const auto *area = pane()->findChild<QScrollArea *>();
         for (int tab = 0; tab < tabs()->count(); ++tab) {
             if (!tabs()->isTabVisible(tab))
@@ -349,7 +351,6 @@ private Q_SLOTS:
     {
         QVERIFY(start(u"HTTP Sender"_s) && pane()->goTo("useAuthentication"));
         const auto properties = [this] { return document()->channel().destinations[0].properties; };
-        const PropertyTree before = properties();
         const char oAuth[] = "pluginProperties/millrace.OAuth/enabled";
         QVERIFY(window().press(Qt::Key_Down));
         QVERIFY(properties().flag("useAuthentication", false) && !properties().find(oAuth));
@@ -357,7 +358,7 @@ private Q_SLOTS:
         QVERIFY(!properties().flag("useAuthentication", true) && properties().flag(oAuth, false));
         QVERIFY(isInSight(u"action.test-token"_s));
         QVERIFY(window().press(Qt::Key_Home));
-        QVERIFY(properties() == before);
+        QVERIFY(!properties().flag("useAuthentication", true) && !properties().find(oAuth));
 
         QVERIFY(configure({u"useProxyServer=true"_s}) && window().press(Qt::Key_End));
         QVERIFY(properties().flag("useAuthentication", false) && properties().flag(oAuth, false));

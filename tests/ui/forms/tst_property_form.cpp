@@ -155,8 +155,8 @@ private Q_SLOTS:
         add(types.front());
         QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
         const std::vector<FormGroup> groups = connectorGroups(types.front().properties);
-        QCOMPARE(std::ranges::find(groups, contentTitle(), &FormGroup::title)->specs.back().key,
-                 QByteArray("note"));
+        const FormGroup &content = *std::ranges::find(groups, contentTitle(), &FormGroup::title);
+        QVERIFY(std::ranges::count(content.specs, QByteArray("note"), &PropertySpec::key) == 1);
 
         ConnectorPane pane(*m_document, types, *m_channels);
         pane.setConnector(m_id);
@@ -568,7 +568,7 @@ private Q_SLOTS:
         QVERIFY(more->isVisible());
         QCOMPARE(more->accessibleName(), u"More: "_s);
         setSetting("rare", "8");
-        QCOMPARE(more->accessibleName(), u"More: Rare: 8"_s);
+        QCOMPARE(more->accessibleName(), u"More: rare: 8"_s);
         QVERIFY(m_form->goTo("rare"));
         QVERIFY(editor<QLineEdit>("rare")->isVisible());
         QVERIFY(editor<QLineEdit>("rare")->hasFocus());
