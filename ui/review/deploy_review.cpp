@@ -4,6 +4,7 @@
 #include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/isolation.h"
 #include "ui/review/diff_view.h"
 #include "ui/review/file_differences.h"
 #include "ui/theme/fonts.h"
@@ -90,7 +91,11 @@ public:
                 makeText(tr("An imported channel runs with your permissions. Check what it uses "
                             "before you deploy it. Scripts can do more than this list shows, so "
                             "deploy only files that you trust.")));
-            column->addWidget(makeText(tr("Deploying runs it in Millrace, not on an OIE server.")));
+            column->addWidget(makeText(
+                isInIsolatedWindow(*this)
+                    ? tr("This workspace is isolated: ports and folders are local, and hosts and "
+                         "databases are simulated, unless you have redirected them.")
+                    : tr("Deploying runs it in Millrace, not on an OIE server.")));
             column->addWidget(makeTree(review->imports), 1);
         }
 

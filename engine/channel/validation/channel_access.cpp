@@ -122,10 +122,11 @@ private:
             : setting;
     }
 
-    // Returns the text to append to a Windows path that is mapped, and nothing for anything else.
+    // Returns the text to append to a path that is mapped, and nothing for anything else.
     QString mappingOf(const QString &path) const
     {
-        const Result<QString> local = m_services.scriptLimits.access.pathMap().toLocal(path);
+        const Result<QString> local = m_services.scriptLimits.access.pathMap().unconfined().toLocal(
+            path);
         return local && *local != path ? u" → %1"_s.arg(*local) : QString();
     }
 
