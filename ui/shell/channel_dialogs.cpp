@@ -249,8 +249,15 @@ void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
                             {tr("Import as copy"), goOn(Importer::Known::Copy)}});
 }
 
+void ChannelDialogs::importAndDeploy(const QStringList &files)
+{
+    m_deploysImport = true;
+    importFiles(files);
+}
+
 void ChannelDialogs::cancelImport()
 {
+    m_deploysImport = false;
     m_notice->show(MessageBar::Kind::Info,
                    tr("Not imported: %1.").arg(m_importer.cancel().join(tr(", "))));
 }
@@ -361,6 +368,9 @@ void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const Q
                    std::move(links));
     if (!problems.empty())
         Q_EMIT problemsImported(checklist);
+
+    if (std::exchange(m_deploysImport, false) && !deployable.empty() && outcome.problems.isEmpty())
+        m_commands.runForAll(ChannelCommands::Command::Deploy, deployable);
 }
 
 void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &problem)

@@ -52,6 +52,8 @@ public:
     void setImportGuard(ImportGuard guard) { m_importGuard = std::move(guard); }
 
     void importFiles(const QStringList &files);
+    /// Like importFiles(), and then begins to deploy those channels, which asks for their review.
+    void importAndDeploy(const QStringList &files);
     /// Asks for files and imports them.
     void chooseImport();
     /// Imports the channel files and opens a message file in the Send Message dialog.
@@ -127,6 +129,7 @@ private:
     const Isolation m_isolation;
     Importer m_importer;
     ImportGuard m_importGuard;
+    bool m_deploysImport = false;
     MessageBar *m_notice;
     MessageBar *m_question;
     MessageBar *m_importQuestion;

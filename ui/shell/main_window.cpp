@@ -784,7 +784,7 @@ void MainWindow::offerIsolation(const PendingImport &import,
 void MainWindow::continueImport(const PendingImport &import)
 {
     if (!import.files.isEmpty())
-        return m_dialogs->importFiles(import.files);
+        return m_dialogs->importAndDeploy(import.files);
 
     navigateTo({PageId::Servers});
     if (auto *page = qobject_cast<ServersPage *>(m_pages->current()))

@@ -274,6 +274,7 @@ private Q_SLOTS:
         window->continueImport({{window.workspace().file(u"labs.xml"_s, siteChannel())}});
         QVERIFY(waitForIdle());
         QCOMPARE(window.engine().channels().snapshots().size(), size_t(2));
+        QVERIFY(window.click(window.find("reviewCancel")));
 
         const ServerProfile server{u"site"_s, u"https://127.0.0.1:%1"_s.arg(freePort()), u"ann"_s};
         window->continueImport({.server = server, .pull = {server.name}});
