@@ -206,7 +206,9 @@ const makeParents = (path) => {
     const parent = path.slice(0, path.lastIndexOf('/'));
     if (parent !== '' && native.mappedPath(path) !== null && native.fileInfo(parent) === null) {
         makeParents(parent);
-        ioError(native.makeFolder(parent), parent);
+        const result = native.makeFolder(parent);
+        if (native.fileInfo(parent) === null) // Another thread may have been quicker.
+            ioError(result, parent);
     }
 };
 const writeFile = (file, bytes, append) => {

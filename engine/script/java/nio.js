@@ -295,8 +295,9 @@ class Files {
         const parent = path.getParent();
         if (parent !== null && native.mappedPath(textOf(path)) !== null && !Files.exists(parent))
             Files.createDirectories(parent);
-        if (!Files.isDirectory(path))
-            Files.createDirectory(path);
+        const result = Files.isDirectory(path) ? 0 : native.makeFolder(textOf(path));
+        if (!Files.isDirectory(path)) // Another thread may have been quicker.
+            checked(result, textOf(path));
         return path;
     }
     static createTempFile(...args) {

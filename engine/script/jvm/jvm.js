@@ -177,9 +177,9 @@ const isUnmappedFile = (value) => Object(value) === value && !hasHandle(value)
     && (value[javaTag] === 'java.io.File' || value[javaTag] === 'java.nio.file.Path')
     && native.mappedPath(String(value)) === null;
 const refuseUnmapped = (path) => {
-    throw kit.javaExceptionOf(
-        jdk('io.IOException')(path + ' is a Windows path; change it, or map it ' +
-                              'to a local folder in the list of endpoints'));
+    throw kit.javaExceptionOf(jdk('io.IOException')(path
+                                                    + ' is a Windows path; change it, or map it ' +
+                                                    'to a local folder in the list of endpoints'));
 };
 // Passes the arguments for the constructor or method `member` to `call`, with a Windows path
 // mapped. For one that is not mapped, the script gets a built-in File or Path instead of the JVM's.
