@@ -32,8 +32,12 @@ void noteScriptFile(JSContext *context, const QByteArray &path)
 {
     const Host &host = Host::of(context);
     const qsizetype end = std::max(path.lastIndexOf('/'), path.lastIndexOf('\\'));
-    if (end <= 0)
+    const PathMap &paths = host.environment().access.pathMap();
+    const bool isLocalAlready = paths.isConfined() && path.startsWith('/')
+        && paths.contains(QString::fromUtf8(path));
+    if (end <= 0 || isLocalAlready)
         return;
+
     const EndpointUser user{EndpointUser::Kind::Script, channelOfScript(context),
                             runningConnector(host)};
     host.environment().access.gate().of(user).note(

@@ -3,6 +3,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/base/wall_clock.h"
 #include "engine/script/host/native_arguments.h"
+#include "engine/script/host/script_endpoints.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/trace/tracing.h"
@@ -35,6 +36,7 @@ JSValue mappedPath(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     if (!isForJvm && !PathMap::isForeign(*path))
         return js::newString(context, *path);
 
+    noteScriptFile(context, path->toUtf8());
     const Result<QString> local = Host::of(context).environment().access.pathMap().toLocal(*path);
     return local ? js::newString(context, *local) : JS_NULL;
 }

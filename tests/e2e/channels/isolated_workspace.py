@@ -215,4 +215,11 @@ def the_driver_manager_of_the_jvm_follows_a_redirection(box):
     assert file.exists(), stored(box)
 
 
+@check
+def a_folder_of_a_script_is_listed_as_the_script_names_it(box):
+    start(box, box.channel("lab", step="FileUtil.write('c:/temp/a/b.csv', false, 'x');"))
+    box.send("lab", b"x")
+    expect([row["address"] for row in box.json("endpoints")], ["c:/temp/a"])
+
+
 sys.exit(main(__doc__))
