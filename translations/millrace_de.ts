@@ -411,10 +411,6 @@
 <context>
     <name>FormGroups</name>
     <message>
-        <source>Processing and response</source>
-        <translation>Verarbeitung und Antwort</translation>
-    </message>
-    <message>
         <source>Schedule</source>
         <translation>Zeitplan</translation>
     </message>
@@ -459,16 +455,20 @@
         <translation>Antwort</translation>
     </message>
     <message>
-        <source>Queue options</source>
-        <translation>Warteschlangenoptionen</translation>
-    </message>
-    <message>
         <source>Queue</source>
         <translation>Warteschlange</translation>
     </message>
     <message>
         <source>Options</source>
         <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Queue and threads</source>
+        <translation>Warteschlange und Threads</translation>
     </message>
 </context>
 <context>
@@ -1407,20 +1407,8 @@
         <translation> ms</translation>
     </message>
     <message>
-        <source>%1: none</source>
-        <translation>%1: nichts</translation>
-    </message>
-    <message>
         <source>a file path</source>
         <translation>ein Dateipfad</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>keins</translation>
-    </message>
-    <message>
-        <source>Default</source>
-        <translation>Standard</translation>
     </message>
 </context>
 <context>
@@ -1908,10 +1896,6 @@
     <message>
         <source>The number of times a failed send is retried before the message is queued or marked as an error.</source>
         <translation>Wie oft ein fehlgeschlagenes Senden sofort wiederholt wird, bevor die Nachricht wartet oder als Fehler endet.</translation>
-    </message>
-    <message>
-        <source>The character set of the external data. DEFAULT_ENCODING is UTF-8.</source>
-        <translation>Wie Text außerhalb geschrieben wird. DEFAULT_ENCODING ist UTF-8.</translation>
     </message>
     <message>
         <source>The character set of the request, and of a response that declares none. NONE omits it from the content type.</source>
@@ -2954,10 +2938,6 @@
         <translation>Die Anzahl der Zeilen, die auf einmal in den Speicher geladen werden.</translation>
     </message>
     <message>
-        <source>The character set of binary columns. DEFAULT_ENCODING is UTF-8.</source>
-        <translation>Der Zeichensatz binärer Spalten. DEFAULT_ENCODING ist UTF-8.</translation>
-    </message>
-    <message>
         <source>Driver</source>
         <translation>Treiber</translation>
     </message>
@@ -2984,10 +2964,6 @@
     <message>
         <source>Runs JavaScript instead of SQL. The script opens its own connection.</source>
         <translation>Führt JavaScript statt SQL aus. Das Skript öffnet seine eigene Verbindung.</translation>
-    </message>
-    <message>
-        <source>Insert URL Template</source>
-        <translation>URL-Vorlage einfügen</translation>
     </message>
     <message>
         <source>Replaces the URL with the pattern for the selected driver.</source>
@@ -3422,10 +3398,6 @@
         <translation>Muss wohlgeformtes XML sein. Text wird mit ${XmlUtil.encode($name)} eingefügt.</translation>
     </message>
     <message>
-        <source>Test Write</source>
-        <translation>Schreiben testen</translation>
-    </message>
-    <message>
         <source>Checks that files can be created in the directory.</source>
         <translation>Prüft, ob sich im Verzeichnis Dateien anlegen lassen.</translation>
     </message>
@@ -3822,10 +3794,6 @@
         <translation>OAuth-2.0-Tokenprüfung</translation>
     </message>
     <message>
-        <source>Test Connection</source>
-        <translation>Verbindung testen</translation>
-    </message>
-    <message>
         <source>Connects with these settings, without sending a message.</source>
         <translation>Verbindet sich mit diesen Einstellungen, ohne eine Nachricht zu senden.</translation>
     </message>
@@ -3952,10 +3920,6 @@
     <message>
         <source>Reads the attachments from a map variable that holds a list of AttachmentEntry objects.</source>
         <translation>Liest die Anhänge aus einer Map-Variablen mit einer Liste von AttachmentEntry-Objekten.</translation>
-    </message>
-    <message>
-        <source>Send Test Email</source>
-        <translation>Test-E-Mail senden</translation>
     </message>
     <message>
         <source>Sends a short fixed text to the addresses in To.</source>
@@ -4126,16 +4090,8 @@
         <translation>Nur mit Pflichtelementen</translation>
     </message>
     <message>
-        <source>Get Operations</source>
-        <translation>Operationen abrufen</translation>
-    </message>
-    <message>
         <source>Reads the WSDL and fills in the service, port, operation and SOAP action.</source>
         <translation>Liest die WSDL und trägt Dienst, Port, Operation und SOAP-Aktion ein.</translation>
-    </message>
-    <message>
-        <source>Generate Envelope</source>
-        <translation>Envelope erzeugen</translation>
     </message>
     <message>
         <source>Writes a sample request for the operation.</source>
@@ -4494,10 +4450,6 @@
         <translation>Der Konnektor verwendet jetzt den eingebetteten Broker.</translation>
     </message>
     <message>
-        <source>Use the Embedded Broker</source>
-        <translation>Eingebetteten Broker verwenden</translation>
-    </message>
-    <message>
         <source>Clears the provider settings and the login.</source>
         <translation>Leert die Provider-Einstellungen und die Anmeldung.</translation>
     </message>
@@ -4826,10 +4778,6 @@
         <translation>Weitere Parameter für die Token-Anfrage, etwa audience oder resource.</translation>
     </message>
     <message>
-        <source>Test Token Request</source>
-        <translation>Token-Abruf testen</translation>
-    </message>
-    <message>
         <source>Asks for an access token, and discards it.</source>
         <translation>Fordert ein Zugriffstoken an und verwirft es.</translation>
     </message>
@@ -4864,6 +4812,54 @@
     <message>
         <source>The retry interval doubles up to this many milliseconds, and Retry-After is honored within them. 0 turns this off.</source>
         <translation>Die Zeit zwischen Versuchen verdoppelt sich bis zu so vielen Millisekunden, und Retry-After wird bis dahin beachtet. 0 schaltet das aus.</translation>
+    </message>
+    <message>
+        <source>The character set of binary columns.</source>
+        <translation>Der Zeichensatz binärer Spalten.</translation>
+    </message>
+    <message>
+        <source>Insert URL template</source>
+        <translation>URL-Vorlage einfügen</translation>
+    </message>
+    <message>
+        <source>Test write</source>
+        <translation>Schreiben testen</translation>
+    </message>
+    <message>
+        <source>Request a token</source>
+        <translation>Token anfordern</translation>
+    </message>
+    <message>
+        <source>Use the embedded broker</source>
+        <translation>Eingebetteten Broker verwenden</translation>
+    </message>
+    <message>
+        <source>The character set of the external data.</source>
+        <translation>Der Zeichensatz der externen Daten.</translation>
+    </message>
+    <message>
+        <source>Test connection</source>
+        <translation>Verbindung testen</translation>
+    </message>
+    <message>
+        <source>Send test email</source>
+        <translation>Test-E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Get operations</source>
+        <translation>Operationen abrufen</translation>
+    </message>
+    <message>
+        <source>Generate envelope</source>
+        <translation>Envelope erzeugen</translation>
+    </message>
+    <message>
+        <source>Added at position %1.</source>
+        <translation>An Position %1 hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>Removed from position %1.</source>
+        <translation>Von Position %1 entfernt.</translation>
     </message>
 </context>
 <context>
@@ -5134,24 +5130,12 @@
         <translation>Nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Save decoded…</source>
-        <translation>Dekodiert speichern…</translation>
-    </message>
-    <message>
         <source>Save the embedded document as</source>
         <translation>Eingebettetes Dokument speichern unter</translation>
     </message>
     <message>
         <source>Show as text</source>
         <translation>Als Text anzeigen</translation>
-    </message>
-    <message>
-        <source>Embedded base64, %1</source>
-        <translation>Eingebettetes Base64, %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
     </message>
     <message>
         <source>Saving %1 to %2…</source>
@@ -5164,6 +5148,10 @@
     <message>
         <source>Open</source>
         <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
     </message>
 </context>
 <context>
@@ -6554,6 +6542,18 @@
         <source>No type of error is selected and no limit is set, so the alert never fires.</source>
         <translation>Es ist weder eine Fehlerart gewählt noch eine Grenze gesetzt, daher wird der Alarm nie ausgelöst.</translation>
     </message>
+    <message>
+        <source>Select all</source>
+        <translation>Alle auswählen</translation>
+    </message>
+    <message>
+        <source>Select none</source>
+        <translation>Nichts auswählen</translation>
+    </message>
+    <message>
+        <source>Also fire on each error…</source>
+        <translation>Auch bei jedem Fehler auslösen…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AlertsPage</name>
@@ -6598,14 +6598,6 @@
         <translation>Ausgelöst</translation>
     </message>
     <message>
-        <source>How often it fired since the engine started</source>
-        <translation>Wie oft er seit dem Start der Engine ausgelöst wurde</translation>
-    </message>
-    <message>
-        <source>New alert %1</source>
-        <translation>Neuer Alarm %1</translation>
-    </message>
-    <message>
         <source>Export alerts</source>
         <translation>Alarme exportieren</translation>
     </message>
@@ -6632,6 +6624,18 @@
     <message>
         <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs or a limit is exceeded.</source>
         <translation>Es gibt keine Alarme. Ein Alarm sendet eine E-Mail oder eine Nachricht an einen Kanal, wenn ein Fehler auftritt oder eine Grenze überschritten wird.</translation>
+    </message>
+    <message>
+        <source>How often it fired since the engine started, including conditions that lasted until then</source>
+        <translation>Wie oft er seit dem Start der Engine ausgelöst hat, einschließlich der damals noch bestehenden Bedingungen</translation>
+    </message>
+    <message>
+        <source>%1 is quiet</source>
+        <translation>%1 empfängt nichts</translation>
+    </message>
+    <message>
+        <source>A channel is quiet</source>
+        <translation>Ein Kanal empfängt nichts</translation>
     </message>
 </context>
 <context>
@@ -7326,6 +7330,10 @@
         <source>%1, and %2 other causes</source>
         <translation>%1 und %2 weitere Ursachen</translation>
     </message>
+    <message>
+        <source>Show the broker</source>
+        <translation>Broker anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AuditTab</name>
@@ -7432,6 +7440,29 @@
     <message>
         <source>Resubmit documents</source>
         <translation>Dokumente erneut einreichen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AuthenticationField</name>
+    <message>
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>How the sender identifies itself. OAuth 2.0 gets an access token with the client credentials grant.</source>
+        <translation>Wie sich der Sender ausweist. OAuth 2.0 holt ein Zugriffstoken mit dem Client-Credentials-Grant.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Username and password</source>
+        <translation>Benutzername und Passwort</translation>
+    </message>
+    <message>
+        <source>OAuth 2.0 and proxy password</source>
+        <translation>OAuth 2.0 und Proxy-Passwort</translation>
     </message>
 </context>
 <context>
@@ -8436,6 +8467,14 @@
         <source>A queue of %1 could not be retried.</source>
         <translation>Für eine Warteschlange von %1 war kein neuer Versuch möglich.</translation>
     </message>
+    <message>
+        <source>Alert when quiet…</source>
+        <translation>Alarm bei Stille…</translation>
+    </message>
+    <message>
+        <source>Create an alert that fires when the channel receives no messages</source>
+        <translation>Einen Alarm anlegen, der auslöst, wenn der Kanal keine Nachrichten empfängt</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDialogs</name>
@@ -8482,10 +8521,6 @@
     <message>
         <source>Deploy now</source>
         <translation>Jetzt bereitstellen</translation>
-    </message>
-    <message>
-        <source>Open dashboard</source>
-        <translation>Dashboard öffnen</translation>
     </message>
     <message>
         <source>Export %1</source>
@@ -8590,10 +8625,6 @@
     <message>
         <source>Import as copy</source>
         <translation>Als Kopie importieren</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Not imported: %1.</source>
@@ -8859,10 +8890,6 @@
         <translation>Der Kanal ist angelegt, ließ sich aber nicht bereitstellen.</translation>
     </message>
     <message>
-        <source>The channel is running, but a sample message was rejected.</source>
-        <translation>Der Kanal läuft, hat aber eine Beispielnachricht nicht angenommen.</translation>
-    </message>
-    <message>
         <source>The channel could not be cloned.</source>
         <translation>Der Kanal ließ sich nicht klonen.</translation>
     </message>
@@ -8877,6 +8904,14 @@
     <message>
         <source>The warning levels could not be copied.</source>
         <translation>Die Warnstufen konnten nicht kopiert werden.</translation>
+    </message>
+    <message>
+        <source>The lab could not be started or stopped.</source>
+        <translation>Das Labor konnte nicht gestartet oder gestoppt werden.</translation>
+    </message>
+    <message>
+        <source>A sample message was rejected.</source>
+        <translation>Eine Beispielnachricht wurde abgelehnt.</translation>
     </message>
 </context>
 <context>
@@ -9995,10 +10030,6 @@
         <translation>Der Konnektortyp %1 wird nicht unterstützt, daher lässt sich der Kanal nicht bereitstellen. Die Einstellungen bleiben erhalten, solange kein anderer Typ gewählt wird.</translation>
     </message>
     <message>
-        <source>Inbound messages</source>
-        <translation>Was hereinkommt</translation>
-    </message>
-    <message>
         <source>Data type</source>
         <translation>Datentyp</translation>
     </message>
@@ -10023,8 +10054,12 @@
         <translation>Das Nachrichtenformat. Es bestimmt, wie Skripte Nachrichten sehen und wie Batches aufgeteilt werden. Seine Eigenschaften stehen in der Übersicht.</translation>
     </message>
     <message>
-        <source>Type</source>
-        <translation>Typ</translation>
+        <source>CSV with header</source>
+        <translation>CSV mit Kopfzeile</translation>
+    </message>
+    <message>
+        <source>Change data type</source>
+        <translation>Datentyp ändern</translation>
     </message>
 </context>
 <context>
@@ -10736,10 +10771,6 @@
 <context>
     <name>millrace::ui::DeployCheck</name>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>%1, with %2</source>
         <translation>%1, mit %2</translation>
     </message>
@@ -10907,10 +10938,6 @@
         <translation>Globale Skripte</translation>
     </message>
     <message>
-        <source>There may be more changes. See Tools &gt; Revisions.</source>
-        <translation>Es kann weitere Änderungen geben. Siehe Extras &gt; Revisionen.</translation>
-    </message>
-    <message>
         <source>A channel gets a new name. The messages that these scripts route to the old name will no longer reach it:</source>
         <translation>Ein Kanal erhält einen neuen Namen. Nachrichten, die diese Skripte an den alten Namen leiten, erreichen ihn nicht mehr:</translation>
     </message>
@@ -10921,6 +10948,14 @@
     <message>
         <source>%1 places</source>
         <translation>%1 Stellen</translation>
+    </message>
+    <message>
+        <source>This workspace is isolated: ports and folders are local, and hosts and databases are simulated, unless you have redirected them.</source>
+        <translation>Dieser Arbeitsbereich ist isoliert: Ports und Ordner sind lokal, Hosts und Datenbanken werden simuliert, sofern Sie sie nicht umgeleitet haben.</translation>
+    </message>
+    <message>
+        <source>There may be more changes. See Code &gt; Revisions.</source>
+        <translation>Es kann weitere Änderungen geben. Siehe Code &gt; Revisionen.</translation>
     </message>
 </context>
 <context>
@@ -12261,6 +12296,33 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ExampleLinks</name>
+    <message>
+        <source>Try the example:</source>
+        <translation>Beispiel ausprobieren:</translation>
+    </message>
+    <message>
+        <source>Send 20 messages</source>
+        <translation>20 Nachrichten senden</translation>
+    </message>
+    <message>
+        <source>Watch the threads</source>
+        <translation>Threads beobachten</translation>
+    </message>
+    <message>
+        <source>See what the lab received</source>
+        <translation>Eingang des Labors ansehen</translation>
+    </message>
+    <message>
+        <source>Stop the lab</source>
+        <translation>Labor stoppen</translation>
+    </message>
+    <message>
+        <source>Start the lab</source>
+        <translation>Labor starten</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ExchangeView</name>
     <message>
         <source>Content</source>
@@ -12564,8 +12626,8 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>The files do not match the workspace. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Tools &gt; Files for git.</source>
-        <translation>Die Dateien passen nicht zum Arbeitsbereich. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Extras &gt; Dateien für Git.</translation>
+        <source>The files do not match the workspace. If you continue, the workspace&apos;s version is used, which may match no commit. To decide first, see Code &gt; Files for git.</source>
+        <translation>Die Dateien passen nicht zum Arbeitsbereich. Beim Fortfahren gilt die Version des Arbeitsbereichs, die womöglich keinem Commit entspricht. Vorher entscheiden: Code &gt; Dateien für Git.</translation>
     </message>
 </context>
 <context>
@@ -12923,6 +12985,25 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>This was changed elsewhere. Saving again overwrites those changes.</source>
         <translation>Dies wurde anderswo geändert. Erneutes Speichern überschreibt diese Änderungen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::FormTabs</name>
+    <message>
+        <source>Error: %1</source>
+        <translation>Fehler: %1</translation>
+    </message>
+    <message>
+        <source>Warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>Not the default: %1</source>
+        <translation>Weicht vom Standard ab: %1</translation>
+    </message>
+    <message>
+        <source>Groups of settings</source>
+        <translation>Gruppen von Einstellungen</translation>
     </message>
 </context>
 <context>
@@ -14470,10 +14551,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Beispiel HL7 nach FHIR</translation>
     </message>
     <message>
-        <source>Admissions example</source>
-        <translation>Beispiel Aufnahmen</translation>
-    </message>
-    <message>
         <source>Install and start this example</source>
         <translation>Dieses Beispiel installieren und starten</translation>
     </message>
@@ -14750,10 +14827,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanäle anhalten und %1</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>These certificates are not valid or expire soon:</source>
         <translation>Diese Zertifikate sind ungültig oder laufen bald ab:</translation>
     </message>
@@ -14936,6 +15009,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 – Isolated</source>
         <translation>%1 – Isoliert</translation>
+    </message>
+    <message>
+        <source>ADT example</source>
+        <translation>ADT-Beispiel</translation>
     </message>
 </context>
 <context>
@@ -15125,10 +15202,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The operation failed.</source>
         <translation>Das hat nicht geklappt.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
     </message>
     <message>
         <source>Message %1: %2</source>
@@ -15984,6 +16057,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Go to the previous change</source>
         <translation>Zur vorherigen Änderung gehen</translation>
     </message>
+    <message>
+        <source>Filtered.</source>
+        <translation>Gefiltert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessagePath</name>
@@ -16309,10 +16386,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ziele</translation>
     </message>
     <message>
-        <source>disabled</source>
-        <translation>deaktiviert</translation>
-    </message>
-    <message>
         <source>Scripts</source>
         <translation>Skripte</translation>
     </message>
@@ -16328,6 +16401,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Revisions</source>
         <translation>Revisionen</translation>
     </message>
+    <message>
+        <source>off</source>
+        <translation>aus</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PageArea</name>
@@ -16342,10 +16419,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Discard</source>
         <translation>Verwerfen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -17319,6 +17392,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The preview has not run this script.</source>
         <translation>Die Vorschau hat dieses Skript nicht ausgeführt.</translation>
     </message>
+    <message>
+        <source>D%1 and %2 more</source>
+        <translation>D%1 und %2 weitere</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewSession</name>
@@ -18008,10 +18085,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Entfernen</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>Removing…</source>
         <translation>Wird entfernt…</translation>
     </message>
@@ -18022,10 +18095,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Queued messages removed: %1</source>
         <translation>Entfernte eingereihte Nachrichten: %1</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
     </message>
     <message>
         <source>Waiting</source>
@@ -18074,6 +18143,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Message %1 fails after %2 more refusals, and can then be reprocessed.</source>
         <translation>Nachricht %1 schlägt nach %2 weiteren Ablehnungen fehl und kann dann neu verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -19914,6 +19987,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
+    <message>
+        <source>Some content was not searched</source>
+        <translation>Ein Teil des Inhalts wurde nicht durchsucht</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchPage</name>
@@ -20079,24 +20156,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nicht durchsucht: %1 in %2.</translation>
     </message>
     <message>
-        <source>%1, some content not searched</source>
-        <translation>%1, nicht alles durchsucht</translation>
-    </message>
-    <message>
         <source>a metadata column that is missing</source>
         <translation>eine fehlende Metadatenspalte</translation>
-    </message>
-    <message>
-        <source>checking the list…</source>
-        <translation>Liste wird geprüft…</translation>
-    </message>
-    <message>
-        <source>none for %1 values</source>
-        <translation>keine für %1 Werte</translation>
-    </message>
-    <message>
-        <source>none for %1</source>
-        <translation>keine für %1</translation>
     </message>
 </context>
 <context>
@@ -20333,6 +20394,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>No started channel listens for MLLP or HTTP</source>
         <translation>Kein gestarteter Kanal empfängt MLLP oder HTTP</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>If it is more than 1, ${n} in the message becomes 1, 2, 3 and so on</source>
+        <translation>Bei mehr als 1 wird ${n} in der Nachricht zu 1, 2, 3 und so weiter</translation>
+    </message>
+    <message>
+        <source>Parallel connections</source>
+        <translation>Parallele Verbindungen</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answered, %3 negative</source>
+        <translation>%1 von %2 beantwortet, %3 negativ</translation>
     </message>
 </context>
 <context>
@@ -21352,10 +21429,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Passwort</translation>
     </message>
     <message>
-        <source>Send Test Email</source>
-        <translation>Test-E-Mail senden</translation>
-    </message>
-    <message>
         <source>Sent a test email to the default from address.</source>
         <translation>Eine Test-E-Mail wurde an den Standardabsender gesendet.</translation>
     </message>
@@ -21462,6 +21535,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Changed: %1. Saving overwrites only the settings that you have edited.</source>
         <translation>Geändert: %1. Das Speichern überschreibt nur die Einstellungen, die Sie bearbeitet haben.</translation>
+    </message>
+    <message>
+        <source>Send test email</source>
+        <translation>Test-E-Mail senden</translation>
     </message>
 </context>
 <context>
@@ -21693,10 +21770,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beispiel %1</translation>
     </message>
     <message>
-        <source>Admissions</source>
-        <translation>Aufnahmen</translation>
-    </message>
-    <message>
         <source>HL7 to FHIR</source>
         <translation>HL7 zu FHIR</translation>
     </message>
@@ -21719,6 +21792,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Ctrl+Alt+P</source>
         <translation>Strg+Alt+P</translation>
+    </message>
+    <message>
+        <source>ADT example</source>
+        <translation>ADT-Beispiel</translation>
     </message>
 </context>
 <context>
@@ -22435,10 +22512,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>behalten</translation>
     </message>
     <message>
-        <source>≈ %1</source>
-        <translation>≈ %1</translation>
-    </message>
-    <message>
         <source>Stored data</source>
         <translation>Was gespeichert wird</translation>
     </message>
@@ -22622,25 +22695,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 verwenden</translation>
     </message>
     <message>
-        <source>Cost estimated: this channel has no messages to measure</source>
-        <translation>Kosten geschätzt: Dieser Kanal hat keine Nachrichten zum Messen</translation>
-    </message>
-    <message>
-        <source>Cost measured on the last message of this channel</source>
-        <translation>Kosten gemessen an der letzten Nachricht dieses Kanals</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cost measured on the last %n messages of this channel</source>
-        <translation>
-            <numerusform>Kosten gemessen an der letzten Nachricht dieses Kanals</numerusform>
-            <numerusform>Kosten gemessen an den letzten %n Nachrichten dieses Kanals</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>≈ %1</source>
-        <translation>≈ %1</translation>
-    </message>
-    <message>
         <source>%1 per message</source>
         <translation>%1 je Nachricht</translation>
     </message>
@@ -22687,6 +22741,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 per message written, %2 kept</source>
         <translation>%1 je Nachricht geschrieben, %2 behalten</translation>
+    </message>
+    <message>
+        <source>Messages measured: %1</source>
+        <translation>Gemessene Nachrichten: %1</translation>
     </message>
 </context>
 <context>
@@ -22823,10 +22881,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aus: Nachrichten mit Fehlern bleiben.</translation>
     </message>
     <message>
-        <source>Allow message archiving</source>
-        <translation>Bereinigtes archivieren</translation>
-    </message>
-    <message>
         <source>Exports messages before pruning them, if archiving is enabled for the Data Pruner.</source>
         <translation>Ist der Pruner zum Archivieren eingestellt, exportiert er Nachrichten vor dem Entfernen.</translation>
     </message>
@@ -22941,6 +22995,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Stored values belong to a column&apos;s name and type. If you change either or remove the column, they are hidden until you restore it.</source>
         <translation>Gespeicherte Werte gehören zu Name und Typ einer Spalte. Wird eines davon geändert oder die Spalte entfernt, bleiben sie verborgen, bis die Spalte wiederhergestellt ist.</translation>
+    </message>
+    <message>
+        <source>Allow archiving (if it is on in Settings)</source>
+        <translation>Archivieren, falls in den Einstellungen aktiv</translation>
+    </message>
+    <message>
+        <source>Java, resources and ID</source>
+        <translation>Java, Ressourcen und ID</translation>
     </message>
 </context>
 <context>
@@ -23479,10 +23541,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Threads</translation>
     </message>
     <message>
-        <source>No engine threads are running.</source>
-        <translation>Die Engine hat gerade keine eigenen Threads.</translation>
-    </message>
-    <message>
         <source>Thread</source>
         <translation>Thread</translation>
     </message>
@@ -23491,8 +23549,84 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanal</translation>
     </message>
     <message>
-        <source>Count</source>
-        <translation>Anzahl</translation>
+        <source>No channel is deployed.</source>
+        <translation>Kein Kanal ist bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Konnektor</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Tätigkeit</translation>
+    </message>
+    <message>
+        <source>A sender is waiting for its turn</source>
+        <translation>Ein Absender wartet, bis er an der Reihe ist</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for its turn</source>
+        <translation>%1 wartet auf Verarbeitung</translation>
+    </message>
+    <message>
+        <source>Waiting to retry</source>
+        <translation>Wartet auf den nächsten Versuch</translation>
+    </message>
+    <message>
+        <source>Storing, or waiting for another chain</source>
+        <translation>Speichert oder wartet auf eine andere Kette</translation>
+    </message>
+    <message>
+        <source>Preparing or storing</source>
+        <translation>Bereitet vor oder speichert</translation>
+    </message>
+    <message>
+        <source>Deploy script</source>
+        <translation>Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Undeploy script</source>
+        <translation>Undeploy-Skript</translation>
+    </message>
+    <message>
+        <source>Starting or stopping</source>
+        <translation>Startet oder stoppt</translation>
+    </message>
+    <message>
+        <source>Attachment handler</source>
+        <translation>Anhang-Handler</translation>
+    </message>
+    <message>
+        <source>Preprocessor</source>
+        <translation>Preprocessor</translation>
+    </message>
+    <message>
+        <source>Filter and transformer</source>
+        <translation>Filter und Transformer</translation>
+    </message>
+    <message>
+        <source>Response transformer</source>
+        <translation>Antwort-Transformer</translation>
+    </message>
+    <message>
+        <source>Postprocessor</source>
+        <translation>Postprocessor</translation>
+    </message>
+    <message>
+        <source>Sending</source>
+        <translation>Senden</translation>
+    </message>
+    <message>
+        <source>Idle</source>
+        <translation>Untätig</translation>
     </message>
 </context>
 <context>
@@ -23662,6 +23796,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 · Message %2</source>
         <translation>%1 · Nachricht %2</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>A trace does not follow messages through the broker.</source>
+        <translation>Nachrichten werden nicht durch den Broker verfolgt.</translation>
+    </message>
+    <message>
+        <source>A trace does not follow messages through an AS4 transfer.</source>
+        <translation>Nachrichten werden nicht durch eine AS4-Übertragung verfolgt.</translation>
     </message>
 </context>
 <context>
@@ -24052,10 +24202,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Verwerfen und %1</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>A deployment uses only what is saved.</source>
         <translation>Eine Bereitstellung verwendet nur Gespeichertes.</translation>
     </message>
@@ -24278,10 +24424,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>&amp;Seite</translation>
     </message>
     <message>
-        <source>&amp;Tools</source>
-        <translation>E&amp;xtras</translation>
-    </message>
-    <message>
         <source>&amp;Window</source>
         <translation>&amp;Fenster</translation>
     </message>
@@ -24306,10 +24448,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Debu&amp;ggen</translation>
     </message>
     <message>
-        <source>Diagnostics</source>
-        <translation>Diagnose</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -24320,6 +24458,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Import and export</source>
         <translation>Import und Export</translation>
+    </message>
+    <message>
+        <source>&amp;Pages</source>
+        <translation>Se&amp;iten</translation>
     </message>
 </context>
 <context>

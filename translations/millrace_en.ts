@@ -335,16 +335,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::StorageView</name>
-    <message numerus="yes">
-        <source>Cost measured on the last %n messages of this channel</source>
-        <translation>
-            <numerusform>Cost measured on the last message of this channel</numerusform>
-            <numerusform>Cost measured on the last %n messages of this channel</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::TagsDialog</name>
     <message numerus="yes">
         <source>On %n channels</source>
