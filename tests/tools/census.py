@@ -189,6 +189,7 @@ def send_sample(engine, name, channel):
         text = base64.b64decode(text)
     sample = SAMPLES.get(transformer.findtext("inboundDataType"), SAMPLES["HL7V2"])
     (engine.home / "sample").write_bytes(text.strip() or sample)
+    engine.cli("start", "--channel", name)  # Its initial state may be Stopped.
     said = engine.cli("send", "--channel", name, "sample")[2]
 
     for _ in range(10):  # A queue sends after the command has returned.
