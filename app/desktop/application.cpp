@@ -182,6 +182,15 @@ void Application::close()
 Result<void> Application::openWorkspace(const QString &chosen, const QString &keyFile,
                                         Isolation isolation)
 {
+    // A clone can bring any record, so the workspace that it names is not opened automatically.
+    if (const QString isolated = readIsolationMark(chosen); !isolated.isEmpty()) {
+        return Error{
+            ErrorCode::Invalid,
+            tr("This folder is linked to the isolated workspace %1. Open that instead. To run its "
+               "channels against the real systems, first delete .millrace-isolated in this folder.")
+                .arg(isolated)};
+    }
+
     const QString folder = workspaceFolderFor(chosen);
     if (folder != chosen)
         RETURN_IF_ERROR(createFolders(folder, FileAccess::OwnerOnly));
@@ -445,4 +454,5 @@ int runUi(int argc, char **argv, const CommandLine &line)
 
 } // namespace millrace
 
+#include "engine/workspace_files/isolation_mark.h"
 #include "moc_application.cpp"

@@ -6,6 +6,8 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/model/publisher.h"
 #include "engine/services/request_runner.h"
+#include "engine/workspace/endpoint_repository.h"
+#include "engine/workspace_files/isolation_mark.h"
 #include "engine/workspace_files/millrace_layout.h"
 #include "engine/workspace_files/project_folder.h"
 
@@ -165,6 +167,12 @@ FolderStatus LocalFolderService::status() const
 
 Result<void> LocalFolderService::saveLink(const QString &folder)
 {
+    ASSIGN_OR_RETURN(const Isolation isolation, EndpointRepository::readIsolation(m_store));
+    if (isolation == Isolation::Isolated && QFileInfo(folder).isWritable())
+        RETURN_IF_ERROR(writeIsolationMark(folder, m_dataDir));
+    if (m_sync && readIsolationMark(m_sync->tree().root()) == m_dataDir)
+        removeIsolationMark(m_sync->tree().root());
+
     ASSIGN_OR_RETURN(StoredSettings changes, FolderSync::resetChanges(m_store));
     changes.push_back({folderLinkCategory, u"folder"_s, folder});
     changes.push_back({folderLinkCategory, u"workspace"_s, m_dataDir});

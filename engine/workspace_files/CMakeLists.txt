@@ -10,6 +10,7 @@ millrace_add_module(millrace_workspace_files COLD
         folder_sync.cpp
         folder_tree.cpp
         import_screen.cpp
+        isolation_mark.cpp
         lookup_items.cpp
         messaging_items.cpp
         millrace_layout.cpp

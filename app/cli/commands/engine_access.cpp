@@ -39,11 +39,13 @@ Result<std::unique_ptr<rpc::RemoteEngine>> attachOnce(const CommandLine &line,
 Result<EngineServices> unlessLeavingIsolation(const EngineServices &services,
                                               const CommandLine &line)
 {
-    const bool leaves = services.isolation == Isolation::Isolated && line.has(u"--record-calls"_s);
-    if (leaves && !line.has(u"--reach-site"_s)) {
+    const QStringList allowed = line.values(u"--allow"_s);
+    const bool leaves = line.has(u"--record-calls"_s) || allowed.contains(u"jvm"_s)
+        || allowed.contains(u"processes"_s);
+    if (services.isolation == Isolation::Isolated && leaves && !line.has(u"--reach-site"_s)) {
         return Error{
             ErrorCode::Invalid,
-            u"the workspace is isolated, but --record-calls sends the queries and HTTP requests of scripts to the real systems, unless they are redirected. Add --reach-site to confirm that"_s};
+            u"the workspace is isolated, but recorded calls, Java and other programs can reach the real systems. Add --reach-site to confirm that"_s};
     }
     return services;
 }

@@ -6,6 +6,7 @@
 #include "app/cli/workspace_folder.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "engine/workspace_files/isolation_mark.h"
 
 #include <QDir>
 
@@ -135,6 +136,15 @@ Result<QStringList> loadExports(const ProjectFolder &project, const EngineServic
 Result<OpenedWorkspace> openFiles(const QString &root, const CommandLine &line,
                                   EngineAccess &engine)
 {
+    const QString isolated = root.isEmpty() ? QString() : readIsolationMark(root);
+    const bool hasRealCalls = line.has(u"--allow"_s) || line.has(u"--record-calls"_s);
+    if (!isolated.isEmpty() && hasRealCalls && !line.has(u"--reach-site"_s)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"this folder is linked to an isolated workspace, but its scripts would reach the real systems. Add --data-dir %1 to stay isolated, or --reach-site"_s
+                .arg(isolated)};
+    }
+
     const bool isProject = !root.isEmpty() && ProjectFolder::isProject(root);
     ProjectFolder project;
     if (!root.isEmpty()) {

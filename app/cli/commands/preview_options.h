@@ -17,7 +17,8 @@ Result<SideEffects> allowOption(const CommandLine &line);
 inline constexpr char recordCallsHelp[] =
     "Really make the queries, HTTP requests and file reads of scripts, and keep the answers";
 /// The help of --reach-site.
-inline constexpr char reachSiteHelp[] = "Let --record-calls leave an isolated workspace";
+inline constexpr char reachSiteHelp[] =
+    "Let --record-calls and --allow leave an isolated workspace";
 /// Applies --calls and --record-calls to `setup`. Fails with Invalid or Io.
 Result<void> readCallOptions(const CommandLine &line, PreviewSetup &setup);
 /// If `setup` has recorded, adds the text of its `recording` to the file of --calls. Fails with Io.

@@ -9,6 +9,7 @@ import select
 import shutil
 import socket
 import sqlite3
+import subprocess
 import sys
 import threading
 
@@ -220,6 +221,20 @@ def a_folder_of_a_script_is_listed_as_the_script_names_it(box):
     start(box, box.channel("lab", step="FileUtil.write('c:/temp/a/b.csv', false, 'x');"))
     box.send("lab", b"x")
     expect([row["address"] for row in box.json("endpoints")], ["c:/temp/a"])
+
+
+@check
+def its_linked_folder_does_not_run_against_the_site(box):
+    mark, linked = box.folder / "mark", box.folder / "linked"
+    start(box, box.channel("lab", step=f"FileUtil.write('{mark}', false, 'x');"))
+    box.run("folder", "--link", linked)
+    preview = [box.binary, "preview", "--channel", "lab", *box.files(["x"]), "--allow", "files"]
+    refused = subprocess.run(preview, cwd=linked, capture_output=True)
+    assert b"--reach-site" in refused.stderr and not mark.exists(), refused
+
+    box.run("folder", "--unlink")
+    subprocess.run(preview, cwd=linked, capture_output=True)
+    assert mark.exists()
 
 
 sys.exit(main(__doc__))
