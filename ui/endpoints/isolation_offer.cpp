@@ -62,6 +62,7 @@ IsolationOffer::IsolationOffer(const QString &workspace, QWidget *parent) : QDia
     stay->setObjectName(u"useThisWorkspace"_s);
 
     auto *column = new QVBoxLayout(this);
+    column->setSizeConstraint(QLayout::SetFixedSize); // It grows for the error.
     column->addStrut(scaled(560, this));
     column->addWidget(text);
     column->addWidget(new QLabel(folder->accessibleName(), this));

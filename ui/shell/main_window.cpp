@@ -745,8 +745,26 @@ void MainWindow::addIsolationQuestions()
             offerIsolation({files}, proceed);
         });
 
-    if (m_services.isolation == Isolation::Ordinary)
-        return;
+    // The program starts with the default workspace, so the isolated one would seem lost.
+    const QString lastKey = u"lastIsolatedWorkspace"_s;
+    if (m_services.isolation == Isolation::Ordinary) {
+        const QString last = QSettings().value(lastKey).toString();
+        if (m_attached || !QFileInfo::exists(last))
+            return;
+        if (!m_services.channels.snapshots().empty())
+            QSettings().remove(lastKey); // This workspace is in use too, so once is enough.
+
+        const auto open = [this, last] {
+            confirmShutdown(tr("open the workspace"),
+                            [this, last] { Q_EMIT openWorkspaceRequested(last); });
+        };
+        return MessageBar::noticeOf(*this)->show(
+            MessageBar::Kind::Info, tr("This workspace is not isolated."),
+            tr("Your isolated one is %1.").arg(last), {{tr("Open it"), open}});
+    }
+
+    if (!m_attached)
+        QSettings().setValue(lastKey, QDir(m_services.dataDir).absolutePath());
     m_unsaved->setConsentQuestion(
         [this](const std::vector<ChannelId> &ids, const std::function<void()> &proceed) {
             whenConsentAsked(
