@@ -297,7 +297,7 @@ void webServiceSender(PropertyList &old, PropertyTree &tree)
              {{"wsdlUrl", "", "dispatcherWsdlUrl"},
               {"service", "", "dispatcherService"},
               {"port", "", "dispatcherPort"},
-              {"operation", "Press Get operations", "dispatcherOperation"},
+              {"operation", "Press Get Operations", "dispatcherOperation"},
               {"envelope", "", "dispatcherEnvelope"},
               {"oneWay", "false", "dispatcherOneWay"},
               {"useMtom", "false", "dispatcherUseMtom"},

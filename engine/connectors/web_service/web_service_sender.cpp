@@ -42,7 +42,7 @@ std::vector<PropertySpec> endpointSpecs()
          .use = PropertyUse::Template,
          .target = TemplateTarget::Line},
         {.key = "operation",
-         .defaultValue = "Press Get operations",
+         .defaultValue = "Press Get Operations",
          .label = SpecText::tr("Operation"),
          .help = SpecText::tr("Used only to generate the envelope.")},
         {.key = "locationURI",
