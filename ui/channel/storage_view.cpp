@@ -533,7 +533,7 @@ void StorageView::layOutColumns()
     const int rest = width - modes - rowLabelWidth(*m_model, this);
     const bool hasCost = isOpen && m_meter->cost().measuredMessages > 0
         && rest >= scaled(costWidth, this);
-    const bool hasAfter = hasCost && rest >= scaled(costWidth + afterWidth, this);
+    const bool hasAfter = isOpen && rest >= scaled((hasCost ? costWidth : 0) + afterWidth, this);
     m_table->setColumnHidden(0, !isOpen);
     m_table->setColumnHidden(StorageTableModel::costColumn, !hasCost);
     m_table->setColumnHidden(StorageTableModel::afterColumn, !hasAfter);

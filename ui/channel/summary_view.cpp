@@ -131,7 +131,7 @@ std::vector<FormGroup> pruningGroups()
               {.key = pruning + "archiveEnabled",
                .kind = PropertyKind::Flag,
                .defaultValue = "true",
-               .label = SummaryView::tr("Allow archiving (if it is on in Settings)"),
+               .label = SummaryView::tr("Allow message archiving"),
                .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
                                        "enabled for the Data Pruner.")}}}};
 }
@@ -141,9 +141,9 @@ std::vector<FormGroup> pruningGroups()
 SummaryView::SummaryView(ChannelDocument &document, MessageService &messageService,
                          ConfigurationService &configurationService, const ChannelList &channels,
                          QWidget *parent)
-    : QWidget(parent), m_document(document), m_configurationService(configurationService),
-      m_channels(channels), m_types(authoring::dataTypes()),
-      m_storage(new StorageView(document, messageService))
+    : QWidget(parent), m_document(document), m_messageService(messageService),
+      m_configurationService(configurationService), m_channels(channels),
+      m_types(authoring::dataTypes()), m_storage(new StorageView(document, messageService))
 {
     auto *content = new QWidget(this);
     m_route = new RoutePicture(document, channels, content);
@@ -227,9 +227,15 @@ QWidget *SummaryView::makeStorage()
     m_pruningWarning = new ColorLabel(Token::Warning, part);
     m_pruningWarning->setWordWrap(true);
     m_pruningWarning->hide();
+    m_archivingNote = new ColorLabel(tr("Archiving is off in Settings, so pruning keeps no copy."),
+                                     Token::Text2, part);
+    m_archivingNote->setObjectName(u"archivingNote"_s);
+    m_archivingNote->setWordWrap(true);
+
     auto *below = new QVBoxLayout;
     below->setContentsMargins(scaled(16, this), 0, scaled(16, this), 0);
     below->addWidget(makeForm(pruningGroups()));
+    below->addWidget(m_archivingNote);
     below->addWidget(m_pruningWarning);
     auto *layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -444,6 +450,9 @@ void SummaryView::openDataTypes()
 
 void SummaryView::syncWithDocument()
 {
+    const PruningSettings &settings = m_document.channel().pruning;
+    m_archivingNote->setVisible(m_isArchivingOff && settings.archive
+                                && (settings.metadataDays || settings.contentDays));
     m_dataTypes->setText(dataTypesText(m_document.channel(), m_types));
     m_columns->setColumns(m_document.channel().metaDataColumns);
     showDependencies();
@@ -590,6 +599,16 @@ void SummaryView::goTo(const QString &item)
         if (form->goTo(item.toUtf8()))
             return;
     }
+}
+
+void SummaryView::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    whenReady(this, m_messageService.prunerSettings(),
+              [this](const Result<PrunerSettings> &pruner) {
+                  m_isArchivingOff = pruner && !pruner->archives;
+                  syncWithDocument();
+              });
 }
 
 void SummaryView::resizeEvent(QResizeEvent *event)

@@ -52,6 +52,7 @@ public:
     void goTo(const QString &item);
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -77,6 +78,7 @@ private:
     void editDependencies(const std::vector<ChannelId> &ids);
 
     ChannelDocument &m_document;
+    MessageService &m_messageService;
     ConfigurationService &m_configurationService;
     // While saves are under way, the next change builds on what was last sent.
     int m_pendingSaves = 0;
@@ -89,6 +91,8 @@ private:
     QLabel *m_version = nullptr;
     QLabel *m_saveProblem = nullptr; ///< For tags and libraries.
     QLabel *m_pruningWarning = nullptr;
+    QLabel *m_archivingNote = nullptr;
+    bool m_isArchivingOff = false;
     MetaDataColumnsTable *m_columns = nullptr;
     ChipRow *m_tags = nullptr;
     ChipRow *m_dependencies = nullptr;

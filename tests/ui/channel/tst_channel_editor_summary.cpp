@@ -302,6 +302,15 @@ private Q_SLOTS:
         QVERIFY(!child<QCheckBox>("encryptAttachments")->isChecked());
     }
 
+    void saysThatNothingIsArchived()
+    {
+        const auto *note = m_view->findChild<QWidget *>(u"archivingNote"_s);
+        QVERIFY(waitForIdle() && !note->isVisible());
+        QTest::keyClicks(
+            child<QLineEdit>("field.exportData/metadata/pruningSettings/pruneContentDays"), u"7"_s);
+        QVERIFY(waitForIdle() && note->isVisible());
+    }
+
     void contentIsRemovedOnCompletion()
     {
         QVERIFY(!child<QCheckBox>("removeOnlyFiltered")->isEnabled());
@@ -309,6 +318,7 @@ private Q_SLOTS:
         QVERIFY(channel().removeContentOnCompletion);
         auto *model = m_view->storage()->model();
         QCOMPARE(model->index(0, StorageTableModel::afterColumn).data().toString(), u"removed"_s);
+        model->setCost({.bytes = {1000}, .measuredMessages = 1});
         QVERIFY(model->bytesAfter() < model->totalBytes());
         child<QCheckBox>("removeOnlyFiltered")->click();
         QVERIFY(channel().removeOnlyFilteredOnCompletion);
