@@ -72,6 +72,14 @@ QByteArray channelFile(int port, const QString &folder, const Result<ChannelConf
     return writeProperties(channel);
 }
 
+QByteArray withFileWriter(const QByteArray &example, const QString &folder,
+                          const QByteArray &fileName)
+{
+    PropertyTree channel = *readElement(example);
+    makeFileWriter(*channel.find("destinationConnectors/connector"), folder, fileName);
+    return writeProperties(channel);
+}
+
 std::vector<QByteArray> numberedMessages()
 {
     constexpr int updatesPerPatient = 5;

@@ -2,7 +2,7 @@
   <id>5b1a7f0e-7b0c-4e0a-9d57-0a4a1c9f1d02</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>HL7 to FHIR</name>
-  <description>Answers an HL7 v2 message with a FHIR Patient resource, and writes that to millrace-fhir in your home folder. POST the message to this channel's port as text/plain.</description>
+  <description>Answers an HL7 v2 message with a FHIR Patient resource. POST the message to this channel's port as text/plain.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
@@ -87,8 +87,7 @@ tmp.gender = {F: 'female', M: 'male', O: 'other'}[text(pid['PID.8']['PID.8.1'])]
 if (born)
     tmp.birthDate = born.slice(1).filter(Boolean).join('-');
 
-responseMap.put('patient', JSON.stringify(tmp));
-channelMap.put('status', '200');</script>
+responseMap.put('patient', JSON.stringify(tmp));</script>
         </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
       </elements>
       <outboundTemplate encoding="base64">e30=</outboundTemplate>
@@ -151,8 +150,8 @@ channelMap.put('status', '200');</script>
   <destinationConnectors>
     <connector version="4.5.2">
       <metaDataId>1</metaDataId>
-      <name>Patient file</name>
-      <properties version="4.5.2" class="com.mirth.connect.connectors.file.FileDispatcherProperties">
+      <name>Patient</name>
+      <properties version="4.5.2" class="com.mirth.connect.connectors.vm.VmDispatcherProperties">
         <pluginProperties></pluginProperties>
         <destinationConnectorProperties version="4.5.2">
           <queueEnabled>false</queueEnabled>
@@ -174,24 +173,9 @@ channelMap.put('status', '200');</script>
           <queueBufferSize>0</queueBufferSize>
           <reattachAttachments>true</reattachAttachments>
         </destinationConnectorProperties>
-        <scheme>FILE</scheme>
-        <host>${folder}/millrace-fhir</host>
-        <outputPattern>patient-${message.messageId}.json</outputPattern>
-        <anonymous>true</anonymous>
-        <username>anonymous</username>
-        <password>anonymous</password>
-        <timeout>10000</timeout>
-        <keepConnectionOpen>true</keepConnectionOpen>
-        <maxIdleTime>0</maxIdleTime>
-        <secure>true</secure>
-        <passive>true</passive>
-        <validateConnection>true</validateConnection>
-        <outputAppend>false</outputAppend>
-        <errorOnExists>false</errorOnExists>
-        <temporary>false</temporary>
-        <binary>false</binary>
-        <charsetEncoding>UTF-8</charsetEncoding>
-        <template>${message.encodedData}</template>
+        <channelId>none</channelId>
+        <channelTemplate>${message.encodedData}</channelTemplate>
+        <mapVariables></mapVariables>
       </properties>
       <transformer version="4.5.2">
         <elements></elements>
@@ -230,17 +214,19 @@ channelMap.put('status', '200');</script>
       <filter version="4.5.2">
         <elements></elements>
       </filter>
-      <transportName>File Writer</transportName>
+      <transportName>Channel Writer</transportName>
       <mode>DESTINATION</mode>
       <enabled>true</enabled>
       <waitForPrevious>true</waitForPrevious>
     </connector>
   </destinationConnectors>
-  <preprocessingScript>// This status remains unless the message can be converted.
-channelMap.put('status', '400');
-return message;</preprocessingScript>
-  <postprocessingScript>return;</postprocessingScript>
-  <deployScript>globalChannelMap.put('folder', java.lang.System.getProperty('user.home'));</deployScript>
+  <preprocessingScript>return message;</preprocessingScript>
+  <postprocessingScript>var delivery = responseMap.get('d1');
+if (!delivery)
+    responseMap.put('status', '400');
+else
+    responseMap.put('status', delivery.getStatus() == SENT ? '200' : '500');</postprocessingScript>
+  <deployScript>return;</deployScript>
   <undeployScript>return;</undeployScript>
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>

@@ -443,8 +443,7 @@ def example_returns_a_patient(box):
         reserve_port(),
         box.folder / "example.xml",
     )
-    text = (examples / "hl7_to_fhir.xml").read_text().replace("8090", str(port))
-    file.write_text(text.replace("java.lang.System.getProperty('user.home')", f"'{box.folder}'"))
+    file.write_text((examples / "hl7_to_fhir.xml").read_text().replace("8090", str(port)))
     box.serve(file)
     status, body = curl(
         f"http://127.0.0.1:{port}/", *TEXT, f"@{examples}/messages/01-a01-admit.hl7"
@@ -462,7 +461,6 @@ def example_returns_a_patient(box):
             },
         ),
     )
-    expect(json.loads((box.folder / "millrace-fhir/patient-1.json").read_text()), json.loads(body))
     expect(curl(f"http://127.0.0.1:{port}/", *TEXT, "hello")[0], 400)
 
 

@@ -77,6 +77,9 @@ QByteArray exampleChannel(int port, Example example, const QString &folder)
     const auto portElement = [](int number) { return u"<port>%1</port>"_s.arg(number).toLatin1(); };
     QByteArray xml = authoring::builtInFile(fileOf(example).resource);
     xml.replace(portElement(defaultPortOf(example)), portElement(port));
+    if (example == Example::Fhir && !folder.isEmpty())
+        return authoring::adt_example::withFileWriter(xml, folder + u"/fhir"_s,
+                                                      "patient-${message.messageId}.json");
     return folder.isEmpty() ? xml : authoring::withOutputFolder(xml, folder);
 }
 

@@ -381,6 +381,7 @@ void tst_MainWindow::allExamplesRunTogether()
         QVERIFY(running->statistics.current.sent >= 5);
     }
     QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/millrace-example.db"_s));
+    QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/fhir/patient-5.json"_s));
 }
 
 void tst_MainWindow::templateByKeyboard()
