@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/example_links.h"
 
+#include "engine/authoring/adt_example.h"
 #include "engine/authoring/connector_forms.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/messages/browser/messages_page.h"
@@ -29,7 +30,7 @@ ExampleLinks::ExampleLinks(const ChannelList &channels, ChannelMaker &maker, QWi
         layout->addWidget(link);
         return link;
     };
-    addLink(u"exampleSend"_s, tr("Send 20 messages"), [&maker] { maker.sendNumberedMessages(); });
+    addLink(u"exampleSend"_s, tr("Send 20 messages"), [this, &maker] { send(maker); });
     addLink(u"exampleThreads"_s, tr("Watch the threads"),
             [this] { Q_EMIT navigationRequested({PageId::Threads}); });
     addLink(u"exampleReceived"_s, tr("See what the lab received"),
@@ -39,9 +40,21 @@ ExampleLinks::ExampleLinks(const ChannelList &channels, ChannelMaker &maker, QWi
     });
     layout->addStretch();
 
+    connect(&maker, &ChannelMaker::failed, this, [this] { m_seriesEnd = 0; });
     connect(&channels, &ChannelList::listChanged, this, &ExampleLinks::refresh);
     connect(&channels, &ChannelList::channelsChanged, this, &ExampleLinks::refresh);
     refresh();
+}
+
+// Two series at once would look as if the engine had repeated and reordered messages.
+void ExampleLinks::send(ChannelMaker &maker)
+{
+    const ChannelSnapshot *example = m_channels.find(exampleChannelId());
+    if (!example || m_seriesEnd > 0)
+        return;
+    m_seriesEnd = example->statistics.lifetime.received
+        + std::ssize(authoring::adt_example::numberedMessages());
+    maker.sendNumberedMessages();
 }
 
 void ExampleLinks::refresh()
@@ -54,7 +67,10 @@ void ExampleLinks::refresh()
     // The lab of version 1.3 has no listener, and nothing queues for it.
     const bool labListens = isDeployed(lab)
         && authoring::testProtocolFor(lab->connectors.front().transportName);
-    setVisible(labListens && isDeployed(m_channels.find(exampleChannelId())));
+    const ChannelSnapshot *example = m_channels.find(exampleChannelId());
+    setVisible(labListens && isDeployed(example));
+    if (!example || example->statistics.lifetime.received >= m_seriesEnd)
+        m_seriesEnd = 0;
 
     m_isLabRunning = lab && lab->state != ChannelState::Stopped;
     m_switch->setText(m_isLabRunning ? tr("Stop the lab") : tr("Start the lab"));

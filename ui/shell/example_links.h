@@ -25,11 +25,13 @@ Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
+    void send(ChannelMaker &maker);
     void refresh();
 
     const ChannelList &m_channels;
     LinkButton *m_switch = nullptr;
     bool m_isLabRunning = false;
+    qint64 m_seriesEnd = 0; ///< What the example will have received after the current series.
 };
 
 } // namespace millrace::ui

@@ -280,6 +280,7 @@ void tst_MainWindow::exampleWithOneClick()
     QCOMPARE(example->id, exampleChannelId());
     action(u"Start page"_s)->trigger();
     click(find<QAbstractButton>("startExample"));
+    QVERIFY(waitForIdle());
     QVERIFY(pages->current()->findChild<QTreeView *>(u"dashboardTree"_s));
     QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 5);
 }
@@ -295,10 +296,12 @@ void tst_MainWindow::exampleQueuesWhileTheLabIsStopped()
     QTRY_COMPARE_WITH_TIMEOUT(lab->text(), u"Start the lab"_s, pollTimeoutMs);
 
     click(find<QAbstractButton>("exampleSend"));
+    find<QAbstractButton>("exampleSend")->click(); // Ignored during the first series.
     QTRY_COMPARE_WITH_TIMEOUT(channel(u"ADT example"_s)->statistics.current.queued, 20,
                               pollTimeoutMs);
     QVERIFY(waitForIdle());
     QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/archive/25.hl7"_s));
+    QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 25);
 
     click(find<QAbstractButton>("exampleThreads"));
     const QAbstractItemModel *threads =
