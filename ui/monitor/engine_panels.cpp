@@ -5,6 +5,7 @@
 #include "ui/core/message_text.h"
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/status_chip.h"
 #include "ui/viewer/display_text.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/text.h"
@@ -203,8 +204,11 @@ void ThreadsPanel::showThreads(const std::vector<ThreadActivity> &activities)
             rows.push_back(rowOf(channel, activity));
             rows.back().key = channel.id + u'/' + QString::number(++count);
         }
+        const QString state = channel.state == ChannelState::Started
+            ? tr("Idle")
+            : channelStateLabel(channel.state);
         if (count == 0 && channel.state != ChannelState::Undeployed)
-            idle.push_back({channel.id, {channel.name, {}, {}, {}, tr("Idle"), {}}});
+            idle.push_back({channel.id, {channel.name, {}, {}, {}, state, {}}});
     }
     rows.insert(rows.end(), idle.begin(), idle.end());
     setRows(std::move(rows));

@@ -199,6 +199,8 @@ void SenderPane::sendOrCancel()
     showSending();
     const auto showResult = [this, count = request.count](const Result<TestExchange> &result) {
         TestExchange exchange = result ? *result : TestExchange();
+        if (!result && count > 1 && result.error().code == ErrorCode::Stopped)
+            m_totals->setText(tr("Some of the messages may have arrived."));
         if (!result)
             exchange.problem = result.error().message;
         else if (count > 1)
