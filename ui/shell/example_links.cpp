@@ -17,6 +17,8 @@ ExampleLinks::ExampleLinks(const ChannelList &channels, ChannelMaker &maker, QWi
     : QWidget(parent), m_channels(channels)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(scaled(12, this), 0, scaled(12, this), scaled(4, this));
     layout->setSpacing(scaled(16, this));
