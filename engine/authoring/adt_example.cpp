@@ -15,9 +15,15 @@ PropertyTree standaloneChannel()
     return *readElement(builtInFile(u":/examples/adt_example.xml"_s));
 }
 
+// Has no queue, so that every storage mode can be tried.
 PropertyTree mllpToFile(const TemplateValues &values)
 {
-    return *readElement(filledTemplate(u":/templates/mllp_to_file.xml"_s, values));
+    PropertyTree channel = *readElement(filledTemplate(u":/templates/mllp_to_file.xml"_s, values));
+    PropertyTree &queue = *channel.find(
+        "destinationConnectors/connector/properties/destinationConnectorProperties");
+    queue.set("queueEnabled", "false");
+    queue.set("sendFirst", "false");
+    return channel;
 }
 
 void makeFileWriter(PropertyTree &destination, const QString &folder, const QByteArray &fileName)
@@ -34,6 +40,8 @@ QByteArray labFile(int port, const QString &folder)
 {
     PropertyTree lab = mllpToFile({u"Example lab"_s, port, folder + u"/lab"_s});
     lab.set("id", labId.toUtf8());
+    lab.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+            "Auto-generate (Destinations completed)");
     lab.set("description", "Stands in for the laboratory system that the ADT example sends to.");
     lab.set("sourceConnector/properties/sourceConnectorProperties/processingThreads", "4");
     replaceMetaDataColumns(lab,
