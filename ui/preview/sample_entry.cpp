@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/sample_entry.h"
 
+#include "engine/authoring/connector_types.h"
 #include "ui/core/message_text.h"
 #include "ui/preview/script_texts.h"
 #include "ui/viewer/patient_mask.h"
@@ -97,9 +98,28 @@ QString sampleEffectText(const SampleResult &result, const ChannelConfig &channe
     return parts.join(u" · "_s);
 }
 
-// Turns "d2/settings/remotePort" into "D2 remotePort", and "source/channelMap/id/line 2" into "id".
+// Returns an empty string unless all destinations that have the setting `key` call it the same.
+QString settingLabelOf(const QString &key)
+{
+    const QByteArray wanted = key.toUtf8();
+    std::set<QString> labels;
+    for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+        const auto spec = std::ranges::find(type.properties, wanted, &PropertySpec::key);
+        if (type.mode == ConnectorMode::Destination && spec != type.properties.end())
+            labels.insert(spec->label);
+    }
+    return labels.size() == 1
+        ? QCoreApplication::translate("PropertySpec", qUtf8Printable(*labels.begin()))
+        : QString();
+}
+
+// Turns "d2/settings/remotePort" into "D2 Remote port", and "source/channelMap/id/line 2" into
+// "id".
 QString changedFieldName(const QString &field)
 {
+    if (const QString label = settingLabelOf(field.section(u"/settings/"_s, 1)); !label.isEmpty())
+        return field.section(u'/', 0, 0).toUpper() + u' ' + label;
+
     static const QRegularExpression part(uR"(^(?:source|(d\d+))/(?:settings/|\w+Map/)?([^/]+))"_s);
     const QRegularExpressionMatch match = part.match(field);
     if (!match.hasMatch())
