@@ -9,10 +9,12 @@
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"
 
+#include <QApplication>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
+#include <QScrollArea>
 
 #include <algorithm>
 
@@ -26,7 +28,35 @@ constexpr double maxLabelWidth = 176;
 constexpr double arrowWidth = 16;
 constexpr double minCodeHeight = 120;
 constexpr double minTemplateHeight = 64;
+
+QScrollArea *scrollAreaOf(QWidget *widget)
+{
+    for (QWidget *parent = widget->parentWidget(); parent; parent = parent->parentWidget()) {
+        if (auto *area = qobject_cast<QScrollArea *>(parent))
+            return area;
+    }
+    return nullptr;
+}
+
 } // namespace
+
+// Waits for the layout, because a page that has just been opened or unfolded has no final size yet.
+void scrollIntoView(QWidget *widget)
+{
+    const auto scroll = [widget] {
+        QScrollArea *area = scrollAreaOf(widget);
+        if (!area)
+            return;
+        for (QWidget *outer = widget; outer != area; outer = outer->parentWidget()) {
+            if (outer->layout())
+                outer->layout()->activate();
+        }
+        QEvent request(QEvent::LayoutRequest);
+        QApplication::sendEvent(area, &request);
+        area->ensureWidgetVisible(widget, 0, scaled(8, widget));
+    };
+    QMetaObject::invokeMethod(widget, scroll, Qt::QueuedConnection);
+}
 
 ColorLabel *makeFormLabel(const QString &text, QWidget *buddy, QWidget *parent)
 {

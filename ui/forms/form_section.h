@@ -24,6 +24,8 @@ class ColorLabel;
 ColorLabel *makeFormLabel(const QString &text, QWidget *buddy, QWidget *parent);
 /// Returns the heading of a section, with room above it.
 QLabel *makeFormHeading(const QString &text, QWidget *parent);
+/// Scrolls the enclosing scroll area, if there is one, to `widget` once events are processed.
+void scrollIntoView(QWidget *widget);
 
 /// A label, a field and the field's error message. Code takes the whole width, with its label as a
 /// heading above it. Takes ownership of the field.

@@ -2,6 +2,7 @@
 #include "ui/forms/list_fields.h"
 
 #include "engine/base/literals.h"
+#include "ui/forms/form_section.h"
 #include "ui/forms/property_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/link_button.h"
@@ -419,6 +420,7 @@ RowsField::Rows RowsField::rows() const
 
 void RowsField::addRow()
 {
+    scrollIntoView(this);
     m_isReading = true;
     const int row = m_table->rowCount();
     m_table->insertRow(row);

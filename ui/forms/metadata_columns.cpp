@@ -2,6 +2,7 @@
 #include "ui/forms/metadata_columns.h"
 
 #include "engine/base/literals.h"
+#include "ui/forms/form_section.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
@@ -209,6 +210,7 @@ void MetaDataColumnsTable::add()
     m_table->setFocus();
     m_table->setCurrentCell(row, 0);
     m_table->editItem(m_table->item(row, 0));
+    scrollIntoView(this);
 }
 
 void MetaDataColumnsTable::remove()

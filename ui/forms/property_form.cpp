@@ -12,7 +12,6 @@
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QLineEdit>
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -26,15 +25,6 @@ constexpr double minEditorWidth = 280; // For a script or template beside anothe
 constexpr double edge = 16;
 constexpr double columnGap = 24;
 constexpr double minLabelWidth = 104; // Keeps short labels away from the edge.
-
-QScrollArea *scrollAreaOf(QWidget *widget)
-{
-    for (QWidget *parent = widget->parentWidget(); parent; parent = parent->parentWidget()) {
-        if (auto *area = qobject_cast<QScrollArea *>(parent))
-            return area;
-    }
-    return nullptr;
-}
 
 // A field may edit several settings.
 QString sentenceFor(const FormRow &row, const std::map<QByteArray, QString> &sentences)
@@ -288,24 +278,6 @@ void PropertyForm::refreshTabs()
         m_tabs->refresh(*tree, m_edited);
 }
 
-// Waits for the layout, because a page that has just been opened or unfolded has no final size yet.
-void PropertyForm::scrollTo(FormRow *row)
-{
-    const auto scroll = [row] {
-        QScrollArea *area = scrollAreaOf(row);
-        if (!area)
-            return;
-        for (QWidget *outer = row; outer != area; outer = outer->parentWidget()) {
-            if (outer->layout())
-                outer->layout()->activate();
-        }
-        QEvent request(QEvent::LayoutRequest);
-        QApplication::sendEvent(area, &request);
-        area->ensureWidgetVisible(row, 0, scaled(8, row));
-    };
-    QMetaObject::invokeMethod(row, scroll, Qt::QueuedConnection);
-}
-
 bool PropertyForm::goTo(const QByteArray &key)
 {
     FormRow *row = rowOf(key);
@@ -321,7 +293,7 @@ bool PropertyForm::goTo(const QByteArray &key)
         row->field()->editor()->setFocus(Qt::OtherFocusReason);
     if (auto *line = qobject_cast<QLineEdit *>(row->field()->editor()))
         line->selectAll(); // As Tab does.
-    scrollTo(row);
+    scrollIntoView(row);
     return true;
 }
 

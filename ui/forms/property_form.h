@@ -98,7 +98,6 @@ private:
     void updateVisibility();
     void arrange();
     void refreshTabs();
-    void scrollTo(FormRow *row);
     void chain();
     bool fitsTwoColumns() const;
     int labelWidth(FormColumn column) const;

@@ -619,6 +619,10 @@ private Q_SLOTS:
         keepScreen(*window(), u"new-channel-folded-"_s + language);
         const QHeaderView *header = window().find<QTableView>("storageTable")->horizontalHeader();
         QCOMPARE(header->count() - header->hiddenSectionCount(), int(allStorageModes.size()));
+
+        for (int added = 0; added < 4; ++added)
+            window().find<QAbstractButton>("addMetaDataColumn")->click();
+        QVERIFY(waitForIdle() && isInSight(u"metaDataColumns"_s));
     }
 
     void tlsManagerCanBeTurnedOnAgain()

@@ -103,6 +103,7 @@ void TestJavaPages::editsTheChannel()
                              *engine.channels().channelConfig(imported->channels.front()));
     SummaryView view(document, engine.messages(), engine.configuration(), channels);
     view.show();
+    view.goTo(u"java"_s);
     const auto choice = [&view] {
         const auto *label = view.findChild<QLabel *>(u"javaChoice"_s);
         return waitForIdle() && label->isVisible() ? label->text().remove(u'\u200B') : QString();
