@@ -86,6 +86,8 @@ private:
 
 void tst_MessageWorkflows::init()
 {
+    if (keepsScreens()) // The pictures show the temporary folder, which is named after this.
+        QCoreApplication::setApplicationName(u"millrace"_s);
     m_workspace = std::make_unique<Workspace>();
     QSettings().setValue(u"theme"_s, qEnvironmentVariable("MILLRACE_THEME", u"light"_s));
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
