@@ -34,14 +34,14 @@ struct PatientIdentifier
     }
 };
 
-PatientIdentity withBestIdentifier(PatientIdentity patient, std::vector<PatientIdentifier> all)
+PatientIdentity withIdentifiers(PatientIdentity patient, std::vector<PatientIdentifier> all)
 {
     std::erase_if(all, [](const PatientIdentifier &each) { return each.value.isEmpty(); });
-    const auto best = std::ranges::min_element(all, {}, &PatientIdentifier::isConfidential);
-    if (best != all.end()) {
-        patient.identifier = best->value;
-        patient.isConfidential = best->isConfidential();
-    }
+    if (!all.empty())
+        patient.identifier = all.front().value;
+    const auto shown = std::ranges::find_if_not(all, &PatientIdentifier::isConfidential);
+    if (shown != all.end())
+        patient.shownIdentifier = shown->value;
     return patient;
 }
 
@@ -166,8 +166,8 @@ PatientIdentity patientInCda(const PatientTree &tree)
     std::vector<PatientIdentifier> ids;
     for (const int id : tree.allBelow(role, u"id"))
         ids.push_back({tree.attribute(id, u"extension"), {tree.attribute(id, u"root")}});
-    return withBestIdentifier({parts.isEmpty() ? tree.text(name) : parts, {}, targets.size() > 1},
-                              ids);
+    return withIdentifiers({parts.isEmpty() ? tree.text(name) : parts, {}, targets.size() > 1},
+                           ids);
 }
 
 // A subject can also be a device or a group, so the reference has to say that it is a patient.
@@ -182,7 +182,7 @@ PatientIdentity patientInFhirReferences(const PatientTree &tree)
             if (id.isEmpty())
                 continue;
             if (first.identifier.isEmpty())
-                first = {tree.text(tree.below(node, {u"display"})), id};
+                first = {tree.text(tree.below(node, {u"display"})), id, false, id};
             first.hasOthers |= id != first.identifier;
         }
     }
@@ -203,7 +203,7 @@ PatientIdentity patientInFhir(const PatientTree &tree)
                        {tree.text(tree.below(id, {u"system"})),
                         tree.text(tree.below(id, {u"type", u"coding", u"code"}))}});
     }
-    return withBestIdentifier(
+    return withIdentifiers(
         {parts.isEmpty() ? tree.text(tree.below(name, {u"text"})) : parts, {}, patients.size() > 1},
         ids);
 }
@@ -212,8 +212,7 @@ PatientIdentity patientInFhir(const PatientTree &tree)
 
 QString PatientIdentity::text() const
 {
-    return joinKnownParts(
-        {name, isConfidential ? QString() : identifier, hasOthers ? u"…"_s : QString()}, u" · "_s);
+    return joinKnownParts({name, shownIdentifier, hasOthers ? u"…"_s : QString()}, u" · "_s);
 }
 
 PatientIdentity patientIn(const QByteArray &content)
@@ -247,7 +246,7 @@ PatientIdentity patientIn(const QByteArray &content)
             break;
     }
 
-    return withBestIdentifier(
+    return withIdentifiers(
         {joinKnownParts({first(u"PID[1]-5[1].1.1"_s), first(u"PID[1]-5[1].2"_s)}, u", "_s),
          {},
          !first(u"PID[2]-3"_s).isEmpty() || !first(u"PID[2]-5"_s).isEmpty()},

@@ -9,11 +9,10 @@ namespace millrace {
 struct PatientIdentity
 {
     QString name;
-    QString identifier;
+    QString identifier; ///< The first one, which stays the same when a sender adds others.
     bool hasOthers = false; ///< Whether the message names further patients.
-    /// Whether `identifier` is a social security number or the like, for lack of another. It tells
-    /// patients apart, but text() leaves it out.
-    bool isConfidential = false;
+    /// The first that is not a social security number or the like.
+    QString shownIdentifier = {};
 
     /// Returns the text of the Patient column, such as "Doe, Jane · 4711".
     QString text() const;
