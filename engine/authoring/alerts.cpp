@@ -29,10 +29,10 @@ Alert newAlert(const QString &name)
     alert.trigger.channels.newChannelSource = alert.trigger.channels.newChannelDestination = true;
 
     // The text of an error may quote a message, so it is sent only if the user adds it.
-    alert.actionGroups.push_back(
-        {{},
-         u"${alertName}: ${channelName}"_s,
-         u"${errorType} in ${channelName}, ${connectorName}\nMessage ${messageId}, ${date}"_s});
+    alert.actionGroups.push_back({{},
+                                  u"${alertName}: ${channelName}"_s,
+                                  u"${errorType} ${channelName} ${connectorName}\n${date}"
+                                  "#if($messageId != ''), message ${messageId}#end"_s});
     return withUpdatedDocument(std::move(alert));
 }
 
