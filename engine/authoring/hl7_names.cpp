@@ -209,10 +209,13 @@ QString Hl7Names::label(const QString &segment, int field, int component, int su
     // The first component of these types is the value itself.
     static const QStringList valueTypes = u"CE CNE CWE EI HD TS"_s.split(u' ');
     // A segment often has several fields of these, such as the doctors of a visit.
-    static const QStringList roleTypes = u"PL XCN XON XTN"_s.split(u' ');
+    static const QStringList roleTypes = u"CX PL XAD XCN XON XPN XTN"_s.split(u' ');
 
     const Hl7Element part = element(segment, field, component, subcomponent);
-    if (component == 0 || part.isEmpty())
+    // Without a qualifier, an identifier, a name or an address is taken for the patient's.
+    const bool isOfPatient = segment == u"PID" && subcomponent == 0
+        && (field == 3 || field == 5 || field == 11);
+    if (component == 0 || part.isEmpty() || isOfPatient)
         return part.name;
 
     const Hl7Element whole = element(segment, field, subcomponent > 0 ? component : 0);
