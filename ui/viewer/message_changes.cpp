@@ -19,6 +19,7 @@ struct MessageChangesTr
     Q_DECLARE_TR_FUNCTIONS(MessageChanges)
 };
 
+constexpr size_t maxFoldedChanges = 5000; // Each has to be put into words first.
 constexpr qsizetype maxComparedBytes = 16 << 20;
 constexpr qsizetype maxReplayedBytes = 256 << 10; // A preview does not trace larger messages.
 
@@ -160,6 +161,8 @@ public:
             ChangedField &first = rows[group.front()];
             first.name = u"%1 × %2"_s.arg(group.size())
                              .arg(withoutIndexes(fieldNameOf(changes[group.front()])));
+            if (const QStringList which = namesOfSome(changes, group); !which.isEmpty())
+                first.name += u", "_s + which.join(u", "_s);
             for (size_t at = 1; at < group.size(); ++at)
                 first.repeats.push_back(*std::exchange(rows[group[at]], {}).inResult);
         }
@@ -168,6 +171,24 @@ public:
     }
 
 private:
+    // Says which repetitions `group` has, unless it has one in each segment of that name.
+    QStringList namesOfSome(const std::vector<PartChange> &changes,
+                            const std::vector<size_t> &group) const
+    {
+        QStringList names;
+        FieldPath path;
+        bool isInEach = true;
+        for (const size_t at : group) {
+            const int part = changes[at].after;
+            const QString subject = m_last.subjectOf(part);
+            names += subject.isEmpty() ? shownPartName(m_last.fields, part, m_mask) : subject;
+            path = m_last.content.fieldOf(part).range.path;
+            isInEach = isInEach && path.occurrence == names.size();
+        }
+        const bool hasMore = m_last.fields.find({path.segment, path.occurrence + 1, 1});
+        return isInEach && !hasMore ? QStringList() : names;
+    }
+
     static QString withoutIndexes(QString name)
     {
         static const QRegularExpression index(uR"(\[\d+\])"_s);
@@ -304,9 +325,10 @@ MessageChanges messageChanges(const Message &message, const ChannelConfig &chann
     changes.count = changes.fields.size() + found.size();
     changes.wantsReplay = !found.empty() && source->raw->data.size() <= maxReplayedBytes;
 
-    if (history.alignment() && changes.count <= MessageChanges::maxFields) {
+    if (history.alignment() && changes.count <= maxFoldedChanges) {
         std::ranges::move(wording.describeFolded(found), std::back_inserter(changes.fields));
         changes.count = changes.fields.size();
+        changes.fields.resize(std::min(changes.count, MessageChanges::maxFields));
         return changes;
     }
     for (const PartChange &change : found) {

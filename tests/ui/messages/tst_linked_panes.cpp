@@ -110,7 +110,12 @@ private Q_SLOTS:
     {
         m_panes->setMessage(
             sent(results, QByteArray(results).replace("mmol", "MMOL").replace("|x", "|MMOL")));
-        QCOMPARE(changes(), u"3 × OBX-6 Units:mmol>MMOL; OBX[2]-6 Units, Check:x>MMOL"_s);
+        QCOMPARE(
+            changes(),
+            u"3 × OBX-6 Units, Glucose, Potassium, Chloride:mmol>MMOL; OBX[2]-6 Units, Check:x>MMOL"_s);
+        const QByteArray many = raw + check.repeated(600);
+        m_panes->setMessage(sent(many, QByteArray(many).replace("|x", "|y")));
+        QTRY_COMPARE(changes(), u"600 × OBX-6 Units:x>y"_s);
     }
 
     void aCopyOpensAtTheRefusedField()
