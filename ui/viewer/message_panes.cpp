@@ -14,6 +14,7 @@
 #include "ui/viewer/pane_find_bar.h"
 #include "ui/viewer/pane_links.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/viewer/readable_view.h"
 #include "ui/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
@@ -724,6 +725,11 @@ void MessagePanes::updateHits()
 // Searches from the caret, then through the other panes, wrapping around.
 void MessagePanes::goToHit(int step)
 {
+    for (const ContentPane *each : m_panes) {
+        if (each->hitsInTable() > 0)
+            each->findChild<ReadableView *>()->goToHit(step);
+    }
+
     const QTextCursor caret = pane(m_active)->text()->textCursor();
     const std::vector<TextRange> &own = pane(m_active)->text()->hits();
     const auto before = std::partition_point(

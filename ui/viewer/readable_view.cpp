@@ -53,6 +53,19 @@ int ReadableView::selectHits(const std::function<bool(const QString &)> &isHit)
     return count;
 }
 
+void ReadableView::goToHit(int step)
+{
+    for (QTreeWidget *tree : m_tables->findChildren<QTreeWidget *>()) {
+        const QList<QTreeWidgetItem *> hits = tree->selectedItems();
+        if (hits.isEmpty())
+            continue;
+        const qsizetype current = std::max<qsizetype>(0, hits.indexOf(tree->currentItem()));
+        QTreeWidgetItem *next = hits[(current + step + hits.size()) % hits.size()];
+        tree->setCurrentItem(next, 1, QItemSelectionModel::NoUpdate);
+        tree->scrollToItem(next, QAbstractItemView::PositionAtTop);
+    }
+}
+
 void ReadableView::addTable(const ReadableTable &table)
 {
     constexpr size_t maxRows = 2000; // Filling more would stall the window.

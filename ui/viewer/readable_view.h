@@ -32,6 +32,10 @@ public:
     /// number.
     int selectHits(const std::function<bool(const QString &)> &isHit);
 
+    /// Scrolls to the next selected row, or to the previous one for a `step` of -1. It wraps
+    /// around.
+    void goToHit(int step);
+
 private:
     void addTable(const ReadableTable &table);
 
