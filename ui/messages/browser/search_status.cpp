@@ -138,7 +138,11 @@ void SearchStatus::update()
     if (m_model.searchedPercent() < 100 && !m_model.hasOlder())
         result = tr("%1 found, stopped at %2 %").arg(found).arg(m_model.searchedPercent());
     const bool isSilent = m_mode == Mode::Silent || (m_mode == Mode::GapsOnly && m_gaps.isEmpty());
-    m_bar.showResult(isSilent ? QString() : result, m_gaps);
+
+    QStringList warnings = m_gaps;
+    if (!m_unmatched.isEmpty())
+        warnings.prepend(tr("Values without a match: %1").arg(grouped(m_unmatched.size())));
+    m_bar.showResult(isSilent ? QString() : result, warnings);
 }
 
 // Only a search that has reached the oldest message can be taken for complete, or has met all

@@ -47,7 +47,7 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_text->setObjectName(u"searchResult"_s);
     m_text->setForegroundRole(QPalette::PlaceholderText);
     m_warning->setObjectName(u"searchGaps"_s);
-    m_warning->setAccessibleName(tr("Some content was not searched"));
+    m_warning->setAccessibleName(tr("Warnings about the search"));
     m_warning->setIcon(icon(u"warning"_s, Token::Warning));
     m_warning->setFixedSize(scaled(22, this), scaled(22, this));
     m_warning->setCursor(Qt::ArrowCursor);
