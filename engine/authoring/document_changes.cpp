@@ -82,9 +82,17 @@ public:
         for (const DocumentField &field : fields) {
             for (const DocumentStep &step : field.steps) {
                 if (m_keys.insert(step.key).second)
-                    m_lists[step.orderKey] << step.key;
+                    m_lists[step.orderKey] << step;
             }
         }
+    }
+
+    bool has(const QString &key) const { return m_keys.contains(key); }
+
+    // Returns the step at the position that `other` has in another version, or an empty one.
+    DocumentStep inPlaceOf(const DocumentStep &other) const
+    {
+        return m_lists.value(other.orderKey).value(other.number - 1);
     }
 
     // Returns the outermost step around a field of another version that this one lacks, or null.
@@ -105,14 +113,45 @@ public:
 private:
     QStringList sharedWith(const VersionSteps &other, const QString &orderKey) const
     {
-        QStringList keys = m_lists.value(orderKey);
-        keys.removeIf([&other](const QString &key) { return !other.m_keys.contains(key); });
+        QStringList keys;
+        for (const DocumentStep &step : m_lists.value(orderKey)) {
+            if (other.has(step.key))
+                keys << step.key;
+        }
         return keys;
     }
 
     std::set<QString> m_keys;
-    QHash<QString, QStringList> m_lists;
+    QHash<QString, QList<DocumentStep>> m_lists;
 };
+
+// A step is identified by its name. This gives a renamed one the key that it has in `later`, if it
+// has kept its type and position.
+std::vector<DocumentField> withRenamedSteps(std::vector<DocumentField> fields,
+                                            const VersionSteps &later)
+{
+    VersionSteps earlier(fields);
+    for (const DocumentField &field : fields) {
+        const DocumentStep *step = later.missingAround(field);
+        const DocumentStep successor = step ? later.inPlaceOf(*step) : DocumentStep();
+        if (!step || successor.className != step->className || earlier.has(successor.key))
+            continue;
+
+        const auto rename = [&successor, old = step->key](QString &key) {
+            if (key.startsWith(old) && (key.size() == old.size() || key[old.size()] == u'/'))
+                key.replace(0, old.size(), successor.key);
+        };
+        for (DocumentField &each : fields) {
+            rename(each.key);
+            for (DocumentStep &around : each.steps) {
+                rename(around.key);
+                rename(around.orderKey);
+            }
+        }
+        earlier = VersionSteps(fields);
+    }
+    return fields;
+}
 
 // Returns the lines for one field of a step that was added or removed as a whole.
 QStringList linesInStep(const DocumentField &field, const DocumentStep &step, const QString &sign)
@@ -138,14 +177,15 @@ QStringList linesInStep(const DocumentField &field, const DocumentStep &step, co
 std::vector<SettingDifference> compareDocuments(const PropertyTree &before,
                                                 const PropertyTree &after)
 {
-    const std::vector<DocumentField> oldFields = documentFields(mapping::withRowTexts(before));
     const std::vector<DocumentField> newFields = documentFields(mapping::withRowTexts(after));
+    const VersionSteps newSteps(newFields);
+    const std::vector<DocumentField> oldFields = withRenamedSteps(
+        documentFields(mapping::withRowTexts(before)), newSteps);
     std::map<QString, const DocumentField *> unmatched;
     for (const DocumentField &field : oldFields)
         unmatched[field.key] = &field;
 
     const VersionSteps oldSteps(oldFields);
-    const VersionSteps newSteps(newFields);
     std::vector<SettingDifference> changes;
     QString lastStep;
     const auto add = [&](const DocumentField *was, const DocumentField *is) {

@@ -156,7 +156,8 @@ private:
                 itemNames << itemName(element);
             if (isStepList(parent))
                 inner.field.steps.push_back({inner.field.key, inner.field.title,
-                                             scope.field.key + u"/order"_s, int(itemNames.size())});
+                                             scope.field.key + u"/order"_s, int(itemNames.size()),
+                                             element.name});
             addAttributes(element, inner.field);
             if (element.children.empty())
                 addText(parent, element, std::move(inner.field));

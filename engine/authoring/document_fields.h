@@ -20,6 +20,7 @@ struct DocumentStep
     QString title;
     QString orderKey; ///< The key of the field that lists it with its siblings.
     int number = 0; ///< Among those, from 1.
+    QByteArray className = {};
 };
 
 /// One setting or script of a document.

@@ -237,6 +237,7 @@ private Q_SLOTS:
         const PropertyTree inserted = after;
         steps[0].set("name", "");
         QVERIFY(changesBetween(before, after).startsWith(u"Source › Transformer › JavaScript\n"));
+        QCOMPARE(authoring::compareDocuments(inserted, after).size(), 1u);
         steps[0].set("name", "Count");
         steps[1].set("name", "First");
         QVERIFY(changesBetween(inserted, after).startsWith(u"Source › Transformer › Order\n"));
