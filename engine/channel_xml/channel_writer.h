@@ -13,8 +13,9 @@ namespace millrace {
 /// Returns the channel's document as UTF-8, including unknown elements, without an XML declaration
 /// or a final line break.
 QByteArray writeChannel(const ChannelConfig &channel);
-/// Like writeProperties(), for any file that is exported. As in OIE, an empty list is `<elements/>`
-/// and an empty text `<description></description>`, so that the two exports can be compared.
+/// Like writeProperties(), for exported channels and libraries. As in OIE, an empty list is
+/// `<elements/>` and an empty text `<description></description>`, so that the two exports can be
+/// compared.
 QByteArray writeExport(const PropertyTree &document);
 
 void setName(ChannelConfig &channel, const QString &name);
