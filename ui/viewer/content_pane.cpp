@@ -53,8 +53,8 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
     buildBody();
     layout->addWidget(m_header);
     layout->addWidget(m_settings);
-    layout->addWidget(m_bar);
     layout->addWidget(m_views, 1);
+    layout->addWidget(m_bar); // Above, it would shift the lines against those of the next pane.
     setNotice({});
 }
 

@@ -169,7 +169,10 @@ void PaneLinks::keepLevel(size_t leader)
 
     const QScopedValueRollback following(m_isFollowing, true);
     ContentText *other = text(leader == RawPane ? SentPane : RawPane);
-    if (!other->scrollLevelWith(*text(leader)) && other->isVisible() && other->isComplete())
+    // A lower view has to scroll further than the other can, to reach its last lines.
+    const bool endsAlike = other->isVisible() && other->isComplete()
+        && other->viewport()->height() <= text(leader)->viewport()->height();
+    if (!other->scrollLevelWith(*text(leader)) && endsAlike)
         text(leader)->scrollLevelWith(*other);
     other->horizontalScrollBar()->setValue(text(leader)->horizontalScrollBar()->value());
 }
