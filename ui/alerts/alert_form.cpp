@@ -106,8 +106,8 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
 {
     auto *trigger = new QWidget(this);
     m_conditions = new AlertConditionsForm(trigger);
-    auto *all = new LinkButton(tr("Select all"), trigger);
-    auto *none = new LinkButton(tr("Select none"), trigger);
+    auto *all = new LinkButton(tr("All"), trigger);
+    auto *none = new LinkButton(tr("None"), trigger);
     m_channels = new AlertChannelTree(channels, trigger);
     auto *showErrors = new LinkButton(tr("Also fire on each error…"), trigger);
     m_showErrors = showErrors;
@@ -128,15 +128,20 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     heading->addWidget(fieldHeading(tr("Channels"), m_channels), 1);
     heading->addWidget(all);
     heading->addWidget(none);
+    auto *watched = new QVBoxLayout;
+    watched->addLayout(heading);
+    watched->addWidget(m_channels, 1);
+    watched->addWidget(m_showErrors, 0, Qt::AlignLeft);
+    auto *lists = new QHBoxLayout;
+    lists->addLayout(watched, 1);
+    lists->addWidget(m_errors, 1);
+
     auto *layout = new QVBoxLayout(trigger);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
     layout->addWidget(fieldHeading(tr("Conditions"), m_conditions));
     layout->addWidget(m_conditions);
-    layout->addLayout(heading);
-    layout->addWidget(m_channels, 1);
-    layout->addWidget(m_showErrors, 0, Qt::AlignLeft);
-    layout->addWidget(m_errors, 1);
+    layout->addLayout(lists, 1);
     return trigger;
 }
 
@@ -150,7 +155,8 @@ QWidget *AlertForm::makeErrors(QWidget *parent)
     m_types->addItems(errorTypeLabels());
     m_regex = new QLineEdit(errors);
     m_regex->setObjectName(u"alertRegex"_s);
-    m_regex->setPlaceholderText(tr("Optional. Must occur in the text of the error."));
+    m_regex->setPlaceholderText(tr("Optional"));
+    m_regex->setToolTip(tr("Optional. Must occur in the text of the error."));
 
     auto *layout = new QVBoxLayout(errors);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -75,7 +75,8 @@ QComboBox *TransfersTab::addFilter(const QString &name, const QString &all,
     auto *filter = new QComboBox(tools());
     filter->setAccessibleName(name);
     filter->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    filter->setMinimumWidth(scaled(144, this));
+    filter->setMinimumContentsLength(10);
+    filter->setMinimumWidth(scaled(104, this));
     filter->setMaxVisibleItems(20);
     filter->addItems(QStringList{all} + items);
     tools()->layout()->addWidget(filter);

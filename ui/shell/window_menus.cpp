@@ -67,7 +67,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
          {"channel.start", "channel.sendMessage", "channel.edit", "channel.enable",
           "channel.export", "channel.addDestination", "channel.tests"})
         channel->insertSeparator(m_registry.find(QLatin1String(group)));
-    fold(channel, tr("Organize"), {"channel.moveToGroup", "channel.tags", "channel.copyId"});
+    fold(channel, tr("Organize"),
+         {"channel.rename", "channel.moveToGroup", "channel.tags", "channel.copyId"});
     fold(channel, tr("Stored data"),
          {"channel.removeMessages", "channel.clearStatistics", "channel.storage"});
     m_pageMenu = addMenu(tr("&Page"), {});
