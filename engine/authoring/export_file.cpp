@@ -4,6 +4,7 @@
 #include "engine/authoring/document_fields.h"
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
+#include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/plain_files.h"
 #include "engine/channel_xml/secrets.h"
@@ -98,6 +99,11 @@ Result<QByteArray> readExportFile(const QString &path)
     const Result<PropertyTree> root = readXml(xml);
     const PropertyTree *first = root ? root->find("codeTemplates/codeTemplate") : nullptr;
     return first && !first->child("name") ? withListedTemplates(*root, file.dir()) : xml;
+}
+
+QByteArray exportFileOf(const PropertyTree &part)
+{
+    return writeExport(part);
 }
 
 QStringList settingsWithoutSecret(const PropertyTree &channel)

@@ -21,6 +21,9 @@ namespace millrace::authoring {
 /// missing, unreadable, too large or outside its folder. The caller adds `path` to the error.
 Result<QByteArray> readExportFile(const QString &path);
 
+/// Returns the content of a file for a part of a channel, such as a connector or a filter.
+QByteArray exportFileOf(const PropertyTree &part);
+
 /// Returns the titles of the settings of a `<channel>` that have a placeholder instead of a secret.
 QStringList settingsWithoutSecret(const PropertyTree &channel);
 

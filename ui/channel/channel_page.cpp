@@ -340,7 +340,8 @@ void ChannelPage::exportConnector(const QString &fileName)
     PropertyTree document = m_document->tree();
     PropertyTree &element = *connectorElement(document, connector->metaDataId);
     element.name = "connector";
-    if (const QString problem = writeFile(fileName, writeProperties(element)); !problem.isEmpty()) {
+    if (const QString problem = writeFile(fileName, authoring::exportFileOf(element));
+        !problem.isEmpty()) {
         m_bar->show(MessageBar::Kind::Error, tr("The connector was not exported."), problem);
         return;
     }

@@ -950,7 +950,8 @@ void StepListPane::exportFile(const QString &fileName)
     PropertyTree element = holder ? *holder : PropertyTree();
     // Also for response transformers.
     element.name = m_list.part == StepPart::Filter ? "filter" : "transformer";
-    if (const QString problem = writeFile(fileName, writeProperties(element)); !problem.isEmpty())
+    if (const QString problem = writeFile(fileName, authoring::exportFileOf(element));
+        !problem.isEmpty())
         m_notice->show(MessageBar::Kind::Error, tr("Not exported."), problem);
     else
         m_notice->show(MessageBar::Kind::Good,
