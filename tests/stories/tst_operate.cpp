@@ -117,9 +117,10 @@ private Q_SLOTS:
     {
         deploy({.name = "Lab"});
         deploy({.name = "Other"});
-        QVERIFY(waitForIdle());
+        open(u"tools.events"_s);
         m_user->window()->navigateTo({PageId::Channel, u"Lab"_s});
-        open(u"channel.alertWhenQuiet"_s);
+        QVERIFY(waitForIdle());
+        m_user->window()->registry()->run(u"channel.alertWhenQuiet"_s);
         m_user->type(u"30"_s);
         auto *backlog = m_user->see<QSpinBox>("alertMaxWaiting");
         backlog->setFocus(Qt::MouseFocusReason);
@@ -139,12 +140,13 @@ private Q_SLOTS:
     {
         deploy({.name = "Lab"});
         send(u"Lab"_s);
+        open(u"tools.events"_s);
         for (const PageId page : {PageId::Channel, PageId::Messages}) {
             QVERIFY(waitForIdle());
             m_user->window()->navigateTo({page, u"Lab"_s});
         }
         QTRY_VERIFY(m_user->page()->location().place != Place());
-        QVERIFY(!m_user->window()->findChild<QWidget *>(u"editorSend"_s)->isVisible());
+        QVERIFY(m_user->window()->findChild<QWidget *>(u"editorSend"_s)->isHidden());
         m_user->window()->pages()->goBack();
         QCOMPARE(m_user->page()->location().page, PageId::Channel);
     }

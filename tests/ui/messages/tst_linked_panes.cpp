@@ -385,6 +385,9 @@ private Q_SLOTS:
         late.connectorMessages[2].sendDate =
             QDateTime({2020, 3, 2}, {0, 11, 5}).toMSecsSinceEpoch();
         m_panes->setMessage(late);
+        QVERIFY(!m_panes->pane(4)->findChild<QLabel *>(u"stageOwner"_s)->text().contains(u"00:11"));
+        late.connectorMessages[2].sendResult = SendResult::Refused;
+        m_panes->setMessage(late);
         QVERIFY(m_panes->pane(4)
                     ->findChild<QLabel *>(u"stageOwner"_s)
                     ->text()

@@ -213,7 +213,9 @@ void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
         QTest::keyClick(m_browser->table(), Qt::Key_Down);
     }
     QVERIFY(looks.size() >= 2);
-    m_browser->setFilterText(u"Sampleson"_s); // The hits bring up the find bar.
+    m_browser->setFilterText(u"Sampleson"_s);
+    QVERIFY(waitForIdle() && !panes->findChild<QLineEdit *>(u"findInPanes"_s)->isVisible());
+    panes->findChild<QAction *>(u"messages.find"_s)->trigger();
     QVERIFY(waitForIdle() && find<QLineEdit>("findInPanes")->isVisible());
     QCOMPARE(places(), first);
     keepScreen(*m_window, u"browser-hits"_s);
