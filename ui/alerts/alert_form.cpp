@@ -121,7 +121,7 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     connect(showErrors, &LinkButton::clicked, this, [this] {
         m_errors->show();
         m_types->setFocus(Qt::OtherFocusReason);
-        m_showErrors->hide();
+        edit({}, [](Alert &alert) { alert.trigger.types = {ErrorEventType::Any}; });
     });
 
     auto *heading = new QHBoxLayout;
