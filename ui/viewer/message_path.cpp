@@ -116,12 +116,21 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
     if (std::exchange(m_message, address) != address)
         m_links = {};
     m_connectors.clear();
-    for (size_t at = 0; message && at < message->connectorMessages.size(); ++at) {
-        const ConnectorMessage &connector = message->connectorMessages[at];
+
+    std::vector<const ConnectorMessage *> inOrder;
+    for (size_t at = 0; message && at < message->connectorMessages.size(); ++at)
+        inOrder.push_back(&message->connectorMessages[at]);
+    std::ranges::stable_sort(inOrder, {}, [](const ConnectorMessage *each) {
+        return std::tuple(!each->isSource(), each->chainId, each->orderId);
+    });
+
+    for (size_t at = 0; at < inOrder.size(); ++at) {
+        const ConnectorMessage &connector = *inOrder[at];
         QString label = connectorLabel(connector.metaDataId, connector.connectorName);
         if (connector.isSource()) {
-            label = (channelName.isEmpty() ? tr("Message") : channelName) + u' '
-                + grouped(message->messageId);
+            label = channelName.isEmpty() ? tr("Message") : channelName;
+            label += label.back().isDigit() ? u" · "_s : u" "_s;
+            label += grouped(message->messageId);
         }
         // The status of a connector does not show these two outcomes.
         const MessageOutcome own = connectorOutcome(connector, message->continuations);
