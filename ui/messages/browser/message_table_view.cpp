@@ -511,13 +511,27 @@ void MessageTableView::applyMetrics()
     const bool isNarrow = width() < scaled(900, this);
     const bool hasChosenFields = m_messages->fieldColumns().size()
         > m_messages->fieldColumns().count(patientField);
+    MessageId highest = 0;
+    for (int row = 0; row < m_messages->rowCount(); ++row)
+        highest = std::max(highest, m_messages->idAt(row));
+    const int idWidth = fontMetrics().horizontalAdvance(grouped(highest) + u"0"_s)
+        + scaled(18, this);
+
     const std::pair<Column, int> narrowest[] = {
+        {Column::Id,
+         idWidth
+             + (header()->visualIndex(m_messages->columnOf(Column::Id)) == 0 ? indentation() : 0)},
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
         {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
         {Column::Note, isNarrow || hasChosenFields ? scaled(100, this) : leastNoteWidth()},
         {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
+        {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
+        {Column::Destinations, scaled(isNarrow ? 64 : 100, this)},
+        {Column::MetaData, scaled(56, this)},
+        {Column::Note,
+         m_messages->metaDataColumns().size() > 2 ? scaled(240, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
         {Column::Note, scaled(100, this)},
