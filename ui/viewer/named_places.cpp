@@ -22,9 +22,8 @@ int segmentPlace(const NamedFields &message, FieldPath path)
         *number = std::max(1, *number);
     if (const NamedFields::Field *field = message.find(path))
         return message.partAt({path, isWholeField && field->range.hasComponents ? 1 : 0});
-    if (const int field = message.partAt({{path.segment, path.occurrence, path.field}, 1});
-        field > 0)
-        return field;
+    if (const NamedFields::Field *field = message.find({path.segment, path.occurrence, path.field}))
+        return message.partAt({field->range.path, field->range.hasComponents ? 1 : 0});
 
     for (int part = 1; part < int(content.parts.size()); part = content.part(part).next) {
         const FieldPath &first = content.fieldOf(part).range.path;
