@@ -143,7 +143,9 @@ MainWindow::MainWindow(const EngineServices &services,
     connect(new DesktopNotifier(services.configuration, services.monitor, this),
             &DesktopNotifier::notified, this, [this](const QString &text) {
                 if (!QSystemTrayIcon::isSystemTrayAvailable())
-                    m_notice->show(MessageBar::Kind::Warning, tr("Alert"), text);
+                    m_notice->show(
+                        MessageBar::Kind::Warning, tr("Alert"), text,
+                        {{tr("Open dashboard"), [this] { navigateTo({PageId::Dashboard}); }}});
             });
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {m_notice, m_question, m_importQuestion}, this);
