@@ -511,6 +511,9 @@ void MessageTableView::applyMetrics()
     const bool isNarrow = width() < scaled(900, this);
     const bool hasChosenFields = m_messages->fieldColumns().size()
         > m_messages->fieldColumns().count(patientField);
+    const bool isCrowded = m_messages->columnOf(Column::Channel) >= 0
+        && m_messages->metaDataColumns().size() > 2;
+
     MessageId highest = 0;
     for (int row = 0; row < m_messages->rowCount(); ++row)
         highest = std::max(highest, m_messages->idAt(row));
@@ -530,8 +533,7 @@ void MessageTableView::applyMetrics()
         {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
         {Column::Destinations, scaled(isNarrow ? 64 : 100, this)},
         {Column::MetaData, scaled(56, this)},
-        {Column::Note,
-         m_messages->metaDataColumns().size() > 2 ? scaled(240, this) : QWIDGETSIZE_MAX},
+        {Column::Note, isCrowded ? scaled(240, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
         {Column::Note, scaled(100, this)},
