@@ -51,10 +51,11 @@ def the_demonstration_prints_outcomes_and_a_command_that_works(box):
 
 
 @check
-def help_begins_with_five_commands_and_an_example(box):
+def help_begins_with_everyday_commands_and_an_example(box):
     beginning = as_new_user(box, box.binary, "--help").stdout.split("Options:")[0]
     expect(
-        re.findall(r"(?m)^  (\w+)", beginning), ["preview", "validate", "test", "import", "serve"]
+        re.findall(r"(?m)^  (\w+)", beginning),
+        "preview validate test import serve deploy status send messages reprocess".split(),
     )
     assert "millrace preview --channel-file" in beginning, beginning
 
