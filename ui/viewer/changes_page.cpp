@@ -24,11 +24,21 @@ namespace millrace::ui {
 
 namespace {
 
+constexpr int twoLineChangeHeight = 40; // In pixels at the base font.
+
 // Long paths begin alike, and differ at their ends.
 class PathEndDelegate : public SmallRowDelegate
 {
 public:
     using SmallRowDelegate::SmallRowDelegate;
+
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        QSize size = SmallRowDelegate::sizeHint(option, index);
+        if (option.features.testFlag(QStyleOptionViewItem::WrapText))
+            size.setHeight(scaled(twoLineChangeHeight, option.font));
+        return size;
+    }
 
 protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
@@ -266,13 +276,14 @@ void ChangesPage::fill()
 // Each column gets the width of its title. Those that want more share the rest.
 void ChangesPage::fitColumns()
 {
-    constexpr int shares[] = {38, 14, 14, 34}; // In percent, by column.
+    constexpr int shares[] = {34, 18, 18, 30}; // In percent, by column.
     QHeaderView *header = m_table->header();
     const auto titleWidth = [&](int column) {
         return header->fontMetrics().horizontalAdvance(m_table->headerItem()->text(column))
             + scaled(18, this);
     };
 
+    m_table->setWordWrap(false); // The widths are measured for one line.
     int rest = m_table->viewport()->width();
     std::vector<std::pair<int, int>> wishes;
     for (const int column : {Field, Received, Sent, By}) {
@@ -283,12 +294,17 @@ void ChangesPage::fitColumns()
     std::ranges::sort(wishes, {},
                       [&](const auto &wish) { return 100 * wish.first / shares[wish.second]; });
     int restShares = 100;
+    bool isCut = false;
     for (const auto &[wanted, column] : wishes) {
         const int extra = std::min(wanted, rest * shares[column] / restShares);
         header->resizeSection(column, titleWidth(column) + extra);
         rest -= extra;
         restShares -= shares[column];
+        isCut = isCut || extra < wanted;
     }
+
+    const int wrappedHeight = m_table->topLevelItemCount() * scaled(twoLineChangeHeight, this);
+    m_table->setWordWrap(isCut && wrappedHeight <= m_table->viewport()->height());
 }
 
 void ChangesPage::openAuthor(const QModelIndex &index)
