@@ -348,6 +348,7 @@ void QueuesPanel::confirmRemoval(const QueueState &queue)
                          m_channels.name(queue.channelId)),
                 tr("This destination will never send them. Other connectors keep their copies."),
                 {{tr("Remove"), [this, queue, asked] { remove(queue, asked); }}});
+    m_bar->focusCloseButton();
 }
 
 void QueuesPanel::remove(const QueueState &queue, Timestamp receivedBefore)

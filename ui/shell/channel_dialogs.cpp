@@ -19,6 +19,7 @@
 #include "ui/problems/problem_remedy.h"
 #include "ui/review/file_differences.h"
 #include "ui/review/import_review_dialog.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -76,6 +77,10 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
 
     // The status bar reports the success, which supersedes an earlier failure or offer.
     connect(&commands, &ChannelCommands::deployed, m_notice, &MessageBar::dismiss);
+    connect(&commands, &ChannelCommands::deployed, m_question, [this] {
+        if (!m_question->findChild<LinkButton *>())
+            m_question->dismiss(); // It says that nothing was deployed.
+    });
     connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
     connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);

@@ -50,8 +50,12 @@ public:
             present(MessageBar::Kind::Info, progressText(), {}, {{tr("Skip"), skip()}});
         });
         connect(bar, &MessageBar::dismissed, this, [this] {
-            if (!m_shownText.isEmpty())
-                end();
+            if (m_shownText.isEmpty())
+                return;
+            end();
+            // The user may have closed the progress only to see the page.
+            if (m_bar->kind() == MessageBar::Kind::Info)
+                m_bar->show(MessageBar::Kind::Info, tr("Nothing was deployed."));
         });
     }
 

@@ -920,7 +920,6 @@ void MainWindow::askToRecover(const QString &name, const QDateTime &written,
         offerRecovery();
     };
     const QString time = QLocale().toString(written, QLocale::ShortFormat);
-    m_recovery->setDismissable(false);
     m_recovery->show(MessageBar::Kind::Warning,
                      tr("Unsaved edits of %1 from %2 can be recovered.").arg(name, time),
                      m_attached ? tr("Saving them overwrites whatever others have saved since.")
@@ -959,12 +958,20 @@ void MainWindow::setConnectionProblem(const QString &problem, const std::functio
         ? tr("The login was refused. What you see may be out of date; unsaved edits are kept.")
         : tr("Trying again. What you see may be out of date; unsaved edits are kept.");
     const QString text = state + u'\n' + problem;
-    if (m_connection->hasMessage() && m_connection->text().endsWith(text))
+    if (m_connection->hasMessage() && m_connection->accessibleDescription() == text)
         return;
     std::vector<MessageBar::Link> links;
     if (retry)
         links.push_back({tr("Retry"), retry});
-    m_connection->show(MessageBar::Kind::Error, tr("The engine can't be reached."), text, links);
+
+    // It cannot be closed, but need not cover much of the page.
+    const QString lead = tr("The engine can't be reached.");
+    const auto shorten = [this, lead, links] {
+        m_connection->show(MessageBar::Kind::Error, lead, {}, links);
+    };
+    links.push_back({tr("Hide details"), shorten});
+    m_connection->setAccessibleDescription(text);
+    m_connection->show(MessageBar::Kind::Error, lead, text, links);
 }
 
 // Describes what stops with the engine. Returns an empty string if no channel is running.
@@ -1021,6 +1028,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
         m_question->show(MessageBar::Kind::Warning, tr("The edits can't be saved now."),
                          tr("You can recover them when you attach to this engine again."),
                          {{tr("Keep the edits and %1").arg(actionText), keep}});
+        m_question->focusCloseButton();
         return;
     }
 
@@ -1037,6 +1045,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
 
     m_question->show(MessageBar::Kind::Warning, tr("Channels are running."), consequence,
                      {{tr("Stop channels and %1").arg(actionText), proceed}});
+    m_question->focusCloseButton();
 }
 
 void MainWindow::showAbout()
@@ -1142,13 +1151,12 @@ void MainWindow::dropEvent(QDropEvent *event)
     openFiles(files);
 }
 
-// Escape closes the notice, unless the focused widget has a use for the key.
+// Escape cancels an open question, unless the focused widget has a use for the key.
 void MainWindow::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Cancel)) {
-        // Information may be the progress of a job, with the only link that cancels it.
         MessageBar *notice = MessageBar::noticeOf(*this);
-        if (notice && notice->kind() != MessageBar::Kind::Info && notice->cancel())
+        if (notice && notice->asks() && notice->cancel())
             return;
     }
     if (!m_edit->takeKey(*event))

@@ -290,6 +290,7 @@ void PageArea::ask(Page *page)
                     }
                     closeNext();
                 }}});
+    bar->focusCloseButton();
     disconnect(bar, &MessageBar::dismissed, this, nullptr);
     connect(bar, &MessageBar::dismissed, this, [this] { m_closing.clear(); });
 }

@@ -84,6 +84,7 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
                              this, [this] { m_discardOnClose = false; }, Qt::QueuedConnection);
                      }}});
     m_questionText = m_notice->text();
+    m_notice->focusCloseButton();
 }
 
 void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,

@@ -126,8 +126,11 @@ MessageBar *MessageBar::noticeOf(const QWidget &window)
 
 void MessageBar::show(Kind kind, const QString &lead, const QString &text, std::vector<Link> links)
 {
-    if (lead != m_lead)
+    // The same link of another question, such as the next Discard, is a new one.
+    if (lead != m_lead) {
         m_clearance = 0;
+        m_placedLinks.clear();
+    }
     m_kind = kind;
     m_lead = lead;
     m_rest = text;
@@ -227,6 +230,8 @@ void MessageBar::startFloating()
         const auto *main = qobject_cast<QMainWindow *>(window());
         setParent(main ? main->centralWidget() : window());
         m_isFloating = true;
+        if (m_kind == Kind::Good && !m_isPostponed)
+            m_appeared = std::chrono::steady_clock::now();
         m_focusBefore = window()->focusWidget();
         qApp->installEventFilter(this);
     }
@@ -281,13 +286,16 @@ void MessageBar::followWindow(QWidget *widget, const QEvent &event)
     const auto isElsewhere = [&] {
         return widget->window() == window() && !isAncestorOf(widget) && !widget->isAncestorOf(this);
     };
-    const bool isMereSuccess = m_kind == Kind::Good && m_links.isEmpty();
+    // The result of a long job may arrive while the user is clicking.
+    constexpr std::chrono::seconds readingTime{3};
+    const bool isReadSuccess = m_kind == Kind::Good && m_links.isEmpty()
+        && std::chrono::steady_clock::now() - m_appeared > readingTime;
 
     if (event.type() == QEvent::Resize && widget == parentWidget())
         placeInCorner();
     else if (event.type() == QEvent::FocusIn && isElsewhere())
         m_focusBefore = widget;
-    else if (event.type() == QEvent::MouseButtonPress && isMereSuccess && isElsewhere())
+    else if (event.type() == QEvent::MouseButtonPress && isReadSuccess && isElsewhere())
         cancel();
 }
 
@@ -423,7 +431,15 @@ void MessageBar::placeInCorner()
     const int margin = scaled(12, this);
     const QRect area = parentWidget()->rect().adjusted(margin, margin, -margin, -margin);
     const int width = std::min(sizeHint().width(), area.width());
-    const int height = std::min(heightForWidth(width), area.height() / 2);
+    // A long report scrolls, but a question must be read before it is answered.
+    constexpr int reportLines = 5;
+    const Arrangement parts = arrangement(width);
+    const bool isQuestion = m_kind == Kind::Warning && !m_links.isEmpty();
+    const int scrolled = isQuestion
+        ? 0
+        : std::max(0, parts.text.height() - reportLines * (fontMetrics().lineSpacing() + 1));
+    const int height = std::min(parts.height - scrolled, area.height() / 2);
+
     const QPoint pointer = parentWidget()->mapFromGlobal(QCursor::pos());
     const auto pointedLink = [&] {
         for (const auto &[text, place] : std::as_const(m_placedLinks)) {
@@ -443,6 +459,8 @@ void MessageBar::placeInCorner()
         m_placedLinks.clear();
         for (const QAbstractButton *link : std::as_const(m_links))
             m_placedLinks.append({link->text(), link->geometry().translated(pos())});
+        if (!m_close->isHidden())
+            m_placedLinks.append({m_close->toolTip(), m_close->geometry().translated(pos())});
         if (const QString pointed = pointedLink(); pointed.isEmpty() || pointed == pointedBefore)
             return;
     }

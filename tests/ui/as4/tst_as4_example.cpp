@@ -24,6 +24,7 @@ private Q_SLOTS:
         Workspace workspace;
         const EngineServices &services = workspace.engine().services();
         MessageBar bar;
+        bar.setRole(MessageBar::Role::Content);
         As4Example example(services, bar);
         const auto choose = [&bar](const QString &text) {
             for (QAbstractButton *link : bar.findChildren<QAbstractButton *>()) {

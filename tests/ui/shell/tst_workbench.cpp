@@ -334,10 +334,13 @@ private Q_SLOTS:
         bar->show(MessageBar::Kind::Warning, u"Failed"_s, {}, {{u"Deploy anyway"_s, [] {}}});
         QVERIFY(placeOf(bar).contains(QCursor::pos()));
         QVERIFY(!placeOf(bar->focusProxy()).contains(QCursor::pos()));
+        QCursor::setPos(placeOf(bar->focusProxy()).center());
+        bar->show(MessageBar::Kind::Warning, u"Failed too"_s, {}, {{u"Deploy anyway"_s, [] {}}});
+        QVERIFY(!placeOf(bar->focusProxy()).contains(QCursor::pos()));
         QCursor::setPos({});
 
         bar->show(MessageBar::Kind::Good, u"Exported"_s);
-        QVERIFY(window.click(window.page()) && !bar->hasMessage());
+        QTRY_VERIFY_WITH_TIMEOUT(window.click(window.page()) && !bar->hasMessage(), pollTimeoutMs);
         bar->show(MessageBar::Kind::Error, u"Failed"_s);
         QVERIFY(window.click(window.page()) && bar->hasMessage());
         QVERIFY(window.run(u"window.closeTab"_s) && !MessageBar::noticeOf(*window));

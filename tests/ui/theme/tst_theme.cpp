@@ -234,6 +234,7 @@ void tst_Theme::iconFollowsThePalette()
 void tst_Theme::aBarTakesTheColourOfItsNewKind()
 {
     MessageBar bar;
+    bar.setRole(MessageBar::Role::Content);
     bar.resize(400, 40);
     bar.show(MessageBar::Kind::Info, u"Saved"_s);
     QVERIFY(QTest::qWaitForWindowExposed(&bar));
