@@ -29,6 +29,7 @@
 #include "ui/viewer/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -118,7 +119,6 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_panes->setChannelLookup(
         [&channelService](const ChannelId &id) { return channelService.channelConfig(id); });
     m_loader = new MessageLoader(messageService, *m_panes, this);
-    m_newBar = new MessageBar(this);
     m_failedBar = new MessageBar(this);
     m_unmatchedBar = new MessageBar(this);
     m_unmatchedBar->setObjectName(u"unmatchedBar"_s);
@@ -1078,19 +1078,18 @@ void MessageBrowser::connectTable()
                           {{tr("Try again"), [this] { runFilter(); }}});
     });
 
-    // A rising count must not cover other notices, or bring back one that was closed.
-    connect(m_model, &MessageListModel::waitingCountChanged, this, [this, before = 0]() mutable {
+    // This is no notice, because the list is out of date for as long as it shows.
+    auto *showNew = new LinkButton(tr("1 new message"), m_searchBar);
+    showNew->setObjectName(u"showNewMessages"_s);
+    showNew->hide();
+    m_searchBar->insertAfterLine(showNew);
+    connect(showNew, &LinkButton::clicked, this, [this] { m_model->showWaiting(); });
+    connect(m_model, &MessageListModel::waitingCountChanged, showNew, [this, showNew] {
         const int count = m_model->waitingCount();
-        const QString lead = count == 1 ? tr("1 new message")
-                                        : tr("%1 new messages").arg(grouped(count));
-        if (count == 0)
-            m_newBar->dismiss();
-        else if (before > 0)
-            m_newBar->setLead(lead);
-        else
-            m_newBar->show(MessageBar::Kind::Info, lead, {},
-                           {{tr("Show"), [this] { m_model->showWaiting(); }}});
-        before = count;
+        showNew->setText(count == 1 ? tr("1 new message")
+                                    : tr("%1 new messages").arg(grouped(count)));
+        showNew->setAccessibleName(showNew->text());
+        showNew->setVisible(count > 0);
     });
 
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);

@@ -139,6 +139,11 @@ void SearchBar::prependWidget(QWidget *widget)
     m_row->insertWidget(0, widget);
 }
 
+void SearchBar::insertAfterLine(QWidget *widget)
+{
+    m_row->insertWidget(m_row->indexOf(m_line) + 1, widget);
+}
+
 void SearchBar::appendWidget(QWidget *widget)
 {
     m_row->addWidget(widget);

@@ -35,6 +35,8 @@ public:
     /// These add a widget at either end of the filter's row, and take ownership of it.
     void prependWidget(QWidget *widget);
     void appendWidget(QWidget *widget);
+    /// Adds a widget that takes its width from the filter, and so moves no button when it appears.
+    void insertAfterLine(QWidget *widget);
     /// Adds what has no place in the row to `menu`: Live, the saved searches, and the pickers while
     /// the row is too narrow for them.
     void addToMenu(QMenu *menu) const;
