@@ -484,8 +484,8 @@ private Q_SLOTS:
         QCOMPARE(m_user->question(), QStringList());
 
         QVERIFY(m_user->enter(u"OBX-11\nX\n"_s) && !m_user->question().isEmpty());
-        QTest::keyClicks(QApplication::activePopupWidget(), u"PID-"_s);
-        QVERIFY(m_user->acceptDefault() && m_user->enter(u"8\nU\n"_s));
+        QTest::keyClicks(QApplication::activePopupWidget(), u"PID-8\tU\r"_s);
+        QVERIFY(m_user->answer(m_user->question().value(0)));
         QVERIFY(output(twoOrders).contains("|U|X"));
     }
 

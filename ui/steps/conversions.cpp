@@ -8,6 +8,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/error_line.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -193,6 +194,9 @@ void askForExpression(const Conversion *present, QWidget *parent, const AcceptCo
 // returns an empty text, because a wrong guess would swap day and month unnoticed.
 QString dateFormatOf(const QString &value, const QString &usual)
 {
+    if (isMaskOn() && usual != u"HL7") // The tree does not have the value.
+        return {};
+
     static const QRegularExpression hl7(uR"(^(19|20)\d\d[01]\d[0-3]\d[\d.+-]*$)"_s);
     if (value.contains(hl7))
         return u"HL7"_s;

@@ -7,7 +7,7 @@
 #include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
 
-#include <QCoreApplication>
+#include <QApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -31,29 +31,42 @@ class TypeAheadMenu : public QMenu
 public:
     using QMenu::QMenu;
 
-    void passTextOn()
+    void passKeysOn()
     {
         auto *line = qobject_cast<QLineEdit *>(parentWidget()->focusWidget());
-        if (line && line->text().isEmpty())
-            line->insert(m_typed);
+        if (!line || !line->text().isEmpty())
+            return;
+
+        for (const auto &[key, text] : std::exchange(m_typed, {})) {
+            if (auto *next = dynamic_cast<TypeAheadMenu *>(QApplication::activePopupWidget())) {
+                next->m_typed.append({key, text});
+                continue;
+            }
+            QKeyEvent press(QEvent::KeyPress, key, {}, text);
+            QApplication::sendEvent(line, &press);
+        }
     }
 
 protected:
+    // Typing deselects the answer, so that the Enter of the next row does not choose it unread.
     void keyPressEvent(QKeyEvent *event) override
     {
-        const QString text = event->text();
-        const bool isText = !text.isEmpty() && text.front().isPrint()
-            && !(m_typed.isEmpty() && text == u" ");
-        if (isText)
-            m_typed += text;
-        else if (event->key() == Qt::Key_Backspace)
-            m_typed.chop(1);
-        else
-            QMenu::keyPressEvent(event);
+        const QString text = event->text().trimmed();
+        if (!text.isEmpty() && text.front().isPrint())
+            setActiveAction(nullptr);
+        else if (m_typed.isEmpty() || activeAction() || !continuesRow(event->key()))
+            return QMenu::keyPressEvent(event);
+        m_typed.append({event->key(), event->text()});
     }
 
 private:
-    QString m_typed;
+    static bool continuesRow(int key)
+    {
+        return key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Tab
+            || key == Qt::Key_Space || key == Qt::Key_Backspace;
+    }
+
+    QList<std::pair<int, QString>> m_typed;
 };
 
 } // namespace
@@ -168,7 +181,7 @@ QMenu *questionMenu(const QString &question, const QStringList &texts, QWidget *
     for (qsizetype at = 0; at < texts.size(); ++at) {
         menu->addAction(QString(texts[at]).replace(u'&', u"&&"_s), parent, [=] {
             accept(size_t(at));
-            menu->passTextOn();
+            menu->passKeysOn();
         });
     }
     menu->addSeparator();

@@ -617,7 +617,12 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
                                    : assignment.map;
     assignment.target.clear();
     if (!variable) {
-        ASSIGN_OR_RETURN(assignment.target, readField(text, lookup));
+        Result<Path> field = readField(text, lookup);
+        if (!field) {
+            const QString hint = RowText::tr("To set a variable, type ${name}.");
+            return Error{field.error().code, field.error().message + u' ' + hint};
+        }
+        assignment.target = *field;
     }
     return {};
 }

@@ -177,6 +177,9 @@ bool loopsOverTypedItem(const mapping::DropChoice &choice, const QString &typed)
 {
     return std::ranges::any_of(choice.newLoops, [&](const mapping::Loop &loop) {
         const mapping::Path &list = loop.target.empty() ? loop.source : loop.target;
+        // In a template, the index of a segment or entry may say which one is to be repeated.
+        if (!choice.table.isInPlace && hl7Depth(loop.target) == 0)
+            return false;
         // PID.9 is typed as PID-9.
         const QString item = QString(list.back().name).replace(u'.', u'-') + u'[';
         return typed.contains(item, Qt::CaseInsensitive);
@@ -584,11 +587,10 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     followTypedTarget(assignment, target, m_steps.table());
     ASSIGN_OR_RETURN(Choices choices, planTyped(assignment, source));
 
-    // In a template, an index may instead say which item is to be repeated.
     const auto isRuledOut = [&target](const mapping::DropChoice &choice) {
         return loopsOverTypedItem(choice, target);
     };
-    if (m_steps.table().isInPlace && !std::ranges::all_of(choices, isRuledOut))
+    if (!std::ranges::all_of(choices, isRuledOut))
         std::erase_if(choices, isRuledOut);
     return offer(choices, Origin::Typing);
 }

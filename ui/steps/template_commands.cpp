@@ -15,6 +15,7 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
+#include <QActionGroup>
 #include <QTimer>
 
 namespace millrace::ui {
@@ -49,6 +50,8 @@ void TemplateCommands::fillTypeMenu(QMenu *menu)
         if (!done)
             m_notice.show(MessageBar::Kind::Error, {}, done.error().message);
     });
+    // A radio button, since choosing it again applies it to a changed table instead of undoing it.
+    (new QActionGroup(menu))->addAction(split);
     connect(menu, &QMenu::aboutToShow, split, [this, split] {
         split->setVisible(maySplitRows());
         split->setCheckable(true);

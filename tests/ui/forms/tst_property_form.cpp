@@ -321,6 +321,12 @@ private Q_SLOTS:
                 QTest::keyClicks(cell, texts[column]);
                 QTest::keyClick(cell, Qt::Key_Return);
                 QVERIFY(waitForIdle());
+                if (texts.size() == 1) { // Enter has started the next entry.
+                    cell = table->viewport()->findChild<QLineEdit *>();
+                    QVERIFY(cell && cell->text().isEmpty());
+                    QTest::keyClick(cell, Qt::Key_Return);
+                    QVERIFY(waitForIdle());
+                }
                 QVERIFY(!table->viewport()->findChild<QLineEdit *>());
             }
         };
