@@ -12,6 +12,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGuiApplication>
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
@@ -44,6 +45,25 @@ int menuColumnShortfall(const QStyleOptionMenuItem &item, int rowHeight, const Q
     const int measured = std::max(item.maxIconWidth, measuredColumn);
     const int drawn = std::max({int(std::ceil(rowHeight * 0.79)), item.maxIconWidth, drawnColumn});
     return drawn - measured + scaled(margins, widget) - int(margins);
+}
+
+// Returns what Qt's margin of a cell's text lacks to be that of the column's title.
+int extraCellIndent(const QStyle &style, const QStyleOption *option, const QWidget *view)
+{
+    const auto *cell = qstyleoption_cast<const QStyleOptionViewItem *>(option);
+    const auto marks = QStyleOptionViewItem::HasDecoration
+        | QStyleOptionViewItem::HasCheckIndicator;
+    if (!view || !cell || cell->features & marks
+        || cell->displayAlignment & (Qt::AlignRight | Qt::AlignHCenter))
+        return 0;
+
+    for (const QObject *child : view->children()) {
+        const auto *header = qobject_cast<const QHeaderView *>(child);
+        if (header && header->orientation() == Qt::Horizontal && !header->isHidden())
+            return style.pixelMetric(QStyle::PM_HeaderMargin, option, view)
+                - style.pixelMetric(QStyle::PM_FocusFrameHMargin, option, view) - 1;
+    }
+    return 0;
 }
 
 } // namespace
@@ -194,6 +214,9 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
                               const QWidget *widget) const
 {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
+    if (type == CT_ItemViewItem)
+        result.rwidth() += extraCellIndent(*this, option, widget);
+
     const int controlHeight = scaled(28, widget);
     switch (type) {
     case CT_PushButton: result = QSize(size.width() + scaled(24, widget), controlHeight); break;
@@ -242,6 +265,10 @@ QRect Style::subElementRect(SubElement element, const QStyleOption *option,
     if (element == SE_LineEditContents) {
         QRect rect = QProxyStyle::subElementRect(element, option, widget);
         return rect.adjusted(scaled(4, widget), 0, -scaled(4, widget), 0);
+    }
+    if (element == SE_ItemViewItemText) {
+        return QProxyStyle::subElementRect(element, option, widget)
+            .adjusted(extraCellIndent(*this, option, widget), 0, 0, 0);
     }
     if (element == SE_HeaderLabel) {
         const int margin = pixelMetric(PM_HeaderMargin, option, widget);
