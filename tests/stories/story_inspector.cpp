@@ -70,7 +70,7 @@ int indentIn(QWidget &widget, const QRect &area)
     const QImage image = widget.grab(area.adjusted(frame, 2 * frame, -frame, -2 * frame)).toImage();
     for (int x = 0; x < image.width(); ++x) {
         for (int y = 0; y < image.height(); ++y) {
-            if (std::abs(qGray(image.pixel(x, y)) - qGray(image.pixel(0, 0))) > 40)
+            if (std::abs(qGray(image.pixel(x, y)) - qGray(image.pixel(0, 0))) > 24)
                 return x + frame;
         }
     }
@@ -194,7 +194,8 @@ void StoryInspector::inspectWindow(QWidget &window)
 
 void StoryInspector::noteElided(const QString &text)
 {
-    if (m_painted && m_painted->paintingActive() && m_ownWords.contains(text))
+    if (m_painted && m_painted->testAttribute(Qt::WA_WState_InPaintEvent)
+        && m_ownWords.contains(text))
         m_elided[text] = m_painted;
 }
 
@@ -257,6 +258,7 @@ void StoryInspector::inspectOrder(const QPushButton &button)
 // Adjacent choices that begin alike, such as Take the first and Take all, exclude each other.
 void StoryInspector::inspectMenu(const QMenu &menu)
 {
+    const QStringList independent{u"Show"_s, u"Last"_s};
     QString previous;
     for (const QAction *action : menu.actions()) {
         const QString text = action->text().remove(u'&');
@@ -264,7 +266,8 @@ void StoryInspector::inspectMenu(const QMenu &menu)
         const bool isCheckBox = action->isCheckable() && !action->actionGroup();
         const QString start = isCheckBox && m_ownWords.contains(text) ? text.section(u' ', 0, 0)
                                                                       : QString();
-        if (std::exchange(previous, start) == start && !start.isEmpty() && start != u"Show")
+        if (std::exchange(previous, start) == start && !start.isEmpty()
+            && !independent.contains(start))
             report(u"exclusive check box"_s, menu, text);
     }
 }
@@ -310,8 +313,9 @@ void StoryInspector::inspectAlignment(const QHeaderView &header)
         const int ofTitle = indentIn(*header.viewport(),
                                      {cell.x(), 0, cell.width(), header.height()});
         const int ofCell = indentIn(*view->viewport(), cell);
-        const int nearer = std::min(ofTitle, ofCell);
-        if (nearer >= 0 && nearer < 12 && std::abs(ofTitle - ofCell) > 3)
+        // What is further in has been centered or aligned to the right by its delegate.
+        const bool areAtLeft = std::min(ofTitle, ofCell) >= 0 && std::max(ofTitle, ofCell) < 28;
+        if (areAtLeft && std::abs(ofTitle - ofCell) > 3)
             report(u"cell at %1, title at %2"_s.arg(ofCell).arg(ofTitle), *view, title);
     }
 }
@@ -352,7 +356,7 @@ QStringList takeStoryFlaws()
 
 void inspectStory()
 {
-    if (!StoryInspector::instance->hasUserActed())
+    if (!QTest::testObject() || !StoryInspector::instance->hasUserActed())
         return;
 
     // These are not stories. They act at random, or make texts too long on purpose.

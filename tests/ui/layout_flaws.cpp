@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -23,7 +24,8 @@ namespace millrace::ui::test {
 QString identify(const QWidget *widget)
 {
     const QWidget *named = widget;
-    while (named->objectName().isEmpty() && named->parentWidget())
+    while ((named->objectName().isEmpty() || named->objectName().startsWith(u"qt_"))
+           && named->parentWidget())
         named = named->parentWidget();
     return u"%1 %2%3"_s.arg(
         QLatin1String(widget->metaObject()->className()).toString().section(u':', -1),
@@ -229,7 +231,15 @@ QStringList layoutFlaws(const QWidget &window, LayoutCheck check, const QStringL
         inspector.inspectLabel(widget);
     if (check == LayoutCheck::Everything) {
         widgets.removeIf([&window](const QWidget *widget) { return widget->window() != &window; });
-        inspector.inspectPlaces(widgets);
+        // The notice floats over the page, so each is checked by itself.
+        const MessageBar *notice = MessageBar::noticeOf(window);
+        QWidgetList above;
+        QWidgetList below;
+        for (QWidget *widget : std::as_const(widgets))
+            (notice && notice->isAncestorOf(widget) ? above : below) << widget;
+        inspector.inspectPlaces(above);
+        inspector.inspectPlaces(below);
+
         for (const QWidget *widget : std::as_const(widgets)) {
             inspector.inspectScrolling(widget);
             inspector.inspectTexts(widget);
