@@ -271,10 +271,19 @@ void StepForm::refresh()
         return now && once ? *now == *once : now == once;
     });
 
+    // PID-3.1 stays as it is typed, although its JavaScript is stored.
+    const auto hasTypedNotation = [&](const StepInput &input) {
+        if (input.field().path != "mapping" || !input.isTyping())
+            return false;
+        PropertyTree typed = *shown;
+        input.write(typed);
+        const QString text = typed.string("mapping");
+        return hl7RuleField(text) && storedCondition(text) == shown->string("mapping");
+    };
     for (Row &row : m_rows) {
         if (row.input->field().path == "field")
             showCondition(*row.input, *shown);
-        else
+        else if (!hasTypedNotation(*row.input))
             row.input->read(*shown, m_document.channel());
         const bool isVisible = isShown(row.input->field(), *shown);
         for (QWidget *part :
@@ -469,6 +478,8 @@ void StepForm::commitEdit(Row &row)
         input->write(step);
         if (input->field().path == "field")
             step.set("field", storedCondition(step.string("field")).toUtf8());
+        if (input->field().path == "mapping" && hl7RuleField(step.string("mapping")))
+            step.set("mapping", storedCondition(step.string("mapping")).toUtf8());
         followName(before, step);
     });
 }

@@ -568,12 +568,14 @@ bool StepListPane::setTable(const QString &text, const mapping::Table &table,
     if (!turnsValueIntoText(this->table(), table))
         return writeTable(text, table, row, further);
     m_nextCount = 1;
-    QMenu *menu = questionMenu(tr("Change what this step stores?"),
-                               {tr("Store the value as text, even if it is a number or an object")},
-                               this, [=, this](size_t) { writeTable(text, table, row, further); });
+    QMenu *menu = questionMenu(
+        tr("This edit turns the OIE step into a row of the table. Apply it?"),
+        {tr("Store the value as text, even if it is a number or an object")}, this,
+        [=, this](size_t) { writeTable(text, table, row, further); });
     connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
     menu->popup(
         m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
+    menu->setActiveAction(menu->actions().front());
     return false;
 }
 
