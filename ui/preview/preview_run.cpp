@@ -3,8 +3,11 @@
 
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/sample_verdict.h"
+#include "engine/authoring/sent_request.h"
 #include "engine/model/event.h"
 #include "ui/viewer/stack_frames.h"
+
+#include <QCoreApplication>
 
 namespace millrace::ui {
 
@@ -68,6 +71,12 @@ PreviewRun PreviewRun::of(const PreviewRequest &request, PreviewResult result)
         if (connector) {
             QStringList &problems = run.outputProblems[message.metaDataId];
             problems += textsOf(authoring::outputProblemsIn(run.result, *connector, message));
+            // A simulated destination is SENT even if no request can be made of its settings.
+            if (!message.isSource() && message.sent
+                && !authoring::sentRequest(message).error.isEmpty())
+                problems += QCoreApplication::translate("millrace::ui::PreviewPane",
+                                                        "D%1 cannot send with these settings.")
+                                .arg(message.metaDataId);
             problems.removeDuplicates();
         }
     }
