@@ -9,6 +9,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/engine_path.h"
+#include "ui/widgets/exclusive_choice.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
@@ -304,7 +305,7 @@ void EndpointsPage::addBehaviors(QMenu *menu, const EndpointRow &row)
             else
                 saveRule(rule);
         });
-        action->setCheckable(true);
+        showAsExclusiveChoice(action);
         action->setChecked(behavior == row.rule.behavior);
     }
 }

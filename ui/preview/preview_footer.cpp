@@ -7,6 +7,7 @@
 #include "ui/preview/sample_chooser.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/drop_down_button.h"
+#include "ui/widgets/exclusive_choice.h"
 
 #include <QHBoxLayout>
 #include <QMenu>
@@ -93,7 +94,7 @@ void PreviewFooter::fillChannels()
         QAction *action = menu->addAction(
             QString(channel.name).replace(u'&', u"&&"_s), this,
             [this, id = channel.id] { m_previews.setCurrentChannel(id); });
-        action->setCheckable(true);
+        showAsExclusiveChoice(action);
         action->setChecked(channel.id == m_session->channelId());
     }
 }
@@ -129,7 +130,7 @@ void PreviewFooter::fillReplies()
                                               else
                                                   m_session->setReply(m_destination, {kind});
                                           });
-        action->setCheckable(true);
+        showAsExclusiveChoice(action);
         action->setChecked(m_session->reply(*destination).kind == kind);
         action->setEnabled(resolvedReply({kind}, *destination, m_session->sample()).kind == kind);
     }

@@ -7,6 +7,7 @@
 #include "ui/shell/rail_groups.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/exclusive_choice.h"
 #include "ui/widgets/selection_highlight.h"
 
 #include <QHeaderView>
@@ -216,7 +217,7 @@ void PageOutline::fillMenu(QMenu *menu)
         }
         QAction *action = parent->addAction(
             text, this, [this, target = row.target] { Q_EMIT navigationRequested(target); });
-        action->setCheckable(true);
+        showAsExclusiveChoice(action);
         action->setChecked(m_items[qsizetype(at)] == itemFor(m_location));
     }
 }

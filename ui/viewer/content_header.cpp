@@ -8,6 +8,7 @@
 #include "ui/viewer/pane_panels.h"
 #include "ui/viewer/pane_tools.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/exclusive_choice.h"
 
 #include <QActionGroup>
 #include <QLabel>
@@ -177,7 +178,7 @@ void ContentHeader::addStages()
             const StageKey key{connector, type};
             QAction *action = menu->addAction(contentLabel(type), this,
                                               [this, key] { Q_EMIT stageChosen(key); });
-            action->setCheckable(true);
+            showAsExclusiveChoice(action);
             action->setChecked(key == m_stage);
         }
     }

@@ -36,6 +36,8 @@ void TextTabBar::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const Tokens &tokens = Tokens::of(palette());
     for (int tab = 0; tab < count(); ++tab) {
+        if (!isTabVisible(tab))
+            continue;
         const QRect place = tabRect(tab);
         const bool isCurrent = tab == currentIndex();
         const bool isAlarming = tabData(tab).toBool();

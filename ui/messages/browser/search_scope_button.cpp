@@ -2,6 +2,7 @@
 #include "ui/messages/browser/search_scope_button.h"
 
 #include "ui/core/channel_list.h"
+#include "ui/widgets/exclusive_choice.h"
 
 #include <QMenu>
 
@@ -67,7 +68,7 @@ void SearchScopeButton::fillMenu()
     const auto add = [this](QString label, const QString &scope) {
         QAction *action = menu()->addAction(label.replace(u'&', "&&"_L1), this,
                                             [this, scope] { setScope(scope); });
-        action->setCheckable(true);
+        showAsExclusiveChoice(action);
         action->setChecked(scope == m_scope);
     };
     add(tr("All channels"), {});

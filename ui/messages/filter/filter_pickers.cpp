@@ -7,6 +7,7 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/filter/filter_line.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/exclusive_choice.h"
 #include "ui/widgets/menu_button.h"
 
 #include <QCoreApplication>
@@ -55,7 +56,7 @@ void addChoice(QMenu *menu, FilterLine *line, const QStringList &keys, const QSt
 {
     QAction *action = menu->addAction(label, line, [=] { replaceTerms(line, keys, terms); });
     action->setData(terms);
-    action->setCheckable(true);
+    showAsExclusiveChoice(action);
     QObject::connect(menu, &QMenu::aboutToShow, action, [=] {
         action->setChecked(termsOfLine(line->text(), keys, KeyedTerms::Only) == terms);
     });

@@ -8,6 +8,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/exclusive_choice.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 
@@ -232,7 +233,7 @@ void SearchBar::fillSaved()
                 Q_EMIT m_line->run();
             });
         use->setToolTip(search.line);
-        use->setCheckable(true);
+        showAsExclusiveChoice(use);
         use->setChecked(search.line == m_line->text().trimmed());
     }
 
