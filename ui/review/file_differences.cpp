@@ -38,7 +38,7 @@ void askDespiteDifferences(const QStringList &differences, QWidget *parent,
     auto *column = new QVBoxLayout(dialog);
     column->addWidget(makeFileDifferencesNotice(differences, dialog));
     column->addWidget(buttons);
-    dialog->resize(scaled(640, dialog), 0);
+    dialog->resize(scaled(640, dialog), column->totalHeightForWidth(scaled(640, dialog)));
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(dialog, &QDialog::accepted, parent, proceed, Qt::QueuedConnection);

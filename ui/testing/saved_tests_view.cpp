@@ -62,7 +62,7 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     columns->addWidget(m_list);
     columns->addWidget(m_result);
     columns->setStretchFactor(1, 1);
-    columns->setSizes({scaled(340, this), scaled(660, this)});
+    columns->setSizes({scaled(400, this), scaled(600, this)});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);

@@ -169,7 +169,8 @@ void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &cha
     const int bracketTop = rect.center().y() - scaled(9, font) + 1;
     const int bracketHeight = scaled(18, font);
     const int tick = scaled(4, font);
-    double x = 0;
+    const bool startsWithBracket = !chains.empty() && chains.front().size() > 1;
+    double x = startsWithBracket ? 0 : -bracketInset;
     for (const auto &chain : chains) {
         if (chain.empty())
             continue;

@@ -73,6 +73,7 @@ QTreeWidget *createStatisticsTable(const QString &name, const QString &title,
         table->setItemDelegateForColumn(column, new CountDelegate(table));
         table->headerItem()->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
     }
+    table->header()->resizeSections(QHeaderView::ResizeToContents);
     keepSelectionHighlighted(table);
     return table;
 }

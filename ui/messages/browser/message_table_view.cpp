@@ -528,7 +528,7 @@ void MessageTableView::applyMetrics()
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
         {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
-        {Column::Note, isNarrow || hasChosenFields ? scaled(100, this) : leastNoteWidth()},
+        {Column::Note, isNarrow || hasChosenFields ? scaled(128, this) : leastNoteWidth()},
         {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
         {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
         {Column::Destinations, scaled(isNarrow ? 64 : 100, this)},
@@ -536,7 +536,7 @@ void MessageTableView::applyMetrics()
         {Column::Note, isCrowded ? scaled(240, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(24, this)},
         {Column::Field, scaled(40, this)},
-        {Column::Note, scaled(100, this)},
+        {Column::Note, scaled(128, this)},
         {Column::Channel, scaled(80, this)}};
     for (const auto &[kind, least] : narrowest) {
         const auto isOfKind = [this, wanted = kind, floor = least](const auto &entry) {

@@ -129,8 +129,8 @@ QLayout *ReprocessForm::createFooter()
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_start);
     buttons->addWidget(cancel);
-    buttons->addStretch();
     buttons->addWidget(createOptions());
+    buttons->addStretch(); // The corner is for notices.
 
     auto *footer = new QVBoxLayout;
     footer->setContentsMargins(m_body->contentsMargins());
