@@ -140,13 +140,25 @@ MainWindow::MainWindow(const EngineServices &services,
                               m_theme);
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::ongoingChanged, m_status, &StatusLine::setOngoing);
+
+    // An alert can repeat every few seconds, and must not bury other notices each time.
+    auto *alert = new MessageBar(m_columns->widget(1));
     connect(new DesktopNotifier(services.configuration, services.monitor, this),
-            &DesktopNotifier::notified, this, [this](const QString &text) {
-                if (!QSystemTrayIcon::isSystemTrayAvailable())
-                    m_notice->show(
-                        MessageBar::Kind::Warning, tr("Alert"), text,
-                        {{tr("Open dashboard"), [this] { navigateTo({PageId::Dashboard}); }}});
+            &DesktopNotifier::notified, this,
+            [this, alert, count = 0](const QString &text) mutable {
+                if (QSystemTrayIcon::isSystemTrayAvailable())
+                    return;
+                count = alert->hasMessage() ? count + 1 : 1;
+                if (count == 1)
+                    alert->show(MessageBar::Kind::Warning, tr("Alert"), text,
+                                {{tr("Open dashboard"), [this, alert] {
+                                      alert->dismiss();
+                                      navigateTo({PageId::Dashboard});
+                                  }}});
+                else
+                    alert->setLead(tr("%1 alerts, which Events lists. The first:").arg(count));
             });
+
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, {m_notice, m_question, m_importQuestion}, this);
     auto *problems = m_bottom->findChild<ProblemsPanel *>();

@@ -203,9 +203,13 @@ void MessageBar::showOneNotice(QWidget *window)
         return bar->m_role == Role::Urgent && !bar->m_isPostponed;
     });
 
+    const MessageBar *shown = noticeOf(*window);
+    const bool isBeingAnswered = shown && shown->isAncestorOf(window->focusWidget());
+
     // Postponed bars return in the order in which they were postponed.
-    const auto rank = [isUrgent](const MessageBar *bar) {
-        const bool canWait = bar->m_kind == Kind::Info || bar->m_kind == Kind::Good
+    const auto rank = [isUrgent, isBeingAnswered](const MessageBar *bar) {
+        const bool isQuestion = bar->m_kind == Kind::Warning && !bar->m_links.isEmpty();
+        const bool canWait = (bar->m_kind != Kind::Error && (!isQuestion || isBeingAnswered))
             || bar->m_close->isHidden();
         const bool yields = isUrgent && bar->m_role != Role::Urgent && canWait;
         const auto time = bar->m_appeared.time_since_epoch();

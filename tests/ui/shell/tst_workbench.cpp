@@ -369,7 +369,7 @@ private Q_SLOTS:
         QVERIFY(window.open(u"channel"_s));
         QCOMPARE(shown(), u"editorBar"_s);
         bar(u"question"_s)->show(MessageBar::Kind::Warning, u"Quit?"_s);
-        bar(u"notice"_s)->show(MessageBar::Kind::Good, u"Exported"_s);
+        bar(u"notice"_s)->show(MessageBar::Kind::Warning, u"Alert"_s);
         for (const QString &next : {u"question"_s, u"notice"_s, u"editorBar"_s, u"question"_s}) {
             QCOMPARE(shown(), next);
             QVERIFY(window.click(window.find("messageBarMore")));
