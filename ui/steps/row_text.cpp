@@ -619,7 +619,8 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
     if (!variable) {
         Result<Path> field = readField(text, lookup);
         if (!field) {
-            const QString hint = RowText::tr("To set a variable, type ${name}.");
+            const QString hint = RowText::tr("To set a variable, type ${name}. The fields of "
+                                             "another data type need an outbound template.");
             return Error{field.error().code, field.error().message + u' ' + hint};
         }
         assignment.target = *field;
