@@ -368,7 +368,7 @@ void inspectStory()
     }
 
     for (const QString &flaw : takeStoryFlaws())
-        qInfo("FLAW %s", qPrintable(flaw));
+        QTest::qFail(qPrintable(flaw), __FILE__, __LINE__);
 }
 
 } // namespace millrace::ui::test

@@ -489,6 +489,22 @@ private Q_SLOTS:
         QVERIFY(output(twoOrders).contains("|U|X"));
     }
 
+    void aMapperTakesFieldsAndQuotesText()
+    {
+        start(u"HL7V2"_s, twoOrders, {newStep(StepKind::Mapper, StepPart::Transformer)});
+        m_user->window()->navigateTo(
+            targetAt(u"steps"_s, m_channel, {u"0"_s, u"transformer"_s, u"0"_s}));
+        QVERIFY(m_user->write("step.variable", u"mrn"_s)
+                && m_user->write("step.mapping", u"PID-3.1"_s));
+        QVERIFY(m_user->write("step.defaultValue", u"no value"_s)
+                && m_user->click("step.variable"));
+        QVERIFY(m_user->click("step.defaultValue") && m_user->click("step.defaultValue.quotes"));
+
+        const PropertyTree &step = *stepElement(document()->tree(), {}, {0});
+        VERIFY_CONTAINS(step.string("mapping"), u"['PID.3.1']"_s);
+        QCOMPARE(step.value("defaultValue"), "'no value'");
+    }
+
     void proposesTheDateFormatOfTheSample()
     {
         start(u"HL7V2"_s, admitHeader + "PID|11.02.1944\r");

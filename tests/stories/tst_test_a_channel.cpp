@@ -125,6 +125,10 @@ void tst_TestAChannel::deidentifyingLeavesMaskOn()
     QVERIFY(m_user->click("testDeidentify"));
     QVERIFY(textOf("testInput").contains(u'•'));
     saveDialog();
+
+    // A new test starts with the sample, which is masked too.
+    QVERIFY(m_user->clickLink(u"Show tests"_s) && m_user->click("tool.tests.new"));
+    QVERIFY(textOf("testInput").contains(u'•'));
 }
 
 void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
@@ -143,7 +147,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     keepScreen(*m_user->find("testDialog"), u"tests-1-dialog"_s);
     QVERIFY(m_user->clickTab("testTabs", u"Replies"_s));
     QVERIFY(m_user->choose("testReply3", u"Timeout"_s));
-    QVERIFY(textOf("testExpected").contains(u"D3 Ward list · Status: ERROR"));
+    QVERIFY(textOf("testExpected").contains(u"D3 Ward list · Status: QUEUED"));
     keepScreen(*m_user->find("testDialog"), u"tests-2-replies"_s);
     saveDialog();
     const ChannelTest saved = savedTests().at(1);
@@ -165,6 +169,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     QVERIFY(m_user->clickItem(list, list->model()->index(0, 0)));
     QCOMPARE(m_user->cell("testDifferences", u"PID-5.1"_s, u"Expected"_s), u"SAMPLESON"_s);
     QCOMPARE(m_user->cell("testDifferences", u"PID-5.1"_s, u"Actual"_s), u"SAMPLESO"_s);
+    QCOMPARE(barText("testBar").trimmed(), u"1 difference."_s);
     m_user->keepScreen("tests-4-failed");
     QVERIFY(m_user->clickLink(u"Accept the new result"_s));
     QCOMPARE(summary(), u"2 passed, 2 failed"_s);

@@ -192,7 +192,6 @@ private:
     SearchBar *m_searchBar;
     FilterLine *m_filterLine;
     MessageActions *m_actions;
-    MessageBar *m_newBar = nullptr;
     MessageBar *m_failedBar = nullptr;
     ListArea *m_list = nullptr;
     MessageListModel *m_model = nullptr;
