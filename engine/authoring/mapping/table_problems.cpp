@@ -162,7 +162,7 @@ bool hasUncheckedHeader(const PropertyTree &transformer, const Table &table)
 }
 
 // Returns whether `destination` appends the output of several messages to one file. A variable in
-// the path may give each its own, unless it is the date or the name of a file that was split.
+// the path may give each its own, unless it is the date, the channel or a file that was split.
 bool appendsToSharedFile(const PropertyTree &destination, Arrival arrival)
 {
     const PropertyTree *settings = destination.child("properties");
@@ -170,10 +170,13 @@ bool appendsToSharedFile(const PropertyTree &destination, Arrival arrival)
         || !destination.flag("enabled", true))
         return false;
 
-    QString path = settings->string("host") + settings->string("outputPattern");
-    path.remove(u"${date.get("_s);
+    QString path = settings->string("outputPattern");
+    static const QRegularExpression shared(uR"(\$\{?(date\.get|DATE|channelName|channelId)\b)"_s);
+    path.remove(shared);
     if (arrival == Arrival::Split)
         path.remove(u"${originalFilename}"_s);
+    // A variable at the start of the directory is a configured folder.
+    path += settings->string("host").mid(1).remove(shared);
     const bool appends = settings->flag("outputAppend", true)
         && !settings->flag("errorOnExists", false) && !settings->flag("temporary", false);
     return appends && !path.contains(u'$')

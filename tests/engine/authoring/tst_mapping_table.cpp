@@ -1198,6 +1198,7 @@ private Q_SLOTS:
         table.outbound.hasHeader = true;
         drop(copy("PID/PID.2", "row[0]/mrn"));
         QVERIFY(warns("all.csv") && warns("${date.get('yyyyMMdd')}.csv"));
+        QVERIFY(warns("${channelName}-${DATE}.csv"));
         QVERIFY(!warns("${message.messageId}.csv"));
     }
 
