@@ -67,13 +67,16 @@ QString elementLabel(const PropertyTree &element)
     if (unlabeled.contains(element.name))
         return {};
 
-    QString words; // "waitForPrevious" becomes "Wait for previous".
-    for (const QChar letter : QString::fromUtf8(element.name).section(u'.', -1)) {
-        if (letter.isUpper() && !words.isEmpty())
-            words += u' ';
-        words += words.isEmpty() ? letter.toUpper() : letter.toLower();
+    // "waitForPrevious" becomes "Wait for previous", and "useMLLPv2" becomes "Use MLLPv2".
+    static const QRegularExpression boundary(
+        u"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})"_s);
+    QStringList words = QString::fromUtf8(element.name).section(u'.', -1).split(boundary);
+    for (QString &word : words) {
+        if (word.size() < 2 || !word[1].isUpper())
+            word = word.toLower();
     }
-    return words;
+    const QString label = words.join(u' ');
+    return label.left(1).toUpper() + label.mid(1);
 }
 
 // Such an element is identified by its ID or name instead of its position.

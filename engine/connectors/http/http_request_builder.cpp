@@ -157,7 +157,7 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
     request.method = httpMethodOf(properties);
     request.url = properties.value("host").trimmed();
     if (request.url.isEmpty())
-        return Error{ErrorCode::Invalid, u"host is empty"_s};
+        return Error{ErrorCode::Invalid, u"the URL is empty"_s};
     const qint64 timeout = properties.number("socketTimeout", defaultTimeout);
     request.connectTimeout = std::chrono::milliseconds(
         std::clamp<qint64>(timeout, 0, 24LL * 3600 * 1000));
