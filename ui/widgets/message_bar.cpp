@@ -14,6 +14,7 @@
 #include <QLabel>
 #include <QMainWindow>
 #include <QPainter>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QToolButton>
 
@@ -60,6 +61,25 @@ constexpr double iconColumn = 36; // where the text starts
 constexpr double barPadding = 6;
 constexpr double barSpacing = 8;
 constexpr double barRowHeight = 28;
+
+// Returns the lower edge at which `notice` leaves the links at the bottom of `area` free. It does
+// not rise above a form's push button, since it would then hide the warnings about pressing it.
+int edgeAboveLinks(const QWidget &notice, const QRect &area)
+{
+    const QWidget &host = *notice.parentWidget();
+    int edge = area.bottom();
+    for (const QAbstractButton *button : host.findChildren<QAbstractButton *>()) {
+        if (!button->isVisible() || notice.isAncestorOf(button))
+            continue;
+        const QRect place(button->mapTo(&host, QPoint()), button->size());
+        if (!place.intersects(area) || place.top() < host.height() - scaled(72, &host))
+            continue;
+        if (qobject_cast<const QPushButton *>(button))
+            return area.bottom();
+        edge = std::min(edge, place.top() - scaled(barPadding, &host));
+    }
+    return edge;
+}
 
 } // namespace
 
@@ -295,6 +315,17 @@ void MessageBar::followWindow(QWidget *widget, const QEvent &event)
     const bool isReadSuccess = m_kind == Kind::Good && m_links.isEmpty()
         && std::chrono::steady_clock::now() - m_appeared > readingTime;
 
+    // The page or button has its final place only after the next layout.
+    const bool hasAppeared = event.type() == QEvent::ShowToParent && widget->isVisible()
+        && isElsewhere();
+    if (hasAppeared && widget->mapTo(window(), widget->rect().bottomLeft()).y() > y()) {
+        const auto place = [this] {
+            if (m_isFloating)
+                placeInCorner();
+        };
+        QMetaObject::invokeMethod(this, place, Qt::QueuedConnection);
+    }
+
     if (event.type() == QEvent::Resize && widget == parentWidget())
         placeInCorner();
     else if (event.type() == QEvent::FocusIn && isElsewhere())
@@ -453,10 +484,11 @@ void MessageBar::placeInCorner()
         return QString();
     };
 
+    const int bottom = edgeAboveLinks(*this, area.adjusted(area.width() - width, 0, 0, 0));
     const QString pointedBefore = pointedLink();
     for (;; m_clearance += margin) {
         QRect place(0, 0, width, height + m_clearance);
-        place.moveBottomRight(area.bottomRight());
+        place.moveBottomRight({area.right(), bottom});
         setGeometry(place);
         placeParts();
 

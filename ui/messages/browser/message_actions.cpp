@@ -164,6 +164,10 @@ void MessageActions::openForm()
                            tr("Send it or cancel the form first."));
     }
 
+    // The result of the last job would cover the form's buttons.
+    if (m_bar->kind() == MessageBar::Kind::Good)
+        m_bar->dismiss();
+
     delete m_form;
     m_form = new ReprocessForm(m_messageService, currentScope(), m_browser);
     connect(m_form, &ReprocessForm::reprocessRequested, this,
