@@ -189,6 +189,7 @@ FormTabs::FormTabs(QWidget *lead, QWidget *parent)
     layout->addLayout(m_editors, 1);
     m_addressLine->setSpacing(scaled(12, this));
     m_addressLine->addWidget(lead, 0, Qt::AlignTop | Qt::AlignLeft);
+    m_bar->raise(); // A page is entered at its first child, which must be `lead`.
     for (QBoxLayout *column : {m_left, m_right}) {
         column->setSpacing(scaled(4, this));
         m_columns->addLayout(column, 1);
