@@ -63,7 +63,10 @@ public:
             ? 0
             : TextDelegate::sizeHint(option, detail).width();
         const int left = option.rect.width() - TextDelegate::sizeHint(option, index).width();
-        const int width = std::min(wanted, std::max(left, scaled(48, option.font)));
+        // A word that does not fit is left to the tooltip. A count may shorten the name.
+        const bool hasIcon = !detail.data(IconRole).toString().isEmpty();
+        const bool isShown = hasIcon || wanted <= std::max(left, scaled(48, option.font));
+        const int width = isShown ? wanted : 0;
         if (index.data(startsGroupRole).toBool()) {
             painter->fillRect(QRect(part.rect.topLeft(), QSize(part.rect.width(), 1)),
                               Tokens::of(option.palette)[Token::Line]);
