@@ -130,7 +130,7 @@ ThreadsPanel::ThreadsPanel(MonitorService &monitorService, const ChannelList &ch
                   tr("No channel is deployed."),
                   {tr("Channel"), tr("Connector"), tr("Message"), tr("Duration"), tr("Activity"),
                    tr("Thread")},
-                  {170, 140, 90, 90, 310},
+                  {230, 140, 90, 90, 310},
                   {2, 3},
                   2},
                  parent),
