@@ -6179,6 +6179,10 @@
         <source>Set aside and open</source>
         <translation>Beiseitelegen und öffnen</translation>
     </message>
+    <message>
+        <source>This folder is linked to the isolated workspace %1. Open that instead. To run its channels against the real systems, first delete .millrace-isolated in this folder.</source>
+        <translation>Dieser Ordner ist mit dem isolierten Arbeitsbereich %1 verknüpft. Öffnen Sie stattdessen diesen. Um seine Kanäle mit den echten Systemen zu betreiben, löschen Sie zuerst .millrace-isolated in diesem Ordner.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::authoring::SampleTraits</name>
@@ -6543,16 +6547,20 @@
         <translation>Es ist weder eine Fehlerart gewählt noch eine Grenze gesetzt, daher wird der Alarm nie ausgelöst.</translation>
     </message>
     <message>
-        <source>Select all</source>
-        <translation>Alle auswählen</translation>
-    </message>
-    <message>
-        <source>Select none</source>
-        <translation>Nichts auswählen</translation>
-    </message>
-    <message>
         <source>Also fire on each error…</source>
         <translation>Auch bei jedem Fehler auslösen…</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Optional</translation>
     </message>
 </context>
 <context>
@@ -15014,6 +15022,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>ADT example</source>
         <translation>ADT-Beispiel</translation>
     </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This workspace is not isolated.</source>
+        <translation>Dieser Arbeitsbereich ist nicht isoliert.</translation>
+    </message>
+    <message>
+        <source>Your isolated one is %1.</source>
+        <translation>Ihr isolierter ist %1.</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>Öffnen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MapsPage</name>
@@ -19988,8 +20012,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Löschen</translation>
     </message>
     <message>
-        <source>Some content was not searched</source>
-        <translation>Ein Teil des Inhalts wurde nicht durchsucht</translation>
+        <source>Warnings about the search</source>
+        <translation>Warnungen zur Suche</translation>
     </message>
 </context>
 <context>
@@ -20158,6 +20182,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>a metadata column that is missing</source>
         <translation>eine fehlende Metadatenspalte</translation>
+    </message>
+    <message>
+        <source>Values without a match: %1</source>
+        <translation>Werte ohne Treffer: %1</translation>
     </message>
 </context>
 <context>
@@ -20410,6 +20438,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 of %2 answered, %3 negative</source>
         <translation>%1 von %2 beantwortet, %3 negativ</translation>
+    </message>
+    <message>
+        <source>Some of the messages may have arrived.</source>
+        <translation>Einige der Nachrichten können angekommen sein.</translation>
     </message>
 </context>
 <context>
@@ -22997,12 +23029,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gespeicherte Werte gehören zu Name und Typ einer Spalte. Wird eines davon geändert oder die Spalte entfernt, bleiben sie verborgen, bis die Spalte wiederhergestellt ist.</translation>
     </message>
     <message>
-        <source>Allow archiving (if it is on in Settings)</source>
-        <translation>Archivieren, falls in den Einstellungen aktiv</translation>
-    </message>
-    <message>
         <source>Java, resources and ID</source>
         <translation>Java, Ressourcen und ID</translation>
+    </message>
+    <message>
+        <source>Allow message archiving</source>
+        <translation>Archivieren von Nachrichten erlauben</translation>
+    </message>
+    <message>
+        <source>Archiving is off in Settings, so pruning keeps no copy.</source>
+        <translation>Die Archivierung ist in den Einstellungen aus; beim Bereinigen bleibt keine Kopie.</translation>
     </message>
 </context>
 <context>
