@@ -14,6 +14,7 @@
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/workspace_damage.h"
+#include "engine/workspace_files/isolation_mark.h"
 #include "engine/workspace_files/project_folder.h"
 #include "ui/shell/main_window.h"
 
@@ -454,5 +455,4 @@ int runUi(int argc, char **argv, const CommandLine &line)
 
 } // namespace millrace
 
-#include "engine/workspace_files/isolation_mark.h"
 #include "moc_application.cpp"

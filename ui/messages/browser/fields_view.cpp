@@ -6,6 +6,7 @@
 #include "engine/search/field_change_terms.h"
 #include "engine/search/field_search.h"
 #include "engine/search/message_filter.h"
+#include "ui/core/isolation.h"
 #include "ui/hl7/hl7_codes.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/patient_mask.h"
@@ -511,4 +512,3 @@ void FieldsView::openValue(int row)
 } // namespace millrace::ui
 
 #include "moc_fields_view.cpp"
-#include "ui/core/isolation.h"
