@@ -134,6 +134,7 @@ void tst_MessagePanes::longPathKeepsTheDestinationInView()
     for (int id = 3; id <= 40; ++id) {
         wide.connectorMessages.push_back(wide.connectorMessages[1]);
         wide.connectorMessages.back().metaDataId = id;
+        wide.connectorMessages.back().orderId = id;
     }
     m_panes->setMessage(wide);
     const auto steps = m_panes->findChildren<QAbstractButton *>(u"pathStep"_s);

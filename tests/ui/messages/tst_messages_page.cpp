@@ -128,7 +128,8 @@ private Q_SLOTS:
         QCOMPARE(line->text(), u"ORC-2=O51,O52,O53"_s);
         QTest::keyClick(line, Qt::Key_Return);
         QTRY_VERIFY(says(u"2 found"_s));
-        QTRY_VERIFY(browser->findChild<MessageBar *>(u"unmatchedBar"_s)->text().endsWith(u"O53"));
+        QTRY_VERIFY(
+            browser->window()->findChild<MessageBar *>(u"unmatchedBar"_s)->text().endsWith(u"O53"));
 
         const int patient = list->columnOf(MessageListModel::Column::Field);
         QCOMPARE(list->fieldColumns(), (QStringList{patientField, u"ORC-2"_s}));
