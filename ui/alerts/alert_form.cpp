@@ -161,7 +161,9 @@ QWidget *AlertForm::makeErrors(QWidget *parent)
     auto *layout = new QVBoxLayout(errors);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
-    layout->addWidget(fieldHeading(tr("Errors"), m_types));
+    QLabel *heading = fieldHeading(tr("Errors"), m_types);
+    heading->setMinimumHeight(m_showErrors->sizeHint().height()); // That of Channels has links.
+    layout->addWidget(heading);
     layout->addWidget(m_types, 1);
     layout->addWidget(fieldHeading(tr("Regular expression"), m_regex));
     layout->addWidget(m_regex);
