@@ -15024,7 +15024,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Open dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard öffnen</translation>
     </message>
     <message>
         <source>This workspace is not isolated.</source>
@@ -15037,6 +15037,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Open it</source>
         <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>%1 alerts, which Events lists. The first:</source>
+        <translation>%1 Alarme, aufgeführt unter Ereignisse. Der erste:</translation>
+    </message>
+    <message>
+        <source>Hide details</source>
+        <translation>Details ausblenden</translation>
     </message>
 </context>
 <context>
@@ -15520,10 +15528,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 new messages</source>
         <translation>%1 neue Nachrichten</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
     </message>
     <message>
         <source>The channel no longer exists.</source>
@@ -17420,6 +17424,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>D%1 and %2 more</source>
         <translation>D%1 und %2 weitere</translation>
     </message>
+    <message>
+        <source>D%1 cannot send with these settings.</source>
+        <translation>D%1 kann mit diesen Einstellungen nicht senden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewSession</name>
@@ -18896,6 +18904,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Type = before a JavaScript expression.</source>
         <translation>Vor einem JavaScript-Ausdruck = eingeben.</translation>
+    </message>
+    <message>
+        <source>To set a variable, type ${name}. The fields of another data type need an outbound template.</source>
+        <translation>Um eine Variable zu setzen, geben Sie ${name} ein. Die Felder eines anderen Datentyps brauchen eine ausgehende Vorlage.</translation>
     </message>
 </context>
 <context>
@@ -22252,8 +22264,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>JavaScript-Schritt hinzufügen</translation>
     </message>
     <message>
-        <source>Change what this step stores?</source>
-        <translation>Ändern, was dieser Schritt speichert?</translation>
+        <source>This edit turns the OIE step into a row of the table. Apply it?</source>
+        <translation>Diese Änderung macht aus dem OIE-Schritt eine Zeile der Tabelle. Übernehmen?</translation>
     </message>
 </context>
 <context>
