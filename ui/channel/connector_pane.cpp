@@ -55,6 +55,17 @@ PropertySpec prefixed(PropertySpec spec, const QByteArray &prefix)
     return spec;
 }
 
+void offerDestinationsAsResponse(std::vector<PropertySpec> &specs, const ChannelConfig &channel)
+{
+    const auto response = std::ranges::find(
+        specs, QByteArray("sourceConnectorProperties/responseVariable"), &PropertySpec::key);
+    if (response == specs.end())
+        return;
+    for (const ConnectorConfig &destination : channel.destinations)
+        response->choices.push_back({u"d%1"_s.arg(destination.metaDataId).toLatin1(),
+                                     connectorLabel(destination.metaDataId, destination.name)});
+}
+
 // Content begins with the data type, the first of `inbound`. The batch settings follow their
 // switch.
 void addInboundSpecs(std::vector<FormGroup> &groups, const std::vector<PropertySpec> &inbound)
@@ -155,6 +166,11 @@ ConnectorPane::Shape ConnectorPane::shape() const
     } else {
         result.rawSettings = connector->properties;
     }
+
+    if (connector->isSource()) {
+        for (const ConnectorConfig &destination : m_document.channel().destinations)
+            result.destinations << connectorLabel(destination.metaDataId, destination.name);
+    }
     return result;
 }
 
@@ -184,7 +200,7 @@ void ConnectorPane::syncWithDocument()
             [this] {
                 m_isRebuilding = false;
                 const QByteArray key = m_currentKey;
-                const bool hadFocus = m_form->isAncestorOf(focusWidget())
+                const bool hadFocus = isVisible() && m_form->isAncestorOf(focusWidget())
                     && focusWidget() != m_type;
                 rebuild();
                 if (hadFocus && !goTo(key))
@@ -221,6 +237,7 @@ void ConnectorPane::rebuild()
 
     m_specs = isKnown ? authoring::formSpecs(*type, connector->properties)
                       : std::vector<PropertySpec>();
+    offerDestinationsAsResponse(m_specs, m_document.channel());
     std::vector<FormGroup> groups = connectorGroups(m_specs);
     for (FormGroup &group : groups) {
         for (PropertySpec &spec : group.specs)

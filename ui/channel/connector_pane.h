@@ -79,6 +79,7 @@ private:
         QString dataType;
         std::vector<PropertyKind> kinds = {}; ///< A flag may turn a setting into a script.
         PropertyTree rawSettings = {}; ///< Of an unsupported type.
+        QStringList destinations = {}; ///< The labels that the source offers as its response.
         bool operator==(const Shape &) const = default;
     };
 

@@ -688,8 +688,14 @@ private:
         const bool isFixed = wanted.isEmpty() || wanted == QLatin1String("None")
             || wanted == QLatin1String("Postprocessor")
             || wanted.startsWith(QLatin1String("Auto-generate"));
-        if (isFixed || !settings.respondAfterProcessing || m_destinations.contains(wanted)
-            || m_names.mayPutAnything || m_names.put.contains(wanted))
+        // Only scripts can get a destination's response by its name.
+        const bool isDestination = std::ranges::any_of(
+            m_config.destinations, [&wanted](const ConnectorConfig &destination) {
+                return wanted == u"d%1"_s.arg(destination.metaDataId);
+            });
+        if (isFixed || !settings.respondAfterProcessing
+            || (isDestination && m_destinations.contains(wanted)) || m_names.mayPutAnything
+            || m_names.put.contains(wanted))
             return;
         m_report.add(diagnostic("unknown-response"_code, {wanted}),
                      {sourceMetaDataId, ProblemPart::Properties,

@@ -790,7 +790,7 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "sets.",
          .remedy = "Choose another response.",
          .texts = {{"",
-                    "the response is set to \"%1\", but there is no such destination and no "
+                    "the response is set to \"%1\", but no destination has that ID and no "
                     "script puts it into the response map. Choose another response."}}},
         {.code = "unknown-table-column",
          .meaning = "A mapping table reads a column that the data type's Column names lack.",

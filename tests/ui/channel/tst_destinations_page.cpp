@@ -364,6 +364,26 @@ private Q_SLOTS:
         QVERIFY(properties().flag("useAuthentication", false) && properties().flag(oAuth, false));
     }
 
+    void theSourceOffersDestinationsAsItsResponse()
+    {
+        QVERIFY(start(u"TCP Sender"_s) && window().open(u"channel"_s, {u"source"_s}));
+        MetaDataId id = 0;
+        QVERIFY(edit([&id](PropertyTree &tree) {
+            id = addDestination(tree, u"Pharmacy"_s, typeNamed(u"TCP Sender"_s));
+            tree.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                     "Pharmacy");
+        }));
+        constexpr char key[] = "sourceConnectorProperties/responseVariable";
+        QVERIFY(pane()->goTo(key));
+        QTRY_VERIFY(window().find("problem.properties/sourceConnectorProperties/responseVariable"));
+
+        auto *box = window().find<QComboBox>(
+            "field.properties/sourceConnectorProperties/responseVariable");
+        box->setCurrentIndex(box->findText(u"D%1 Pharmacy"_s.arg(id)));
+        Q_EMIT box->activated(box->currentIndex());
+        QCOMPARE(document()->channel().source.properties.string(key), u"d%1"_s.arg(id));
+    }
+
     void theSourceOffersCsvWithHeader()
     {
         QVERIFY(start(u"TCP Sender"_s) && window().open(u"channel"_s, {u"source"_s}));
