@@ -63,7 +63,9 @@ std::vector<PropertySpec> specsOf(const QString &type)
                  .defaultValue = {},
                  .label = AttachmentSettings::tr("Patterns (the first group is extracted)"),
                  .help = AttachmentSettings::tr("A regular expression and the MIME type of the "
-                                                "content captured by its first group.")}};
+                                                "content captured by its first group."),
+                 .columns = {{{}, AttachmentSettings::tr("Pattern")},
+                             {{}, AttachmentSettings::tr("MIME type")}}}};
     }
 
     if (type == QLatin1String("JavaScript")) {
