@@ -451,7 +451,10 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
                                          : messageStatusLabel(outcome.status));
     QString text = tr("No response.");
     if (outcome.response) {
-        text = tr("Response: %1.").arg(messageStatusLabel(outcome.response->status));
+        const bool hasLeftQueue = outcome.response->status == MessageStatus::Queued
+            && result == Delivered;
+        text = hasLeftQueue ? tr("It was still queued when the channel responded.")
+                            : tr("Response: %1.").arg(messageStatusLabel(outcome.response->status));
         if (!outcome.response->statusMessage.isEmpty() && !isMaskOn())
             text += QLatin1Char(' ') + outcome.response->statusMessage;
     }
