@@ -468,7 +468,7 @@
     </message>
     <message>
         <source>Queue and threads</source>
-        <translation>Warteschlange und Threads</translation>
+        <translation>Verarbeitung</translation>
     </message>
 </context>
 <context>
@@ -4563,7 +4563,7 @@
     </message>
     <message>
         <source>Part properties</source>
-        <translation>Eigenschaften der Nutzdatenteile</translation>
+        <translation>Teileigenschaften</translation>
     </message>
     <message>
         <source>Describe each payload. Sent in the AS4 header, which only TLS encrypts.</source>
@@ -4571,7 +4571,7 @@
     </message>
     <message>
         <source>Property types</source>
-        <translation>Typen der Eigenschaften</translation>
+        <translation>Eigenschaftstypen</translation>
     </message>
     <message>
         <source>The type attribute of the message or part property with this name.</source>

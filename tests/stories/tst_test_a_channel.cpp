@@ -3,6 +3,7 @@
 // the check against history, all before the channel is saved.
 #include "tests/stories/simulated_user.h"
 #include "tests/support/test_main.h"
+#include "tests/ui/example_lab.h"
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/targets.h"
 #include "ui/code/script_editor.h"
@@ -75,6 +76,7 @@ void tst_TestAChannel::init()
     m_user->window()->resize(askedSize({1280, 720}));
     QVERIFY(m_user->click("example0"));
     QVERIFY(waitForIdle());
+    QVERIFY(ui::test::waitForExampleLab(m_workspace->engine().messages(), 5));
 }
 
 void tst_TestAChannel::cleanup()

@@ -296,7 +296,7 @@ QWidget *SummaryView::makeLeft()
     columnsNote->hide();
     layout->addWidget(columnsNote);
     connect(m_columns, &MetaDataColumnsTable::edited, columnsNote, &QWidget::show);
-    layout->addStretch();
+    layout->addStretch(1);
     connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
         const std::vector<MetaDataColumn> columns = m_columns->columns();
         const auto done = m_document.edit(

@@ -48,7 +48,7 @@ public:
 protected:
     QSize tabSizeHint(int tab) const override
     {
-        return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(tab)) + scaled(32, this),
+        return {QFontMetrics(semibold(font())).horizontalAdvance(tabText(tab)) + scaled(28, this),
                 scaled(formTabHeight, this)};
     }
 
@@ -73,11 +73,12 @@ private:
         const Tokens &tokens = Tokens::of(palette());
         const bool isCurrent = tab == currentIndex();
         const int gap = scaled(4, this);
-        const QRect place = tabRect(tab).adjusted(0, 0, -2 * gap, 0);
+        const QRect place = tabRect(tab).adjusted(0, 0, -gap, 0);
         QRect title;
         painter.setFont(isCurrent ? semibold(font()) : font());
         painter.setPen(tokens[isCurrent ? Token::Text : Token::Text2]);
-        painter.drawText(place.adjusted(gap, 0, 0, 0), Qt::AlignVCenter, tabText(tab), &title);
+        painter.drawText(place.adjusted(scaled(6, this), 0, 0, 0), Qt::AlignVCenter, tabText(tab),
+                         &title);
 
         const QVariant mark = tabData(tab);
         const int side = scaled(14, this);
@@ -149,6 +150,11 @@ size_t upperHalfOf(std::span<FormRow *const> rows)
     int excess = 0;
     for (const FormRow *row : rows)
         excess += linesOf(row);
+
+    // In a long tab an odd row goes to the right, so that one more setting there moves nothing.
+    constexpr int linesOfLongTab = 8;
+    if (excess > linesOfLongTab)
+        --excess;
 
     size_t count = 0;
     while (count < rows.size() && linesOf(rows[count]) <= excess)

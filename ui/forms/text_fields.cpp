@@ -114,8 +114,11 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
 void LineField::read(const PropertyTree &properties)
 {
     const QString text = QString::fromUtf8(properties.value(spec().key, spec().defaultValue));
-    if (m_line->text() != text)
-        m_line->setText(text);
+    if (m_line->text() == text)
+        return;
+    m_line->setText(text);
+    if (!m_line->hasFocus())
+        m_line->setCursorPosition(0); // Show the start of a long value.
 }
 
 void LineField::write(PropertyTree &properties) const
