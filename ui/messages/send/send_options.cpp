@@ -19,6 +19,7 @@ SendOptions::SendOptions(QWidget *parent)
     m_destinations->setAccessibleName(tr("Destinations"));
     m_destinations->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
+    m_destinations->setSpacing(scaled(2, this));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(4, this));
