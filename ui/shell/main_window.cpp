@@ -290,6 +290,19 @@ void MainWindow::makeCentralWidget()
 
 void MainWindow::connectNavigation()
 {
+    // The notice that a new channel is running ends when the user goes on to another page.
+    connect(&m_maker, &ChannelMaker::finished, this, [this] {
+        auto *watch = new QObject(m_notice);
+        connect(m_pages, &PageArea::locationChanged, watch,
+                [this, watch, page = m_pages->current(), text = m_notice->text()] {
+                    if (m_pages->current() == page)
+                        return;
+                    if (m_notice->text() == text)
+                        m_notice->dismiss();
+                    watch->deleteLater();
+                });
+    });
+
     connect(m_rail, &PageRail::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages->panes(), &PagePanes::channelListRequested, this, &MainWindow::showChannelList);
     connect(m_pages, &PageArea::locationChanged, this, [this] {
@@ -361,12 +374,22 @@ void MainWindow::makeCommands()
     addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), output);
     addExample(u"help.databaseExample"_s, Example::Database, tr("Database example"), output);
     addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
-    auto *as4Example = new As4Example(m_services, *m_notice, this);
+    // The example's notice lasts, so its owner is visible only on the pages that it concerns.
+    auto *as4Scope = new QWidget(centralWidget());
+    as4Scope->setFixedSize(0, 0);
+    connect(m_pages, &PageArea::locationChanged, as4Scope, [this, as4Scope] {
+        const Page *page = m_pages->current();
+        as4Scope->setVisible(page && page->location().page == PageId::As4);
+    });
+    auto *as4Example = new As4Example(m_services, *new MessageBar(as4Scope), this);
     connect(as4Example, &As4Example::navigationRequested, this, &MainWindow::navigateTo);
     m_registry->add(
         u"help.as4Example"_s,
         {tr("AS4 &example"), {}, {}, tr("Send a large file between two local AS4 partners")},
-        [as4Example] { as4Example->open(); });
+        [as4Example, as4Scope] {
+            as4Scope->show();
+            as4Example->open();
+        });
     m_registry->add(u"help.scriptReference"_s,
                     {tr("Script &reference"),
                      u"book"_s,

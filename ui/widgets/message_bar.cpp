@@ -16,6 +16,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QToolButton>
 
 #include <algorithm>
@@ -62,6 +63,16 @@ constexpr double barPadding = 6;
 constexpr double barSpacing = 8;
 constexpr double barRowHeight = 28;
 
+bool isInScrollingForm(const QWidget *widget)
+{
+    for (; widget; widget = widget->parentWidget()) {
+        const auto *area = qobject_cast<const QScrollArea *>(widget);
+        if (area && area->verticalScrollBar()->maximum() > 0)
+            return true;
+    }
+    return false;
+}
+
 // Returns the lower edge at which `notice` leaves the links at the bottom of `area` free. It does
 // not rise above a form's push button, since it would then hide the warnings about pressing it.
 int edgeAboveLinks(const QWidget &notice, const QRect &area)
@@ -69,7 +80,7 @@ int edgeAboveLinks(const QWidget &notice, const QRect &area)
     const QWidget &host = *notice.parentWidget();
     int edge = area.bottom();
     for (const QAbstractButton *button : host.findChildren<QAbstractButton *>()) {
-        if (!button->isVisible() || notice.isAncestorOf(button))
+        if (!button->isVisible() || notice.isAncestorOf(button) || isInScrollingForm(button))
             continue;
         const QRect place(button->mapTo(&host, QPoint()), button->size());
         if (!place.intersects(area) || place.top() < host.height() - scaled(72, &host))
@@ -254,8 +265,6 @@ void MessageBar::startFloating()
         const auto *main = qobject_cast<QMainWindow *>(window());
         setParent(main ? main->centralWidget() : window());
         m_isFloating = true;
-        if (m_kind == Kind::Good && !m_isPostponed)
-            m_appeared = std::chrono::steady_clock::now();
         m_focusBefore = window()->focusWidget();
         qApp->installEventFilter(this);
     }
@@ -295,6 +304,8 @@ bool MessageBar::eventFilter(QObject *watched, QEvent *event)
         return false;
 
     if (event->type() == QEvent::Show) {
+        if (m_kind == Kind::Good && m_links.isEmpty()) // It may not have been seen yet.
+            m_appeared = std::chrono::steady_clock::now();
         showOneNotice(window());
     } else if (event->type() == QEvent::Hide) {
         stopFloating();
@@ -372,13 +383,15 @@ QSize MessageBar::sizeHint() const
 {
     constexpr double maxWidth = 640;
     const int spacing = scaled(barSpacing, this);
-    int width = scaled(iconColumn, this) + m_unwrappedWidth + 2 * spacing;
+    const int frame = scaled(iconColumn, this) + 2 * spacing
+        + (m_close->isHidden() ? 0 : scaled(barRowHeight, this));
+    int buttonsWidth = 0;
     for (const QAbstractButton *button : buttons())
-        width += spacing + button->sizeHint().width();
-    if (!m_close->isHidden())
-        width += scaled(barRowHeight, this);
+        buttonsWidth += spacing + button->sizeHint().width();
 
-    width = std::min(width, scaled(maxWidth, this));
+    int width = std::min(frame + m_unwrappedWidth + buttonsWidth, scaled(maxWidth, this));
+    if (arrangement(width).hasButtonsBelow)
+        width = std::min(width, frame + std::max(m_unwrappedWidth, buttonsWidth));
     return {width, heightForWidth(width)};
 }
 

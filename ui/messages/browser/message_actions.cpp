@@ -164,8 +164,8 @@ void MessageActions::openForm()
                            tr("Send it or cancel the form first."));
     }
 
-    // The result of the last job would cover the form's buttons.
-    if (m_bar->kind() == MessageBar::Kind::Good)
+    // The result of the last job would cover the form's buttons. A running job keeps its Cancel.
+    if (m_bar->kind() != MessageBar::Kind::Info)
         m_bar->dismiss();
 
     delete m_form;
