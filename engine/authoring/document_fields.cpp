@@ -41,6 +41,7 @@ QString elementLabel(const PropertyTree &element)
         {"inboundProperties", SpecText::tr("Inbound data type")},
         {"inboundTemplate", SpecText::tr("Inbound message template")},
         {"initialState", SpecText::tr("Initial state")},
+        {"left", SpecText::tr("Regular expression")},
         {"mapping", SpecText::tr("Mapping")},
         {"messageSegment", SpecText::tr("Message segment")},
         {"messageStorageMode", SpecText::tr("Message storage")},
@@ -52,6 +53,7 @@ QString elementLabel(const PropertyTree &element)
         {"postprocessingScript", SpecText::tr("Postprocessor")},
         {"preprocessingScript", SpecText::tr("Preprocessor")},
         {"responseTransformer", SpecText::tr("Response")},
+        {"right", SpecText::tr("Replace with")},
         {"script", SpecText::tr("Script")},
         {"sourceConnector", SpecText::tr("Source")},
         {"transformer", SpecText::tr("Transformer")},
@@ -64,7 +66,7 @@ QString elementLabel(const PropertyTree &element)
         "properties", "string"};
     if (const auto found = labels.find(element.name); found != labels.end())
         return translatedLabel(found->second);
-    if (unlabeled.contains(element.name))
+    if (unlabeled.contains(element.name) || element.name.endsWith("Pair"))
         return {};
 
     // "waitForPrevious" becomes "Wait for previous", and "useMLLPv2" becomes "Use MLLPv2".

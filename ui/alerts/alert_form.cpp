@@ -90,8 +90,8 @@ AlertForm::AlertForm(const ConfigurationService &configuration, const ChannelLis
     auto *columns = new QHBoxLayout;
     columns->setSpacing(scaled(16, this));
     m_trigger = makeTrigger(channels);
-    columns->addWidget(m_trigger, 6);
-    columns->addWidget(makeActions(channels), 5);
+    columns->addWidget(m_trigger, 3);
+    columns->addWidget(makeActions(channels), 2);
     auto *layout = new QVBoxLayout(this);
     const int margin = scaled(12, this);
     layout->setContentsMargins(margin, margin, margin, margin);
@@ -133,8 +133,8 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     watched->addWidget(m_channels, 1);
     watched->addWidget(m_showErrors, 0, Qt::AlignLeft);
     auto *lists = new QHBoxLayout;
-    lists->addLayout(watched, 1);
-    lists->addWidget(m_errors, 1);
+    lists->addLayout(watched, 4);
+    lists->addWidget(m_errors, 3);
 
     auto *layout = new QVBoxLayout(trigger);
     layout->setContentsMargins(0, 0, 0, 0);

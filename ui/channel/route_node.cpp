@@ -139,10 +139,12 @@ void RouteNode::paintEvent(QPaintEvent *)
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
 
     const auto write = [&](const QRect &box, const QString &text, const QFont &font, Token color) {
+        // Paths differ at their ends.
+        const auto mode = text.startsWith(u'/') ? Qt::ElideLeft : Qt::ElideRight;
         painter.setFont(font);
         painter.setPen(tokens[m_stop.isEnabled ? color : Token::Text2]);
         painter.drawText(box, Qt::AlignVCenter | Qt::TextSingleLine,
-                         painter.fontMetrics().elidedText(text, Qt::ElideRight, box.width()));
+                         painter.fontMetrics().elidedText(text, mode, box.width()));
     };
     QFont titleFont = font();
     titleFont.setUnderline(underMouse());

@@ -143,6 +143,11 @@ void ScriptEditor::setText(const QString &text)
     m_isLoading = true;
     m_area->setReadOnly(false);
     m_area->replaceText(text);
+    if (!m_area->hasFocus()
+        || text.isEmpty()) { // Scintilla would keep the width of the last script.
+        m_area->setScrollWidth(1);
+        m_area->send(CodeArea::SCI_SETXOFFSET, 0);
+    }
     m_area->send(CodeArea::SCI_EMPTYUNDOBUFFER);
     m_area->setReadOnly(isReadOnly);
     m_isLoading = false;

@@ -79,7 +79,8 @@ void TextDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QString iconName = index.data(IconRole).toString();
     if (!iconName.isEmpty()) {
         const int side = scaled(16, itemOption.font);
-        rect.setLeft(rect.left() - scaled(cellPadding - 4, itemOption.font));
+        if (index.column() == 0)
+            rect.setLeft(rect.left() - scaled(cellPadding - 4, itemOption.font));
         const QVariant iconInk = index.data(IconColorTokenRole);
         paintIcon(
             painter, QRect(rect.left(), rect.center().y() - side / 2, side, side), iconName,
