@@ -71,6 +71,17 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
             [this](const QString &lead, const QString &text) {
                 m_notice->show(MessageBar::Kind::Info, lead, text);
             });
+    connect(&commands, &ChannelCommands::noticeLimited, this, [this](const ChannelId &id) {
+        const ChannelSnapshot *channel = m_channels.find(id);
+        if (!channel || channel->enabled || m_notice->kind() != MessageBar::Kind::Error)
+            return;
+        const auto enable = [this, id] {
+            m_notice->dismiss();
+            m_commands.run(ChannelCommands::Command::Enable, id);
+        };
+        m_notice->show(MessageBar::Kind::Error, m_notice->text(), {},
+                       {{tr("Enable the channel"), enable}});
+    });
     connect(&commands, &ChannelCommands::noticeLimited, this, &ChannelDialogs::limitNotice);
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelDialogs::dismissOutdatedNotice);
     connect(&channels, &ChannelList::listChanged, this, &ChannelDialogs::dismissOutdatedNotice);
