@@ -199,7 +199,7 @@ void tst_MessageBrowser::liveOff()
     QCOMPARE(model()->rowCount(), 2);
     LinkButton *show = nullptr;
     for (LinkButton *link : m_browser->findChildren<LinkButton *>()) {
-        if (link->isVisible() && link->text() == u"Show"_s)
+        if (link->isVisible() && link->text() == u"3 new messages"_s)
             show = link;
     }
     QVERIFY(show);
