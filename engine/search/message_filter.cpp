@@ -239,8 +239,9 @@ private:
         const QString key = m_term->key.toLower();
         const QString wants =
             MessageFilterTr::tr("%1: expects a number or a range, as in %1:5 or %1:5..20").arg(key);
-        const qsizetype dots = value().indexOf(QLatin1String(".."));
-        const bool isRange = dots >= 0
+        const QString separator = value().indexOf(u'-') > 0 ? u"-"_s : u".."_s;
+        const qsizetype split = value().indexOf(separator);
+        const bool isRange = split >= 0
             && (m_term->op == FilterOperator::Colon || m_term->op == FilterOperator::Equal);
         const auto read = [&](const QString &text, std::optional<qint64> &number) {
             bool ok = false;
@@ -252,8 +253,8 @@ private:
         };
 
         if (isRange) {
-            const QString first = value().first(dots);
-            const QString last = value().sliced(dots + 2);
+            const QString first = value().first(split);
+            const QString last = value().sliced(split + separator.size());
             if ((first.isEmpty() && last.isEmpty())
                 || (!first.isEmpty() && !read(first, range.from))
                 || (!last.isEmpty() && !read(last, range.to)))
