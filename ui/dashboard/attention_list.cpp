@@ -223,7 +223,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
     case ItemKind::Backlog: return tr("The oldest message has waited %1").arg(age(item.since, now));
     case ItemKind::Failures:
         if (item.recovered > 0)
-            return tr("%1 (working again)").arg(reasonOr(tr("The last attempt failed")));
+            return tr("%1 (working again)").arg(reasonOr(tr("Earlier attempts failed")));
         return reasonOr(tr("Not delivered, and not tried again"));
     case ItemKind::Silence:
         return tr("No message for %1; the limit is %2")
