@@ -68,9 +68,11 @@ PathStep channelStep(const MessageTrace &trace, int index)
     // failed.
     const std::vector<ConnectorSummary> &connectors = message.summary.connectors;
     const auto failed = std::ranges::find_if(connectors, isOpenFailure<ConnectorSummary>);
+    const bool leadsOn = std::ranges::count(trace.messages, index, &TracedMessage::sender) > 0;
+    const QString form = leadsOn ? u" (%1: %2)"_s : u" › %1: %2"_s;
     const QString failure = failed == connectors.end() || failed->metaDataId == sourceMetaDataId
         ? QString()
-        : u" › %1: %2"_s.arg(failed->connectorName, sendResultLabel(failed->sendResult));
+        : form.arg(failed->connectorName, sendResultLabel(failed->sendResult));
     return {message.channelName + state + failure, ownChipOf(trace, index),
             PathFeedTr::tr("Message %1: %2")
                 .arg(grouped(message.summary.messageId), outcomeLabel(outcome)),
