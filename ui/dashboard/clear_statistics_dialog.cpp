@@ -24,7 +24,10 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
                                scaled(16, this));
     layout->setSpacing(scaled(8, this));
     auto *text = new QLabel(
-        tr("Reset these counters of %1 to zero. Messages are not removed.").arg(of), this);
+        tr("Reset these totals of %1 to zero. Messages are not removed. The Dashboard's chart "
+           "and its columns Received, Waiting and Failed do not change.")
+            .arg(of),
+        this);
     text->setWordWrap(true);
     text->setFixedWidth(scaled(360, this));
     layout->addWidget(text);
