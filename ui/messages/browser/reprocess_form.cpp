@@ -21,9 +21,31 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
+#include <QMouseEvent>
 #include <QScrollArea>
 
 namespace millrace::ui {
+
+namespace {
+
+// Stays open after a click, so that several items can be checked.
+class CheckListMenu : public QMenu
+{
+public:
+    using QMenu::QMenu;
+
+protected:
+    void mouseReleaseEvent(QMouseEvent *event) override
+    {
+        QAction *action = actionAt(event->pos());
+        if (action && action == activeAction())
+            action->trigger();
+        else
+            QMenu::mouseReleaseEvent(event);
+    }
+};
+
+} // namespace
 
 ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWidget *parent)
     : QFrame(parent), m_service(service), m_scope(scope), m_extent(new QComboBox),
@@ -97,7 +119,7 @@ QLayout *ReprocessForm::createScopeRows()
     m_extent->setAccessibleName(tr("Messages"));
     m_extent->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_to->setObjectName(u"reprocessTo"_s);
-    m_to->setMenu(new QMenu(m_to));
+    m_to->setMenu(new CheckListMenu(m_to));
     m_edits->setObjectName(u"editFirst"_s);
     m_edits->setToolTip(tr("Sends an edited copy. The original keeps its content."));
 
