@@ -4861,6 +4861,10 @@
         <source>Removed from position %1.</source>
         <translation>Von Position %1 entfernt.</translation>
     </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
 </context>
 <context>
     <name>ReadableTables</name>
@@ -7072,6 +7076,10 @@
         <source>Change attachments</source>
         <translation>Anhänge ändern</translation>
     </message>
+    <message>
+        <source>Pattern</source>
+        <translation>Muster</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AttachmentsPage</name>
@@ -7341,6 +7349,10 @@
     <message>
         <source>Show the broker</source>
         <translation>Broker anzeigen</translation>
+    </message>
+    <message>
+        <source>Earlier attempts failed</source>
+        <translation>Frühere Versuche sind fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -8790,6 +8802,10 @@
         <source>Show endpoints</source>
         <translation>Endpunkte anzeigen</translation>
     </message>
+    <message>
+        <source>Enable the channel</source>
+        <translation>Kanal aktivieren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -9089,12 +9105,12 @@
         <translation>Statistik zurücksetzen</translation>
     </message>
     <message>
-        <source>Reset these counters of %1 to zero. Messages are not removed.</source>
-        <translation>Diese Zähler von %1 auf null setzen. Die Nachrichten bleiben.</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Reset these totals of %1 to zero. Messages are not removed. The Dashboard&apos;s chart and its columns Received, Waiting and Failed do not change.</source>
+        <translation>Diese Summen von %1 auf null setzen. Nachrichten werden nicht entfernt. Das Diagramm des Dashboards und die Spalten Empfangen, Wartend und Fehlgeschlagen ändern sich nicht.</translation>
     </message>
 </context>
 <context>
@@ -15900,6 +15916,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Show endpoint</source>
         <translation>Endpunkt anzeigen</translation>
     </message>
+    <message>
+        <source>The status became ERROR while the response was processed.</source>
+        <translation>Der Status wurde bei der Verarbeitung der Antwort zu ERROR.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -20356,6 +20376,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>If you send it, its receivers may get it twice.</source>
         <translation>Wenn Sie sie senden, erhalten ihre Empfänger sie möglicherweise doppelt.</translation>
+    </message>
+    <message>
+        <source>It was still queued when the channel responded.</source>
+        <translation>Sie war noch in der Warteschlange, als der Kanal antwortete.</translation>
     </message>
 </context>
 <context>
