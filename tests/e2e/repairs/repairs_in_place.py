@@ -360,7 +360,7 @@ def a_repair_says_if_it_does_not_apply_a_correction(box):
     said = box.run("reprocess", "--channel", "in", "--all").stderr.decode()
     for text in (
         '"out" has changed since',
-        'have failed in "out"',
+        '1 message has failed in "out"',
         "1 message has ended in an error",
     ):
         assert text in said, said
