@@ -24016,7 +24016,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Both directions</source>
-        <translation>Beide Richtungen</translation>
+        <translation>Ein und aus</translation>
     </message>
     <message>
         <source>State</source>

@@ -130,11 +130,12 @@ QWidget *AlertForm::makeTrigger(const ChannelList &channels)
     heading->addWidget(none);
     auto *watched = new QVBoxLayout;
     watched->addLayout(heading);
+    m_channels->setIndentation(scaled(12, this));
     watched->addWidget(m_channels, 1);
     watched->addWidget(m_showErrors, 0, Qt::AlignLeft);
     auto *lists = new QHBoxLayout;
-    lists->addLayout(watched, 4);
-    lists->addWidget(m_errors, 3);
+    lists->addLayout(watched, 3);
+    lists->addWidget(m_errors, 2);
 
     auto *layout = new QVBoxLayout(trigger);
     layout->setContentsMargins(0, 0, 0, 0);

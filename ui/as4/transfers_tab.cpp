@@ -47,7 +47,6 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
     });
 
     m_direction = addFilter(tr("Direction"), tr("Both directions"), As4Text::directions());
-    m_direction->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_state = addFilter(tr("State"), tr("All states"), As4Text::transferStates());
     m_profile = addFilter(tr("Profile"), tr("All profiles"), {});
     addCommand(u"retryNow"_s, tr("Retry now"), u"refresh"_s, [this] {
