@@ -22192,6 +22192,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Schritte: Die ausgehende Vorlage ersetzt die Nachricht.</translation>
     </message>
     <message>
+        <source>No steps: data types alone do not convert to or from JSON.</source>
+        <translation>Keine Schritte: Datentypen allein wandeln nicht in oder aus JSON um.</translation>
+    </message>
+    <message>
         <source>No steps, but the message is read as %1 and written as %2.</source>
         <translation>Keine Schritte, aber die Nachricht wird als %1 gelesen und als %2 geschrieben.</translation>
     </message>

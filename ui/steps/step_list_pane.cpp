@@ -82,6 +82,8 @@ QString emptyListText(const ChannelConfig &channel, const StepList &list)
     }
     if (!transformer.outboundTemplate.trimmed().isEmpty())
         return StepListPane::tr("No steps: the outbound template replaces the message.");
+    if ((transformer.inbound.name == u"JSON") != (transformer.outbound.name == u"JSON"))
+        return StepListPane::tr("No steps: data types alone do not convert to or from JSON.");
     if (transformer.inbound.name != transformer.outbound.name) {
         return StepListPane::tr("No steps, but the message is read as %1 and written as %2.")
             .arg(dataTypeLabel(transformer.inbound.name), dataTypeLabel(transformer.outbound.name));
