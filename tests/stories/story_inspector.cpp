@@ -34,7 +34,10 @@ public:
     {
         if (QThread::currentThread() == thread() && !m_sources.contains(source)) {
             m_sources << source;
-            m_texts << withoutNumbers(QString::fromUtf8(source));
+            // A form looks up all of its choices, even a destination that the user has named.
+            static const QRegularExpression destination(uR"(^D\d+ )"_s);
+            if (const QString text = QString::fromUtf8(source); !text.contains(destination))
+                m_texts << withoutNumbers(text);
         }
         return {};
     }
