@@ -131,7 +131,7 @@ const std::vector<Module> modules = {
     uiModule("document", ""),
     uiModule("core", "theme widgets document"),
     uiModule("help", "theme widgets core"),
-    uiModule("review", "theme"),
+    uiModule("review", "theme core"),
     uiModule("commands", "theme widgets core review document"),
     uiModule("code", "theme widgets"),
     uiModule("forms", "theme widgets core document code"),
@@ -169,6 +169,7 @@ const std::vector<Module> modules = {
      publicEngine
          + QStringList{"engine/rpc/", "engine/services/engine.h",
                        "engine/services/workspace_damage.h", "engine/metrics/metrics_server.h",
+                       "engine/workspace_files/isolation_mark.h",
                        "engine/workspace_files/project_folder.h", "engine/script/near_miss.h",
                        "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},

@@ -5,6 +5,7 @@ millrace_add_module(millrace_ui_review COLD
         millrace_model
         millrace_authoring
         millrace_api
+        millrace_ui_core
         millrace_ui_theme
     SOURCES
         deploy_review.cpp
