@@ -2,6 +2,7 @@
 #include "ui/forms/property_field.h"
 
 #include "engine/base/literals.h"
+#include "engine/settings/authentication_keys.h"
 #include "ui/forms/list_fields.h"
 #include "ui/forms/property_check.h"
 #include "ui/forms/script_field.h"
@@ -103,15 +104,8 @@ PropertyField *makePropertyField(const PropertySpec &spec,
             return new QueueField(spec, *sendFirst, parent);
     }
 
-    if (spec.key.endsWith("useAuthentication")) {
-        const auto keyEndingWith = [&siblings](const char *end) {
-            const auto found = std::ranges::find_if(
-                siblings, [end](const PropertySpec &other) { return other.key.endsWith(end); });
-            return found == siblings.end() ? QByteArray() : found->key;
-        };
-        if (const QByteArray oAuthKey = keyEndingWith("OAuth/enabled"); !oAuthKey.isEmpty())
-            return new AuthenticationField(spec, oAuthKey, keyEndingWith("useProxyServer"), parent);
-    }
+    if (const auto keys = authenticationKeys(spec, siblings))
+        return new AuthenticationField(spec, keys->oAuth, keys->proxy, parent);
 
     switch (spec.kind) {
     case PropertyKind::Flag:
