@@ -795,9 +795,8 @@ void MainWindow::addIsolationQuestions()
             confirmShutdown(tr("open the workspace"),
                             [this, last] { Q_EMIT openWorkspaceRequested(last); });
         };
-        return MessageBar::noticeOf(*this)->show(
-            MessageBar::Kind::Info, tr("This workspace is not isolated."),
-            tr("Your isolated one is %1.").arg(last), {{tr("Open it"), open}});
+        return m_notice->show(MessageBar::Kind::Info, tr("This workspace is not isolated."),
+                              tr("Your isolated one is %1.").arg(last), {{tr("Open it"), open}});
     }
 
     if (!m_attached)

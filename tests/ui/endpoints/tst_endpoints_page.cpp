@@ -18,6 +18,7 @@
 #include <QListWidget>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QSettings>
 #include <QSignalSpy>
 #include <QTextBrowser>
 
@@ -265,6 +266,16 @@ private Q_SLOTS:
         QCOMPARE(channelCount(), 2);
         window->openFiles(files);
         QVERIFY(waitForIdle() && !window.find("isolationOffer"));
+    }
+
+    void anOrdinaryWindowOffersTheIsolatedWorkspace()
+    {
+        ExampleWindow other;
+        QSettings().setValue(u"lastIsolatedWorkspace"_s, QDir::tempPath());
+        MainWindow window(other.engine().services());
+        window.show();
+        QTRY_VERIFY(MessageBar::noticeOf(window));
+        QVERIFY(MessageBar::noticeOf(window)->text().contains(u"Your isolated one"_s));
     }
 
     void theNewWorkspaceContinuesTheImportOrPull()
