@@ -255,7 +255,10 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
         }
 
         // The active window may still be the previous dialog, which is about to be deleted.
-        const QPointer<QWidget> parent = window ? window.data() : QApplication::activeWindow();
+        QPointer<QWidget> parent = window ? window.data() : QApplication::activeWindow();
+        for (QObject *owner = context; owner && !parent; owner = owner->parent())
+            parent = qobject_cast<QWidget *>(owner);
+
         auto *dialog = new DeployReviewDialog(review, parent);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setModal(true);
