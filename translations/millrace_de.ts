@@ -18604,8 +18604,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>und %1 weitere</translation>
     </message>
     <message>
-        <source>Their output is not stored, they are unfinished, or a script needs files, the network, Java or a global value from a skipped destination, or sends with shared code that has changed.</source>
-        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk, Java oder einen globalen Wert eines übersprungenen Ziels oder sendet mit geändertem gemeinsamem Code.</translation>
+        <source>Their output is not stored, they are unfinished, or a script needs files, the network, Java or a value from a skipped destination, or sends with shared code that has changed.</source>
+        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk, Java oder einen Wert eines übersprungenen Ziels oder sendet mit geändertem gemeinsamem Code.</translation>
     </message>
 </context>
 <context>

@@ -28,6 +28,7 @@ millrace_add_module(millrace_channel_tests
         message_results.cpp
         oie_syntax.cpp
         output_comparison.cpp
+        partial_run_comparison.cpp
         sample_outcomes.cpp
         saved_tests.cpp
         script_lists.cpp

@@ -13,7 +13,8 @@ namespace millrace {
 using GlobalDependencies = std::map<MetaDataId, std::set<MetaDataId>>;
 
 /// Finds the dependencies in scripts, the code templates that they call, and the variables of
-/// settings. Computed keys and External Scripts are not seen. Thread-safe.
+/// settings. Computed keys and shared objects are not seen; PartialRunComparison finds their
+/// effects. Unlike that, this does not depend on what the global maps contain now. Thread-safe.
 GlobalDependencies globalDependenciesOf(const ChannelCode &code);
 
 } // namespace millrace

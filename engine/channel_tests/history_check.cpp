@@ -33,6 +33,7 @@ struct Rerun
 {
     ReplayedMessage stored;
     RawMessage input;
+    std::optional<RawMessage> variant = {}; // If set, the input for `before`.
     ChannelRun after = {};
     ChannelRun before = {}; // In the Baseline.
 };
@@ -78,9 +79,9 @@ public:
     // `before` is the setup of the Baseline, if that is to run too.
     HistoryCheck(const PreviewSetup &setup, const std::optional<PreviewSetup> &before,
                  MessageReader &reader, ReplayObserver &observer, std::stop_token stop,
-                 const std::function<void(qint64)> &progress)
+                 const std::function<void(qint64)> &progress, InputVariant variant = {})
         : m_reader(reader), m_stop(std::move(stop)), m_progress(progress), m_observer(observer),
-          m_setup(setupOfReplay(setup)), m_formerSetup(before)
+          m_setup(setupOfReplay(setup)), m_formerSetup(before), m_variant(std::move(variant))
     {}
 
     // The tasks refer to this object.
@@ -182,6 +183,8 @@ private:
                     bytes += attachment.content.size();
                 reruns.push_back(
                     {{std::move(*stored), span, std::move(attachments)}, std::move(*input)});
+                if (m_variant)
+                    m_variant(id, reruns.back().variant.emplace(reruns.back().input));
                 continue;
             }
             const std::optional<UncheckedReason> reason = input ? UncheckedReason::Unfinished
@@ -251,7 +254,8 @@ private:
                 return;
             rerun.after = m_after->replay(rerun.stored.message, rerun.input, omitted);
             if (m_before)
-                rerun.before = m_before->replay(rerun.stored.message, rerun.input, omitted);
+                rerun.before = m_before->replay(rerun.stored.message,
+                                                rerun.variant.value_or(rerun.input), omitted);
         }
     }
 
@@ -326,6 +330,7 @@ private:
     bool m_hasImportedMessages = false;
     const PreviewSetup m_setup;
     const std::optional<PreviewSetup> m_formerSetup;
+    const InputVariant m_variant;
     std::optional<ChannelRunner> m_after; // Runs on m_thread, like the next one.
     std::optional<ChannelRunner> m_before;
     std::deque<Batch> m_running;
@@ -456,9 +461,11 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
 Result<TestObstacle> replayMessages(const PreviewSetup &setup, const std::vector<MessageId> &ids,
                                     MessageReader &reader, const OpenPreview &open,
                                     ReplayObserver &observer, const std::stop_token &stop,
-                                    const std::function<void(qint64)> &progress)
+                                    const std::function<void(qint64)> &progress,
+                                    const InputVariant &variant)
 {
-    return HistoryCheck(setup, std::nullopt, reader, observer, stop, progress).run(ids, open);
+    const auto second = variant ? std::optional(setup) : std::nullopt;
+    return HistoryCheck(setup, second, reader, observer, stop, progress, variant).run(ids, open);
 }
 
 } // namespace millrace

@@ -22,11 +22,18 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                const std::function<void(qint64)> &progress,
                                                const Baseline *baseline);
 
+/// Changes the input of a stored message, for a second run through the same channel.
+using InputVariant = std::function<void(MessageId, RawMessage &)>;
+
 /// Like checkAgainstHistory(), but passes each message to `observer`. Returns the obstacle of the
 /// deployment; if that has a text, no message was run.
+///
+/// If `variant` is set, a second preview runs the inputs that it has changed. The observer gets
+/// those results in place of a Baseline's. `variant` is called on this thread.
 Result<TestObstacle> replayMessages(const PreviewSetup &setup, const std::vector<MessageId> &ids,
                                     MessageReader &reader, const OpenPreview &open,
                                     ReplayObserver &observer, const std::stop_token &stop,
-                                    const std::function<void(qint64)> &progress);
+                                    const std::function<void(qint64)> &progress,
+                                    const InputVariant &variant = {});
 
 } // namespace millrace

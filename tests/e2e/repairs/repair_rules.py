@@ -3,6 +3,7 @@
 """Tests that a guess never closes a failure, and what a repair keeps of the earlier run."""
 
 import http.client
+import json
 import pathlib
 import sys
 import threading
@@ -360,6 +361,90 @@ def a_changed_output_is_not_sent_without_the_destination_that_sets_its_global_va
     accept(*peers)
     reprocess(box, "--only-changed")
     expect([peer.received for peer in peers], [[b"other"] * 2, [b"new a"], [b"new a"], []])
+
+
+def resend_after_second_changes(box, first, second):
+    """Returns the plan's warnings. `second` makes the second destination from a changing text."""
+    for text, message in ("old ", b"a"), ("new ", b"z"):
+        box.serve(chain(box, first, second(text)))
+        box.send("out", message)
+    return warnings(box, "--only-changed")
+
+
+def expect_left_out(box, reader, step):
+    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    said = resend_after_second_changes(
+        box,
+        destination(box, http_sender(other), step),
+        lambda text: destination(
+            box, http_sender(peer, content=text + "${own}"), f"$co('own', {reader});"
+        ),
+    )
+    expect(peer.received, [b"old a", b"new z"])
+    assert "1 message is left out because its output cannot" in said, said
+
+
+@check
+def a_changed_output_is_not_sent_with_a_stale_value_under_a_computed_key(box):
+    expect_left_out(box, "$g('mrn')", step="var key = 'mrn'; $g(key, String(msg));")
+
+
+@check
+def a_changed_output_is_not_sent_with_a_stale_value_in_a_shared_object(box):
+    step = """var map = globalMap;
+        if (!map.containsKey('state')) map.put('state', new java.util.HashMap());
+        $g('state').put('mrn', String(msg));"""
+    expect_left_out(box, "$g('state').get('mrn')", step=step)
+
+
+@check
+def the_output_of_a_channel_with_an_external_script_is_not_compared(box):
+    peer, file = Peer(box, Http, reply(200)), box.folder / "step.js"
+    file.write_text("$gc('mrn', String(msg));")
+    box.serve(chain(box, destination(box, http_sender(peer), file=file)))
+    box.send("out", b"a")
+    refused = box.run("reprocess", "--channel", "out", "--all", "--only-changed", code=1)
+    assert b"reads the External Script" in refused.stderr, refused.stderr
+
+
+@check
+def a_changed_script_does_not_route_a_stale_value(box):
+    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    box.serve(box.channel("audit", destination=http_sender(peer)))
+    resend_after_second_changes(
+        box,
+        destination(box, http_sender(other), "var key = 'mrn'; $g(key, String(msg));"),
+        lambda text: destination(
+            box, script_writer(f"router.routeMessage('audit', '{text}' + $g('mrn'));")
+        ),
+    )
+    expect(peer.received, [b"old a", b"new z"])
+
+
+@check
+def the_old_output_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
+    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    for text, message in ("old ", b"a"), ("new ", b"z"):
+        first = destination(box, http_sender(other), f"$c('own', '{text}' + msg);")
+        box.serve(chain(box, first, destination(box, http_sender(peer, content="${own}"))))
+        box.send("out", message)
+    said = warnings(box, "--only-changed")
+    expect(peer.received, [b"old a", b"new z"])
+    assert "1 message is left out because its output cannot" in said, said
+
+
+@check
+def a_changed_output_may_use_the_channel_map_and_response_of_a_skipped_destination(box):
+    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    step = "$c('own', String(msg)); $c('id', UUIDGenerator.getUUID()); $c('at', '' + Date.now());"
+    content = '{"text": "%s${own} ${d1.status}", "id": "${id}", "at": "${at}", "new": "${UUID}"}'
+    resend_after_second_changes(
+        box,
+        destination(box, http_sender(other), step),
+        lambda text: destination(box, http_sender(peer, content=content % text)),
+    )
+    texts = [json.loads(each)["text"] for each in peer.received]
+    expect((texts, len(other.received)), (["old a SENT", "new z SENT", "new a SENT"], 2))
 
 
 @check

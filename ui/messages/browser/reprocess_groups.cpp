@@ -242,7 +242,7 @@ void ReprocessGroups::createRemarks()
     column->addWidget(createRemark(m_uncompared, u"Uncompared"_s, nullptr));
     m_uncompared.text->setToolTip(
         tr("Their output is not stored, they are unfinished, or a script "
-           "needs files, the network, Java or a global value from a skipped destination, "
+           "needs files, the network, Java or a value from a skipped destination, "
            "or sends with shared code that has changed."));
 
     m_newerUnchecked = createPlanLabel(u"newerUnchecked"_s, Token::Text2);
