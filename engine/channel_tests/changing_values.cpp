@@ -96,11 +96,16 @@ ShownTime shownTime(const QString &value, const TimeSpan &span)
     return shown;
 }
 
-QString withoutUuids(QString text)
+const QRegularExpression &uuidExpression()
 {
     static const QRegularExpression uuid(
         uR"([[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12})"_s);
-    return text.replace(uuid, u"(UUID)"_s);
+    return uuid;
+}
+
+QString withoutUuids(QString text)
+{
+    return text.replace(uuidExpression(), u"(UUID)"_s);
 }
 
 // Keeps all but the digits and the names of days and months.
@@ -145,6 +150,23 @@ bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString
         ? (a.local & b.local) | (a.utc & b.utc)
         : a.inAnyZone() & b.inAnyZone();
     return common.any() && formOf(was) == formOf(is);
+}
+
+bool differsInValueOfInput(const QString &text, const QString &other, const QByteArray &input,
+                           RunValues values)
+{
+    if (text == other)
+        return false;
+
+    static const QRegularExpression uuidOrTime(uuidExpression().pattern()
+                                               + uR"(|\d[\dT:.-]{6,}\d)"_s);
+    const QRegularExpression &expression = values == RunValues::Uuids ? uuidExpression()
+                                                                      : uuidOrTime;
+    for (const auto &match : expression.globalMatch(text)) {
+        if (!other.contains(match.captured()) && input.contains(match.captured().toUtf8()))
+            return true;
+    }
+    return false;
 }
 
 QString RandomValue::mask(const QString &value) const

@@ -3,7 +3,6 @@
 
 #include "engine/base/check.h"
 #include "engine/base/side_thread.h"
-#include "engine/channel/attachment/token_text.h"
 #include "engine/channel_tests/channel_edits.h"
 #include "engine/channel_tests/oie_syntax.h"
 #include "engine/channel_tests/stored_input.h"
@@ -178,7 +177,9 @@ private:
                 keepChosenDestinations(*stored, *input);
                 bytes += input->content.size();
                 const TimeSpan span = processingSpan(*stored);
-                std::vector<Attachment> attachments = sentAttachments(*stored);
+                std::vector<Attachment> attachments;
+                if (m_observer.needsAttachments())
+                    attachments = loadSentAttachments(m_reader, *stored);
                 for (const Attachment &attachment : attachments)
                     bytes += attachment.content.size();
                 reruns.push_back(
@@ -195,28 +196,6 @@ private:
             ++m_done;
         }
         return reruns;
-    }
-
-    // Lacks those that cannot be read.
-    std::vector<Attachment> sentAttachments(const Message &stored)
-    {
-        if (!m_observer.needsAttachments())
-            return {};
-        std::set<QString> ids;
-        for (const ConnectorMessage &row : stored.connectorMessages) {
-            for (const AttachmentToken &token :
-                 tokensIn(row.sent ? row.sent->data : QByteArray())) {
-                if (!token.isDicom())
-                    ids.insert(token.id);
-            }
-        }
-        std::vector<Attachment> attachments;
-        for (const QString &id : ids) {
-            if (Result<Attachment> found = m_reader.attachment(stored.channelId, stored.messageId,
-                                                               id))
-                attachments.push_back(std::move(*found));
-        }
-        return attachments;
     }
 
     static std::optional<UncheckedReason> reasonFor(const Error &error)

@@ -70,7 +70,29 @@ std::optional<QByteArrayList> sentAttachmentsOf(const ConnectorMessage &send,
     return contents;
 }
 
+bool isCausedByRun(const TestDifference &difference, const ReplayedMessage &stored,
+                   const ReplayedMessage &rerun)
+{
+    if (!difference.expected || !difference.actual)
+        return false;
+    const QString &was = *difference.expected;
+    const QString &is = *difference.actual;
+
+    // Times do not count, because a sender often writes the same time as the channel.
+    const QByteArray input = rawInputOf(stored.message);
+    return differsByRun(was, stored.span, is, rerun.span)
+        && !differsInValueOfInput(was, is, input, RunValues::Uuids)
+        && !differsInValueOfInput(is, was, input, RunValues::Uuids);
+}
+
 } // namespace
+
+QByteArray rawInputOf(const Message &message)
+{
+    if (message.connectorMessages.empty() || !message.connectorMessages.front().raw)
+        return {};
+    return message.connectorMessages.front().raw->data;
+}
 
 void OutputComparison::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                                const std::optional<ReplayedMessage> &)
@@ -114,8 +136,7 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
     }
     Verdict result{lacksAttachment ? Verdict::Kind::Unknown : Verdict::Kind::Same};
     for (const TestDifference &difference : differences) {
-        if (difference.expected && difference.actual
-            && differsByRun(*difference.expected, stored.span, *difference.actual, rerun.span))
+        if (isCausedByRun(difference, stored, rerun))
             continue;
         result.fields += groupName(difference);
         if (!difference.isIgnored && !m_rules.matches(difference))

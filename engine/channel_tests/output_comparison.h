@@ -46,14 +46,18 @@ public:
     /// Requires that the message has been passed to this object.
     Verdict verdict(MessageId messageId, MetaDataId destination) const;
 
-private:
+    /// Compares two runs at one destination, without recording the result.
     Verdict verdictOn(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                       MetaDataId destination) const;
 
+private:
     const ChannelConfig &m_channel;
     const IgnoreRules m_rules;
     std::set<MessageId> m_unknown;
     std::map<std::pair<MessageId, MetaDataId>, Verdict> m_verdicts; ///< Lacks the equal outputs.
 };
+
+/// Returns the source's Raw content, which is empty if it is not stored.
+QByteArray rawInputOf(const Message &message);
 
 } // namespace millrace

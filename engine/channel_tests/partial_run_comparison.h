@@ -15,11 +15,17 @@ namespace millrace {
 class PartialRunComparison final : public ReplayObserver
 {
 public:
+    /// Returns the copy of a message that a destination last got, unless that was the message
+    /// itself.
+    using LastCopy = std::function<std::optional<ReplayedMessage>(MessageId, MetaDataId)>;
+
     /// `channel` must outlive this object. `ignored` has rules for IgnoreRules.
-    PartialRunComparison(const ChannelConfig &channel, const QStringList &ignored)
-        : m_channel(channel), m_outputs(channel, ignored)
+    PartialRunComparison(const ChannelConfig &channel, const QStringList &ignored,
+                         LastCopy lastCopy)
+        : m_channel(channel), m_outputs(channel, ignored), m_lastCopy(std::move(lastCopy))
     {}
 
+    bool needsAttachments() const override { return true; }
     void compare(const ReplayedMessage &stored, const ReplayedMessage &complete,
                  const std::optional<ReplayedMessage> &partial) override;
     void addRefused(MessageId, const QString &) override {}
@@ -27,15 +33,25 @@ public:
 
     /// Returns whether the destination had the same output in both runs, and its scripts made the
     /// same writes, such as calls of `router`. Returns false if either run was impossible.
-    bool isSame(MessageId messageId, MetaDataId destination) const
+    bool matchesCompleteRun(MessageId messageId, MetaDataId destination) const
     {
         return m_same.contains({messageId, destination});
     }
 
+    /// Returns whether the partial run has produced the output of the LastCopy again. A complete
+    /// run of that copy cannot show this, because it lacks the responses of the skipped
+    /// destinations.
+    bool repeatsLastCopy(MessageId messageId, MetaDataId destination) const
+    {
+        return m_repeated.contains({messageId, destination});
+    }
+
 private:
     const ChannelConfig &m_channel;
-    OutputComparison m_outputs;
+    const OutputComparison m_outputs;
+    const LastCopy m_lastCopy;
     std::set<std::pair<MessageId, MetaDataId>> m_same;
+    std::set<std::pair<MessageId, MetaDataId>> m_repeated;
 };
 
 } // namespace millrace

@@ -3,9 +3,12 @@
 
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/streamed_content.h"
+#include "engine/channel/attachment/token_text.h"
 #include "engine/model/credential_mask.h"
 #include "engine/model/credentials.h"
 #include "engine/model/multi_map.h"
+
+#include <set>
 
 namespace millrace {
 
@@ -110,6 +113,23 @@ Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &cha
     draft.test.sourceMap = input.sourceMap;
     maskQueryCredentials(draft.test.sourceMap);
     return draft;
+}
+
+std::vector<Attachment> loadSentAttachments(MessageReader &reader, const Message &stored)
+{
+    std::set<QString> ids;
+    for (const ConnectorMessage &row : stored.connectorMessages) {
+        for (const AttachmentToken &token : tokensIn(row.sent ? row.sent->data : QByteArray())) {
+            if (!token.isDicom())
+                ids.insert(token.id);
+        }
+    }
+    std::vector<Attachment> attachments;
+    for (const QString &id : ids) {
+        if (Result<Attachment> found = reader.attachment(stored.channelId, stored.messageId, id))
+            attachments.push_back(std::move(*found));
+    }
+    return attachments;
 }
 
 } // namespace millrace

@@ -20,4 +20,7 @@ Result<RawMessage> storedInput(MessageReader &reader, const Message &message,
 Result<TestDraft> draftFromStore(MessageReader &reader, const ChannelConfig &channel,
                                  MessageId messageId);
 
+/// Returns the attachments that the Sent content refers to, without those that cannot be read.
+std::vector<Attachment> loadSentAttachments(MessageReader &reader, const Message &stored);
+
 } // namespace millrace

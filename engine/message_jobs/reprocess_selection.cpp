@@ -1,21 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_selection.h"
 
-#include "engine/channel_tests/global_dependencies.h"
-#include "engine/channel_tests/history_check.h"
-#include "engine/channel_tests/output_comparison.h"
-#include "engine/channel_tests/partial_run_comparison.h"
+#include "engine/message_jobs/changed_outputs.h"
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/runtime/preview_runner.h"
 #include "engine/store/message_relatives.h"
-
-#include <QDateTime>
 
 namespace millrace {
 
 namespace {
-
-using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
 
 void addPossiblyReplaced(ReprocessPlan &plan, const ReprocessStep &step)
 {
@@ -110,199 +102,6 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
         plan.waiting.add(step.messageId);
     if (decision.isCopyable)
         plan.copyable.add(step.messageId);
-}
-
-// Returns the destinations whose output has changed, and counts the other verdicts in `plan`.
-// Adds `id` to `uncompared` if an output cannot be compared.
-std::vector<MetaDataId> judgeOutputs(MessageId id, const std::map<MetaDataId, MessageId> &outputs,
-                                     const OutputComparison &comparison,
-                                     const GlobalDependencies &dependencies,
-                                     const ReprocessPlanner &planner,
-                                     std::set<MessageId> &uncompared, ReprocessPlan &plan)
-{
-    using Kind = OutputComparison::Verdict::Kind;
-    constexpr size_t maxFields = 100; // The names of JSON members can be data.
-    std::vector<MetaDataId> changed;
-    std::set<Kind> kinds;
-    std::set<QString> fields;
-    for (const auto &[destination, message] : outputs) {
-        OutputComparison::Verdict verdict = comparison.verdict(message, destination);
-        if (verdict.kind == Kind::Same) {
-            const Result<bool> mayDiffer = planner.mayScriptActDifferently(message, destination);
-            if (!mayDiffer || *mayDiffer)
-                verdict.kind = Kind::Unknown;
-        }
-        kinds.insert(verdict.kind);
-        fields.insert(verdict.fields.begin(), verdict.fields.end());
-        if (verdict.kind == Kind::Changed)
-            changed.push_back(destination);
-    }
-
-    // The preview has run all destinations. Without the one that sets a global value, another
-    // would not send what was compared, but the value that some other message has left there.
-    const std::set<MetaDataId> running(changed.begin(), changed.end());
-    const auto needsSkipped = [&](MetaDataId destination) {
-        const auto needed = dependencies.find(destination);
-        return needed != dependencies.end() && !std::ranges::includes(running, needed->second);
-    };
-    if (std::erase_if(changed, needsSkipped) > 0)
-        kinds.insert(Kind::Unknown);
-
-    for (const QString &field : fields) {
-        if (plan.differences.size() < maxFields || plan.differences.contains(field))
-            ++plan.differences[field];
-    }
-
-    if (kinds.contains(Kind::Dropped))
-        plan.dropped.add(id);
-    if (kinds.contains(Kind::Unknown))
-        uncompared.insert(id);
-    plan.unchanged += kinds == std::set{Kind::Same} ? 1 : 0;
-    plan.resolved += kinds.empty() ? 1 : 0;
-    return changed;
-}
-
-// Returns whether `destination` comes after an enabled one that is not `running`.
-bool followsSkipped(MetaDataId destination, const std::vector<MetaDataId> &running,
-                    const ChannelConfig &channel)
-{
-    for (const ConnectorConfig &earlier : channel.destinations) {
-        if (earlier.metaDataId == destination)
-            break;
-        if (earlier.enabled && std::ranges::count(running, earlier.metaDataId) == 0)
-            return true;
-    }
-    return false;
-}
-
-// A choice of destinations that run together, and one of them.
-using PartialSend = std::pair<std::vector<MetaDataId>, MetaDataId>;
-
-// Previews the resend of `changed` in the order of `ids`, and returns the sends that would differ
-// from those of a complete run. The result names no messages: if one gets a stale value, then the
-// others get the right one only by chance.
-Result<std::set<PartialSend>> findUnsafeSends(std::vector<MessageId> ids,
-                                              const DestinationsByMessage &changed,
-                                              PreviewSetup setup, const QStringList &ignored,
-                                              const ReprocessPlanner &planner,
-                                              MessageReader &reader, const PreviewRunner &previews,
-                                              const JobControl &control)
-{
-    std::vector<std::pair<MessageId, MetaDataId>> toCheck;
-    for (const auto &[id, running] : changed) {
-        for (const MetaDataId destination : running) {
-            if (followsSkipped(destination, running, planner.channel()))
-                toCheck.emplace_back(id, destination);
-        }
-    }
-    std::set<PartialSend> unsafe;
-    if (toCheck.empty())
-        return unsafe;
-
-    const InputVariant asResent = [&](MessageId id, RawMessage &input) {
-        input.destinationIds = changed.at(id);
-        const Result<ReprocessStep> step = planner.plan(id, input.destinationIds);
-        if (step && step->input.run) {
-            const auto run = std::make_shared<RunRecord>();
-            run->skipped = step->input.run->skipped;
-            input.run = run;
-        } else {
-            input.destinationIds
-                .reset(); // It will not be resent, so it must not affect the result.
-        }
-    };
-    std::erase_if(ids, [&changed](MessageId id) { return !changed.contains(id); });
-    setup.clock = QDateTime::currentMSecsSinceEpoch(); // Both runs must write the same time.
-    PartialRunComparison comparison(planner.channel(), ignored);
-    RETURN_IF_ERROR(replayMessages(
-        setup, ids, reader, std::bind_front(&PreviewRunner::open, &previews), comparison,
-        control.stop, [&control](qint64) { control.report(0, 0); }, asResent));
-
-    for (const auto &[id, destination] : toCheck) {
-        if (!comparison.isSame(id, destination))
-            unsafe.emplace(changed.at(id), destination);
-    }
-    return unsafe;
-}
-
-// Removes `sends` from `changed`, and returns the messages that had one of them.
-std::set<MessageId> removeSends(DestinationsByMessage &changed, const std::set<PartialSend> &sends)
-{
-    std::set<MessageId> affected;
-    for (auto &[id, destinations] : changed) {
-        const auto isRemoved = [&sends, running = destinations](MetaDataId destination) {
-            return sends.contains({running, destination});
-        };
-        if (std::erase_if(destinations, isRemoved) > 0)
-            affected.insert(id);
-    }
-    std::erase_if(changed, [](const auto &entry) { return entry.second.empty(); });
-    return affected;
-}
-
-// Returns those of `ids` that have an output that would now differ, and counts the rest in `plan`.
-Result<DestinationsByMessage> findChangedOutputs(
-    const std::vector<MessageId> &ids, const QStringList &ignored,
-    ReprocessRequest::Version version, const ReprocessPlanner &planner, MessageReader &reader,
-    const PreviewRunner &previews, const JobControl &control, ReprocessPlan &plan)
-{
-    std::map<MessageId, std::map<MetaDataId, MessageId>> outputs;
-    std::set<MessageId> toReplay;
-    std::set<MessageId> uncompared;
-    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
-        const auto found = planner.lastOutputs(*id);
-        if (!found) {
-            uncompared.insert(*id);
-            continue;
-        }
-        outputs[*id] = *found;
-        for (const auto &[destination, message] : *found)
-            toReplay.insert(message);
-    }
-    // What is sent again must not depend on answers that were recorded for development.
-    PreviewSetup setup{.channel = planner.channel(), .savedCalls = SavedCalls::Ignored};
-    if (version == ReprocessRequest::Version::Deployed) {
-        ASSIGN_OR_RETURN(std::optional<ChannelCode> code,
-                         previews.currentCode(setup.channel.id, std::nullopt));
-        if (code) {
-            code->channel = planner.channel();
-            setup = withCode(previews.withSharedCode(setup), std::move(*code));
-        }
-    }
-    OutputComparison comparison(planner.channel(), ignored);
-    ASSIGN_OR_RETURN(const TestObstacle obstacle,
-                     replayMessages(setup, {toReplay.begin(), toReplay.end()}, reader,
-                                    std::bind_front(&PreviewRunner::open, &previews), comparison,
-                                    control.stop, [&control](qint64) { control.report(0, 0); }));
-    if (!obstacle.text.isEmpty())
-        return Error{ErrorCode::Invalid,
-                     u"The output of channel \"%1\" cannot be compared: %2"_s.arg(
-                         planner.channel().name, obstacle.text)};
-    plan.isDeployScriptBlocked = bool(obstacle.blocked);
-
-    const GlobalDependencies dependencies = globalDependenciesOf(
-        {planner.channel(), *previews.withSharedCode(setup).libraries});
-    DestinationsByMessage changed;
-    for (const auto &[id, ofMessage] : outputs) {
-        if (auto destinations = judgeOutputs(id, ofMessage, comparison, dependencies, planner,
-                                             uncompared, plan);
-            !destinations.empty())
-            changed[id] = std::move(destinations);
-    }
-
-    // Leaving one destination out can affect a later one, so this repeats until all sends are safe.
-    while (true) {
-        ASSIGN_OR_RETURN(
-            const std::set<PartialSend> unsafe,
-            findUnsafeSends(ids, changed, setup, ignored, planner, reader, previews, control));
-        if (unsafe.empty())
-            break;
-        uncompared.merge(removeSends(changed, unsafe));
-    }
-
-    for (const MessageId id : uncompared)
-        plan.uncompared.add(id);
-    return changed;
 }
 
 // Removes the imported messages from `ids`, and returns how many there were.
@@ -563,9 +362,8 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     }
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {
-        ASSIGN_OR_RETURN(changed,
-                         findChangedOutputs(ids, request.ignored, request.plannedVersion, planner,
-                                            reader, previews, control, plan));
+        ASSIGN_OR_RETURN(
+            changed, findChangedOutputs(ids, request, planner, reader, previews, control, plan));
     }
     std::set<MessageId> planned = routedAgain;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {

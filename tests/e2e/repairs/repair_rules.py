@@ -7,6 +7,7 @@ import json
 import pathlib
 import sys
 import threading
+import uuid
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port
@@ -363,15 +364,15 @@ def a_changed_output_is_not_sent_without_the_destination_that_sets_its_global_va
     expect([peer.received for peer in peers], [[b"other"] * 2, [b"new a"], [b"new a"], []])
 
 
-def resend_after_second_changes(box, first, second):
+def resend_after_second_changes(box, first, second, messages=(b"a", b"z")):
     """Returns the plan's warnings. `second` makes the second destination from a changing text."""
-    for text, message in ("old ", b"a"), ("new ", b"z"):
+    for text, message in zip(("old ", "new "), messages):
         box.serve(chain(box, first, second(text)))
         box.send("out", message)
     return warnings(box, "--only-changed")
 
 
-def expect_left_out(box, reader, step):
+def expect_left_out(box, reader, step, messages=(b"a", b"z")):
     other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
     said = resend_after_second_changes(
         box,
@@ -379,8 +380,9 @@ def expect_left_out(box, reader, step):
         lambda text: destination(
             box, http_sender(peer, content=text + "${own}"), f"$co('own', {reader});"
         ),
+        messages,
     )
-    expect(peer.received, [b"old a", b"new z"])
+    expect(peer.received, [b"old " + messages[0], b"new " + messages[1]])
     assert "1 message is left out because its output cannot" in said, said
 
 
@@ -395,6 +397,39 @@ def a_changed_output_is_not_sent_with_a_stale_value_in_a_shared_object(box):
         if (!map.containsKey('state')) map.put('state', new java.util.HashMap());
         $g('state').put('mrn', String(msg));"""
     expect_left_out(box, "$g('state').get('mrn')", step=step)
+
+
+@check
+def another_messages_uuid_is_not_taken_for_a_new_one(box):
+    patients = [str(uuid.uuid4()).encode() for _ in range(2)]
+    expect_left_out(box, "$g('id')", "var key = 'id'; $g(key, String(msg));", patients)
+
+
+@check
+def a_corrected_choice_of_uuid_is_a_change(box):
+    peer, ids = Peer(box, Http, reply(200)), [str(uuid.uuid4()).encode() for _ in range(2)]
+
+    def deploy(index):
+        step = f"$co('id', String(msg).split(' ')[{index}]);"
+        box.serve(chain(box, destination(box, http_sender(peer, content="${id}"), step)))
+
+    deploy(0)
+    box.send("out", b" ".join(ids))
+    deploy(1)
+    reprocess(box, "--only-changed")
+    expect(peer.received, ids)
+
+
+@check
+def a_second_resend_does_not_repeat_an_output_with_the_response_of_a_skipped_destination(box):
+    other, peer = Peer(box, Http, reply(200, b"found")), Peer(box, Http, reply(200))
+    resend_after_second_changes(
+        box,
+        destination(box, http_sender(other)),
+        lambda text: destination(box, http_sender(peer, content=text + "${d1.message}")),
+    )
+    reprocess(box, "--only-changed")
+    expect(peer.received, [b"old found", b"new found", b"new found"])
 
 
 @check
@@ -421,16 +456,26 @@ def a_changed_script_does_not_route_a_stale_value(box):
     expect(peer.received, [b"old a", b"new z"])
 
 
-@check
-def the_old_output_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
+def expect_old_output_is_not_repeated(box, step):
     other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
     for text, message in ("old ", b"a"), ("new ", b"z"):
-        first = destination(box, http_sender(other), f"$c('own', '{text}' + msg);")
+        first = destination(box, http_sender(other), step % text)
         box.serve(chain(box, first, destination(box, http_sender(peer, content="${own}"))))
         box.send("out", message)
     said = warnings(box, "--only-changed")
     expect(peer.received, [b"old a", b"new z"])
     assert "1 message is left out because its output cannot" in said, said
+
+
+@check
+def the_old_output_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
+    expect_old_output_is_not_repeated(box, "$c('own', '%s' + msg);")
+
+
+@check
+def the_old_attachment_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
+    step = "$c('own', addAttachment('%s' + msg, 'text/plain').getAttachmentId());"
+    expect_old_output_is_not_repeated(box, step)
 
 
 @check
@@ -443,6 +488,8 @@ def a_changed_output_may_use_the_channel_map_and_response_of_a_skipped_destinati
         destination(box, http_sender(other), step),
         lambda text: destination(box, http_sender(peer, content=content % text)),
     )
+    plan = reprocess(box, "--only-changed", "--dry-run")
+    expect((plan["unchanged"], reprocess(box, "--only-changed")["done"]), (2, 0))
     texts = [json.loads(each)["text"] for each in peer.received]
     expect((texts, len(other.received)), (["old a SENT", "new z SENT", "new a SENT"], 2))
 

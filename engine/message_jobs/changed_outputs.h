@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/message_jobs/message_jobs.h"
+
+namespace millrace {
+
+class MessageReader;
+class PreviewRunner;
+class ReprocessPlanner;
+
+/// The destinations to send each message to. No list is empty.
+using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
+
+/// Previews the messages `ids`, which are in the order of the resend. Returns the destinations
+/// whose output would now differ from what they last got, and counts the rest in `plan`.
+///
+/// Blocks. Fails with Invalid if the channel cannot be previewed, with Stopped, or with the
+/// reader's error.
+Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &ids,
+                                                 const ReprocessRequest &request,
+                                                 const ReprocessPlanner &planner,
+                                                 MessageReader &reader,
+                                                 const PreviewRunner &previews,
+                                                 const JobControl &control, ReprocessPlan &plan);
+
+} // namespace millrace
