@@ -44,16 +44,16 @@ bool followsSkipped(MetaDataId destination, const std::vector<MetaDataId> &runni
     return false;
 }
 
-// A complete run shows which outputs have changed. The resend runs only those destinations, so
-// further checks leave out the ones that would then send something else.
+// A complete run shows which outputs have changed. The resend runs at most those destinations,
+// so further checks leave out the ones that would then send something else.
 class ChangedOutputFinder
 {
 public:
     ChangedOutputFinder(PreviewSetup setup, QStringList ignored, const ReprocessPlanner &planner,
-                        MessageReader &reader, const PreviewRunner &previews,
-                        const JobControl &control)
+                        const RunningDestinations &running, MessageReader &reader,
+                        const PreviewRunner &previews, const JobControl &control)
         : m_setup(std::move(setup)), m_ignored(std::move(ignored)), m_planner(planner),
-          m_reader(reader), m_previews(previews), m_control(control)
+          m_running(running), m_reader(reader), m_previews(previews), m_control(control)
     {}
 
     Result<DestinationsByMessage> find(const std::vector<MessageId> &ids, ReprocessPlan &plan)
@@ -65,13 +65,15 @@ public:
                              m_setup.channel.name, obstacle.text)};
         }
         plan.isDeployScriptBlocked = bool(obstacle.blocked);
-        checkGlobalKeys();
 
         // Leaving one destination out can affect a later one, so this repeats until none is.
         DestinationsByMessage checked;
         while (checked != changed()) {
             checked = changed();
-            RETURN_IF_ERROR(checkPartialRuns(ids, checked));
+            const DestinationsByMessage sends = sendsOf(checked);
+            checkGlobalKeys(sends);
+            if (checked == changed())
+                RETURN_IF_ERROR(checkPartialRuns(ids, sends));
         }
 
         for (const MessageId id : ids)
@@ -109,6 +111,19 @@ private:
         return found;
     }
 
+    // Returns what the job would send of the `changed` outputs.
+    DestinationsByMessage sendsOf(const DestinationsByMessage &changed) const
+    {
+        DestinationsByMessage sends;
+        for (const auto &[id, destinations] : changed) {
+            if (!m_control.checkpoint(0, 0))
+                break;
+            if (std::vector<MetaDataId> running = m_running(id, destinations); !running.empty())
+                sends[id] = std::move(running);
+        }
+        return sends;
+    }
+
     Result<TestObstacle> compareCompleteRuns(const std::vector<MessageId> &ids)
     {
         std::set<MessageId> toReplay;
@@ -134,14 +149,15 @@ private:
     }
 
     // Leaves out the destinations that name a global key which a skipped one sets.
-    void checkGlobalKeys()
+    void checkGlobalKeys(const DestinationsByMessage &sends)
     {
         const GlobalDependencies dependencies = globalDependenciesOf(
             {m_setup.channel, *m_previews.withSharedCode(m_setup).libraries});
-        for (const auto &[id, running] : changed()) {
+        for (const auto &[id, running] : sends) {
+            const std::set<MetaDataId> sorted(running.begin(), running.end());
             for (const MetaDataId destination : running) {
                 const auto needed = dependencies.find(destination);
-                if (needed != dependencies.end() && !std::ranges::includes(running, needed->second))
+                if (needed != dependencies.end() && !std::ranges::includes(sorted, needed->second))
                     m_outputs[id][destination].verdict.kind = Kind::Unknown;
             }
         }
@@ -190,14 +206,14 @@ private:
     // Makes `input` skip all other destinations, whose stored maps it gets as in a real resend.
     void limitTo(const std::vector<MetaDataId> &destinations, MessageId id, RawMessage &input) const
     {
+        input.destinationIds = destinations;
         const Result<ReprocessStep> step = m_planner.plan(id, destinations);
         if (!step || !step->input.run)
-            return; // It will not be resent.
+            return; // The message has changed in the meantime.
 
         const auto run = std::make_shared<RunRecord>();
         run->skipped = step->input.run->skipped;
         input.run = run;
-        input.destinationIds = destinations;
     }
 
     std::optional<ReplayedMessage> loadLastCopy(MessageId id, MetaDataId destination) const
@@ -252,6 +268,7 @@ private:
     const PreviewSetup m_setup;
     const QStringList m_ignored;
     const ReprocessPlanner &m_planner;
+    const RunningDestinations &m_running;
     MessageReader &m_reader;
     const PreviewRunner &m_previews;
     const JobControl &m_control;
@@ -260,17 +277,15 @@ private:
 
 } // namespace
 
-Result<DestinationsByMessage> findChangedOutputs(const std::vector<MessageId> &ids,
-                                                 const ReprocessRequest &request,
-                                                 const ReprocessPlanner &planner,
-                                                 MessageReader &reader,
-                                                 const PreviewRunner &previews,
-                                                 const JobControl &control, ReprocessPlan &plan)
+Result<DestinationsByMessage> findChangedOutputs(
+    const std::vector<MessageId> &ids, const ReprocessRequest &request,
+    const ReprocessPlanner &planner, const RunningDestinations &running, MessageReader &reader,
+    const PreviewRunner &previews, const JobControl &control, ReprocessPlan &plan)
 {
     ASSIGN_OR_RETURN(PreviewSetup setup,
                      setupOfComparison(planner.channel(), request.plannedVersion, previews));
-    ChangedOutputFinder finder(std::move(setup), request.ignored, planner, reader, previews,
-                               control);
+    ChangedOutputFinder finder(std::move(setup), request.ignored, planner, running, reader,
+                               previews, control);
     return finder.find(ids, plan);
 }
 

@@ -554,6 +554,7 @@ private:
     {
         const ReprocessPlanner &planner = m_planners[item.request];
         const ChannelId &channelId = planner.channel().id;
+        const std::vector<MetaDataId> listed = item.destinations;
         if (!subtractSendsOfOthers(item)) {
             ++m_outcome.skipped;
             return {};
@@ -584,6 +585,19 @@ private:
         m_outcome.leftOpen += sendsStored && !planned.decision.obstacles.empty() ? 1 : 0;
         if (planned.decision.skip != ReprocessDecision::Skip::No) {
             ++m_outcome.skipped;
+            return {};
+        }
+
+        // The comparison of outputs holds only for the destinations that it has run. Without an
+        // earlier one, a later one could send the global value of another message.
+        const bool wasCompared = m_job.requests[item.request].recipients
+            == ReprocessRequest::Recipients::Changed;
+        const std::vector<MetaDataId> &running = planned.decision.destinations;
+        const bool skipsEarlier = std::ranges::mismatch(running, listed).in1 != running.end();
+        if (wasCompared && skipsEarlier) {
+            m_outcome.addFailure(
+                item.messageId,
+                u"an earlier destination is now left out, so its output must be compared again"_s);
             return {};
         }
 

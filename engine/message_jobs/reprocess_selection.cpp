@@ -218,6 +218,19 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
     }
 }
 
+// Returns the destinations that addMessage() would put on the job's list.
+std::vector<MetaDataId> plannedDestinations(const ReprocessRequest &request,
+                                            const ReprocessPlanner &planner, const SendSet &resent,
+                                            MessageId id,
+                                            const std::vector<MetaDataId> &destinations)
+{
+    ReprocessSelection trial;
+    trial.plan.channelId = planner.channel().id;
+    std::set<MessageId> planned;
+    addMessage(id, destinations, request, planner, resent, planned, trial);
+    return trial.plan.messages > 0 ? trial.items.front().destinations : std::vector<MetaDataId>();
+}
+
 } // namespace
 
 void SendSet::add(const ChannelId &channel, const ReprocessItem &item)
@@ -362,8 +375,11 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     }
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {
+        const RunningDestinations running = std::bind_front(plannedDestinations, std::cref(request),
+                                                            std::cref(planner), std::cref(resent));
         ASSIGN_OR_RETURN(
-            changed, findChangedOutputs(ids, request, planner, reader, previews, control, plan));
+            changed,
+            findChangedOutputs(ids, request, planner, running, reader, previews, control, plan));
     }
     std::set<MessageId> planned = routedAgain;
     for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {

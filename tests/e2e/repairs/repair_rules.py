@@ -11,7 +11,7 @@ import uuid
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port
-from harness import SOURCE, check, expect, main, until
+from harness import QUEUED, SOURCE, check, expect, main, until
 from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer, warnings
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
@@ -397,6 +397,32 @@ def a_changed_output_is_not_sent_with_a_stale_value_in_a_shared_object(box):
         if (!map.containsKey('state')) map.put('state', new java.util.HashMap());
         $g('state').put('mrn', String(msg));"""
     expect_left_out(box, "$g('state').get('mrn')", step=step)
+
+
+@check
+def a_changed_output_is_not_sent_while_the_destination_with_its_global_value_waits(box):
+    down, peer = Peer(box, Http, reply(503)), Peer(box, Http, reply(200))
+    for text, message in ("old ", b"a"), ("new ", b"z"):
+        sender = http_sender(down, content=text, **QUEUED)
+        first = destination(box, sender, "$gc('mrn', String(msg));")
+        box.serve(chain(box, first, destination(box, http_sender(peer, content=text + "${mrn}"))))
+        box.send("out", message)
+    said = warnings(box, "--only-changed", "--process-again")
+    expect(peer.received, [b"old a", b"new z"])
+    assert "1 message is left out because its output cannot" in said, said
+
+
+@check
+def a_message_that_is_left_out_does_not_hide_a_stale_value(box):
+    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    step = "var key = 'mrn'; $g(key, String(msg).split('|').pop());"
+    first = destination(box, http_sender(other), step)
+    for text, patients in ("old ", "PP"), ("new ", "Q"):
+        second = destination(box, http_sender(peer, content=text + "${mrn}"))
+        box.serve(chain(box, first, second))
+        box.send_all("out", [f"MSH|^~\\&|||||||ADT^A08|1|P|2.5\rPID|1||{id}" for id in patients])
+    warnings(box, "--only-changed", "--leave-out-outdated")
+    expect(peer.received, [b"old P", b"old P", b"new Q"])
 
 
 @check

@@ -16,6 +16,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port, until
 from harness import apply_settings, check, expect, main
 from oie_sandbox import library_xml, template_xml
+from repair_channels import chain, destination
 from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [b"m%d" % number for number in range(1, 9)]
@@ -175,6 +176,27 @@ def a_job_does_not_repeat_what_a_later_one_has_sent(box):
     box.run("reprocess", "--resume", 1)
     expect(sorted(peer.received), TEXTS)
     expect(progress(box)[1], (1, "finished", {"accepted": 7, "left-out": 1}))
+
+
+@check
+def a_resumed_job_does_not_send_a_changed_output_without_an_earlier_destination(box):
+    first, second = Receiver(box), Peer(box, Http, reply(200))
+
+    def deploy(content):
+        setter = destination(box, http_sender(first, content=content), "$gc('id', String(msg));")
+        box.serve(chain(box, setter, destination(box, http_sender(second, content=content))))
+
+    deploy("old")
+    box.send_all("out", [text.decode() for text in TEXTS])
+    deploy("${id}")
+    first.received, second.received = [], []
+    options = "--channel", "out", "--all", "--only-changed"
+    cancel(box, first, resend_until(box, first, b"m1", *options))
+    box.run("reprocess", "--channel", "out", "--id", 8, "--resend", "--destination", 1)
+
+    result = json.loads(box.run("reprocess", "--resume", 1, code=None).stdout)
+    expect(second.received, TEXTS[:7])
+    assert "must be compared again" in str(result["failures"]), result
 
 
 @check
