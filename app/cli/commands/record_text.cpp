@@ -70,7 +70,7 @@ QJsonValue withLocalTime(const QString &key, const QJsonValue &value)
 QJsonValue valueForReader(const QString &key, const QJsonValue &value)
 {
     static const QStringList internal{u"chainId"_s, u"orderId"_s, u"errorCode"_s, u"exact"_s};
-    static const QStringList tallies{u"groups"_s, u"skipped"_s};
+    static const QStringList countsByName{u"groups"_s, u"skipped"_s};
     const bool isEmptyGroup = value[u"count"] == 0;
     if (internal.contains(key) || isEmptyGroup || (key == u"job" && value == 0))
         return {};
@@ -81,7 +81,7 @@ QJsonValue valueForReader(const QString &key, const QJsonValue &value)
         text.isString() && !value[u"dataType"].isUndefined())
         return text;
 
-    if (tallies.contains(key) && value.isObject()) {
+    if (countsByName.contains(key) && value.isObject()) {
         QJsonObject counts = value.toObject();
         for (const QString &name : counts.keys()) {
             if (counts.value(name) == 0)
