@@ -1063,6 +1063,10 @@ void DestinationProcessor::storeWarnings(WriteBatch &batch)
     m_compiled.warningPolicy.removeSilenced(m_message.warnings, m_storedWarnings);
     if (m_message.warnings == m_storedWarnings)
         return;
+
+    // A user may have reopened a warning since the queue has loaded the message. Storing it as
+    // resolved would hide it, so all are stored as open.
+    m_message.resolvedWarnings.clear();
     batch.storeWarnings(m_message);
     reportWarnings(m_compiled, m_message, std::exchange(m_storedWarnings, m_message.warnings));
 }

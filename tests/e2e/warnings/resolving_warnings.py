@@ -177,6 +177,26 @@ def a_queued_message_stays_resolved_until_it_gets_another_warning(box):
     expect((resolve(box, "--all"), warned(box)), (1, 0))
 
 
+@check
+def a_queue_does_not_resolve_a_reopened_warning_again(box):
+    peer = Peer(box, Http, reply(503))
+    file = box.channel("out", destination=http_sender(peer, content="${mnr}", **QUEUED))
+    box.serve(file)
+    box.send_all("out", "a")
+    until(lambda: warned(box) == 1, "the first attempt")
+    resolve(box, "--id", 1, "--warnings")
+    box.serve(file)  # The new queue loads the warning as resolved.
+    count = len(peer.received)
+    until(lambda: len(peer.received) > count, "an attempt of the new queue")
+    resolve(box, "--id", 1, "--warnings", "--reopen")
+
+    peer.answer, count = b"", len(peer.received)
+    until(lambda: len(peer.received) > count + 1, "an attempt without an answer")
+    accept(peer)
+    box.wait_for("out", sent=1)
+    expect(groups(box), [("possible-duplicate", 1, 1), ("unset-variable", 1, 1)])
+
+
 def level(box, *options):
     return next(
         row["level"] for row in box.json("warnings", *options) if row["code"] == "unset-variable"
