@@ -140,7 +140,7 @@ void HelpView::styleBlock(const QTextBlock &block) const
     }
     cursor.setBlockFormat(format);
 
-    const QStringList codeFamilies{editorFont().family()};
+    const QFont codeFont = editorFont();
     for (const QTextLayout::FormatRange &range : block.textFormats()) {
         QTextCharFormat style = range.format;
         const QString reference = style.anchorHref();
@@ -152,7 +152,8 @@ void HelpView::styleBlock(const QTextBlock &block) const
             style.setFontUnderline(false);
         }
         if (isCode || style.fontFixedPitch() || style.hasProperty(QTextFormat::FontFamilies)) {
-            style.setFontFamilies(codeFamilies);
+            style.setFontFamilies({codeFont.family()});
+            style.setFontStyleStrategy(codeFont.styleStrategy()); // It turns off ligatures.
             style.clearProperty(QTextFormat::FontPointSize);
             style.clearProperty(QTextFormat::FontPixelSize);
         }
