@@ -155,12 +155,15 @@ ChannelId makeOverfull(Engine &engine)
         for (int number = 1; number <= 60; ++number) {
             PropertyTree step = newStep(StepKind::JavaScript, StepPart::Transformer);
             step.set("name", u"%1 %2"_s.arg(longName).arg(number).toUtf8());
-            // Only the first is shown, but all are parsed for each check and preview.
-            step.set("script",
-                     QByteArray(
-                         "var value = msg['PID']['PID.5']['PID.5.1'].toString().replace(/[^A-Z]/g, "
-                         "'').substring(0, 20);\n")
-                         .repeated(number == 1 || isNightly() ? 200 : 10));
+            // Only the first is shown, but all are parsed for each check and preview. The nightly
+            // suite's lines are not run, since the preview would take minutes for 200 messages.
+            const QByteArray line =
+                "var value = msg['PID']['PID.5']['PID.5.1'].toString().replace(/[^A-Z]/g, "
+                "'').substring(0, 20);\n";
+            QByteArray script = line.repeated(number == 1 ? 200 : 10);
+            if (isNightly() && number > 1)
+                script += "function notCalled() {\n" + line.repeated(190) + "}\n";
+            step.set("script", script);
             steps.push_back(step);
         }
         insertSteps(document, {}, {0}, steps);
