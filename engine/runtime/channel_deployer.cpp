@@ -189,6 +189,7 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
         m_deployments.beginTask(config.id, taskInfo(task).transition);
         recordRequest(config.id, task, scope, connector);
         Result<void> outcome = run(config, task, scope, connector, request);
+        recordOutcome(config.id, task, connector, outcome);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
         if (task != Task::Drain)
             report(config, task, outcome);
@@ -309,6 +310,26 @@ void ChannelDeployer::recordRequest(const ChannelId &id, Task task, Scope scope,
         m_record.update(id, InitialState::Started);
     else if ((task == Task::Pause || task == Task::StopConnector) && state == ChannelState::Started)
         m_record.update(id, InitialState::Paused);
+}
+
+void ChannelDeployer::recordOutcome(const ChannelId &id, Task task, MetaDataId connector,
+                                    const Result<void> &outcome)
+{
+    const bool startsSource = task == Task::Deploy || task == Task::Restore || task == Task::Start
+        || (task == Task::StartConnector && connector == sourceMetaDataId);
+    if (!startsSource)
+        return;
+
+    // Not every error is a failed start. A refused deployment leaves the previous version as it
+    // was, and a source that the engine holds resumes by itself.
+    const std::shared_ptr<Channel> channel = m_deployments.channel(id);
+    const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
+    const bool staysPaused = state == ChannelState::Paused
+        && (task == Task::Deploy || !channel->sourceHold().isEmpty());
+    const bool hasFailed = !outcome && state != ChannelState::Started && !staysPaused;
+
+    using LastStart = DeploymentRecord::LastStart;
+    m_record.setLastStart(id, hasFailed ? LastStart::Failed : LastStart::Succeeded);
 }
 
 Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)

@@ -156,6 +156,8 @@ private:
                         const std::function<Result<void>()> &onceStopped = {});
     Result<void> restore(const ChannelId &id, Scope scope);
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
+    void recordOutcome(const ChannelId &id, Task task, MetaDataId connector,
+                       const Result<void> &outcome);
     void undeploy(const ChannelId &id, Scope scope);
     Done withHaltTimeout(const ChannelId &id, const Done &done);
     Error reportBlockedThreads(const ChannelId &id);

@@ -60,6 +60,36 @@ bool isStartup(ChannelDeployer::Task task)
         || task == ChannelDeployer::Task::Start;
 }
 
+// Returns the order in which to run `task`. Each plan waits for the previous one.
+//
+// Channels that were running start before the others. If two want the same port, the one that had
+// it then gets it back, instead of whichever is faster. Ports cannot be compared beforehand,
+// because a deploy script may set them.
+std::vector<ChannelDependencies::Plan> planTask(ChannelDeployer::Task task,
+                                                const std::vector<ChannelId> &ids,
+                                                const ChannelDependencies &dependencies,
+                                                const DeploymentRecord &record)
+{
+    using enum ChannelDependencies::Order;
+    if (!isStartup(task))
+        return {dependencies.plan(ids, DependentsFirst)};
+
+    std::set<ChannelId> goFirst;
+    for (const ChannelId &id : ids) {
+        if (record.wasRunning(id)) {
+            goFirst.insert(id);
+            goFirst.merge(dependencies.dependenciesOf(id));
+        }
+    }
+
+    std::vector<ChannelId> first;
+    std::vector<ChannelId> rest;
+    for (const ChannelId &id : ids)
+        (goFirst.contains(id) ? first : rest).push_back(id);
+    return {dependencies.plan(first, DependenciesFirst),
+            dependencies.plan(rest, DependenciesFirst)};
+}
+
 } // namespace
 
 void ChannelOperations::post(std::function<Failures(const std::stop_token &)> operation, Done done)
@@ -417,10 +447,6 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
     const ChannelDependencies dependencies = task == Task::Restore
         ? recordedDependencies(m_repository, m_record)
         : m_repository.dependencies();
-    const auto plan = dependencies.plan(ids,
-                                        isStartup(task)
-                                            ? ChannelDependencies::Order::DependenciesFirst
-                                            : ChannelDependencies::Order::DependentsFirst);
     Failures failures;
     std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
@@ -456,13 +482,17 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
         }
     };
 
-    Running unordered = begin(plan.unordered);
-    for (const auto &tier : plan.tiers) {
+    for (const auto &plan : planTask(task, ids, dependencies, m_record)) {
+        Running unordered = begin(plan.unordered);
+        for (const auto &tier : plan.tiers) {
+            if (stop.stop_requested())
+                break;
+            end(begin(tier));
+        }
+        end(std::move(unordered));
         if (stop.stop_requested())
             break;
-        end(begin(tier));
     }
-    end(std::move(unordered));
     return failures;
 }
 

@@ -17,7 +17,7 @@ namespace millrace {
 class SharedMap;
 
 /// Applies lifecycle actions to sets of channels in dependency order, running the global deploy and
-/// undeploy scripts once per operation.
+/// undeploy scripts once per operation. Channels that were running start before the others.
 ///
 /// Methods return immediately. Operations run one at a time on a background thread and report the
 /// channels that failed to `done`. A deployed channel whose saved version is invalid counts as

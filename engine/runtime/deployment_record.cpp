@@ -12,7 +12,9 @@ namespace millrace {
 
 namespace {
 
-const QString deploymentsCategory = u"deployments"_s; // One setting per channel.
+// Each channel has one setting, such as "PAUSED" or "STARTED FAILED".
+const QString deploymentsCategory = u"deployments"_s;
+const QString failedStartSuffix = u" FAILED"_s;
 // This setting tells an empty record from a missing one.
 const QString recordMarkerCategory = u"workspace"_s;
 const QString recordMarkerName = u"recordsDeployments"_s;
@@ -32,9 +34,11 @@ Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &m
         return create(channels, messages);
     ASSIGN_OR_RETURN(const auto stored, m_store.settings(deploymentsCategory));
     const std::lock_guard lock(m_mutex);
-    for (const auto &[id, name] : stored) {
-        const qsizetype index = recordedStateNames().indexOf(name);
-        m_states[id] = index < 0 ? InitialState::Stopped : InitialState(index);
+    for (const auto &[id, text] : stored) {
+        const qsizetype index = recordedStateNames().indexOf(text.section(u' ', 0, 0));
+        m_entries[id] = {index < 0 ? InitialState::Stopped : InitialState(index),
+                         text.endsWith(failedStartSuffix) ? LastStart::Failed
+                                                          : LastStart::Succeeded};
     }
     return {};
 }
@@ -58,18 +62,31 @@ Result<void> DeploymentRecord::create(ChannelRepository &channels, MessageStore 
         if (!highest && highest.error().code == ErrorCode::NotFound)
             saved = channels.distrust(config->id);
         else if (config->enabled)
-            saved = write(config->id, config->initialState);
+            saved = write(config->id, Entry{config->initialState});
         if (!saved)
             return saved;
     }
     return m_store.saveSetting(recordMarkerCategory, recordMarkerName, u"true"_s);
 }
 
-std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
+std::optional<DeploymentRecord::Entry> DeploymentRecord::entry(const ChannelId &id) const
 {
     const std::lock_guard lock(m_mutex);
-    const auto found = m_states.find(id);
-    return found == m_states.end() ? std::nullopt : std::optional(found->second);
+    const auto found = m_entries.find(id);
+    return found == m_entries.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
+{
+    const std::optional<Entry> recorded = entry(id);
+    return recorded ? std::optional(recorded->state) : std::nullopt;
+}
+
+bool DeploymentRecord::wasRunning(const ChannelId &id) const
+{
+    const std::optional<Entry> recorded = entry(id);
+    return recorded && recorded->state != InitialState::Stopped
+        && recorded->lastStart == LastStart::Succeeded;
 }
 
 void DeploymentRecord::add(const DeployedVersion &version)
@@ -86,7 +103,7 @@ void DeploymentRecord::add(const DeployedVersion &version)
                    {{"channelId", id}});
         return;
     }
-    writeOrLog(id, version.channel.initialState);
+    writeOrLog(id, Entry{version.channel.initialState});
 }
 
 std::vector<std::pair<ChannelId, Timestamp>> DeploymentRecord::takeDeployments()
@@ -108,7 +125,13 @@ void DeploymentRecord::setGlobalDeployCode(const WorkspaceCode &code)
 void DeploymentRecord::update(const ChannelId &id, InitialState state)
 {
     if (!m_isFrozen && this->state(id))
-        writeOrLog(id, state);
+        writeOrLog(id, Entry{state});
+}
+
+void DeploymentRecord::setLastStart(const ChannelId &id, LastStart outcome)
+{
+    if (const std::optional<InitialState> requested = state(id); requested && !m_isFrozen)
+        writeOrLog(id, Entry{*requested, outcome});
 }
 
 void DeploymentRecord::remove(const ChannelId &id)
@@ -119,23 +142,27 @@ void DeploymentRecord::remove(const ChannelId &id)
         (void)m_versions.remove(id); // Without a state, a version that stays is not restored.
 }
 
-Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<InitialState> wanted)
+Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<Entry> wanted)
 {
-    if (state(id) == wanted)
+    if (entry(id) == wanted)
         return {};
+
+    const auto textOf = [](const Entry &each) -> QString {
+        const QString name = recordedStateNames().at(int(each.state));
+        return each.lastStart == LastStart::Failed ? QString(name + failedStartSuffix) : name;
+    };
     const std::lock_guard writing(m_writeMutex);
-    Result<void> saved = wanted
-        ? m_store.saveSetting(deploymentsCategory, id, recordedStateNames().at(int(*wanted)))
-        : m_store.removeSetting(deploymentsCategory, id);
+    Result<void> saved = wanted ? m_store.saveSetting(deploymentsCategory, id, textOf(*wanted))
+                                : m_store.removeSetting(deploymentsCategory, id);
     const std::lock_guard lock(m_mutex);
     if (saved && wanted)
-        m_states[id] = *wanted;
+        m_entries[id] = *wanted;
     else if (saved)
-        m_states.erase(id);
+        m_entries.erase(id);
     return saved;
 }
 
-void DeploymentRecord::writeOrLog(const ChannelId &id, std::optional<InitialState> wanted)
+void DeploymentRecord::writeOrLog(const ChannelId &id, std::optional<Entry> wanted)
 {
     if (const Result<void> saved = write(id, wanted); !saved) {
         Log::error("engine",

@@ -33,6 +33,8 @@ public:
 
     /// Returns the state to restore, or nothing if the channel was not deployed.
     std::optional<InitialState> state(const ChannelId &id) const;
+    /// Returns whether the channel is to be started or paused, and its last start has not failed.
+    bool wasRunning(const ChannelId &id) const;
     const DeployedVersions &versions() const { return m_versions; }
     /// Records a deployment, in the channel's initial state.
     void add(const DeployedVersion &version);
@@ -42,23 +44,36 @@ public:
     void setGlobalDeployCode(const WorkspaceCode &code);
     /// Changes the state of a channel that is in the record.
     void update(const ChannelId &id, InitialState state);
+    enum class LastStart { Succeeded, Failed };
+    /// Records the outcome of starting a channel that is in the record.
+    void setLastStart(const ChannelId &id, LastStart outcome);
     void remove(const ChannelId &id);
 
-    /// Makes update() do nothing until thaw(), so that a shutdown leaves the states as they were.
+    /// Makes update() and setLastStart() do nothing until thaw(), so that a shutdown leaves the
+    /// states as they were.
     void freeze() { m_isFrozen = true; }
     void thaw() { m_isFrozen = false; }
 
 private:
+    struct Entry
+    {
+        InitialState state;
+        LastStart lastStart = LastStart::Succeeded;
+
+        bool operator==(const Entry &) const = default;
+    };
+
+    std::optional<Entry> entry(const ChannelId &id) const;
     Result<void> create(ChannelRepository &channels, MessageStore &messages);
-    Result<void> write(const ChannelId &id, std::optional<InitialState> wanted);
-    void writeOrLog(const ChannelId &id, std::optional<InitialState> wanted);
+    Result<void> write(const ChannelId &id, std::optional<Entry> wanted);
+    void writeOrLog(const ChannelId &id, std::optional<Entry> wanted);
 
     ConfigurationStore &m_store;
     DeployedVersions m_versions;
     std::atomic<bool> m_isFrozen = false;
     std::mutex m_writeMutex; ///< Held while writing to the store; locked before m_mutex.
     mutable std::mutex m_mutex;
-    std::map<ChannelId, InitialState> m_states; ///< As stored. Guarded by m_mutex.
+    std::map<ChannelId, Entry> m_entries; ///< As stored. Guarded by m_mutex.
     std::vector<std::pair<ChannelId, Timestamp>> m_deployments; ///< Guarded by m_mutex.
 };
 

@@ -73,6 +73,8 @@ private Q_SLOTS:
     void aChannelNeverDeployedHasNoMessages();
     void reportsEndpointsBeforeDeployment();
     void redeployedTogetherNoChannelTakesAnothersPlace();
+    void aRunningChannelKeepsItsPort_data();
+    void aRunningChannelKeepsItsPort();
     void channelsAndMessagesSurviveReopening();
     void importingAgainRaisesTheRevisionOnlyOnChange();
     void theLargestRevisionStays_data();
@@ -193,6 +195,61 @@ void TestEngine::redeployedTogetherNoChannelTakesAnothersPlace()
     make(second, wanted);
     QVERIFY(m_engine->deployment().redeployAll().result().empty());
     QVERIFY(bothRun());
+}
+
+void TestEngine::aRunningChannelKeepsItsPort_data()
+{
+    QTest::addColumn<QByteArray>("operation");
+    QTest::addColumn<bool>("hasVariablePort");
+    for (const char *operation : {"deploy all", "redeploy all", "restart"}) {
+        QTest::addRow("%s, fixed port", operation) << QByteArray(operation) << false;
+        QTest::addRow("%s, variable port", operation) << QByteArray(operation) << true;
+    }
+}
+
+// An enabled copy must not receive the messages of the original just because it starts faster.
+void TestEngine::aRunningChannelKeepsItsPort()
+{
+    QFETCH(QByteArray, operation);
+    QFETCH(bool, hasVariablePort);
+    const QByteArray port = QByteArray::number(m_port);
+    const auto make = [&](const QByteArray &name, const QByteArray &deployScript) {
+        QByteArray xml = adtChannel(m_port, m_folder->path());
+        const qsizetype id = xml.indexOf("<id>") + 4;
+        xml.replace(xml.mid(id, xml.indexOf("</id>") - id), name);
+        xml.replace("<name>adt_mllp_basic</name>", "<name>" + name + "</name>");
+        xml.replace("<deployScript>", "<deployScript>" + deployScript);
+        if (hasVariablePort)
+            xml.replace("<port>" + port, "<port>${port}");
+        return import(xml);
+    };
+    const QByteArray setPort = "globalMap.put('port', '" + port + "');";
+    const ChannelId original = make("original", setPort + "java.lang.Thread.sleep(200);");
+    const ChannelId copy = make("copy", setPort);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, original).result());
+    QVERIFY(!m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
+
+    for (int round = 1; round <= 2; ++round) {
+        if (operation == "deploy all") {
+            m_engine->deployment().deployAll().waitForFinished();
+        } else if (operation == "redeploy all") {
+            m_engine->deployment().redeployAll().waitForFinished();
+        } else {
+            m_engine.reset();
+            open();
+            m_engine->deployment().deployAtStartup({}).waitForFinished();
+        }
+
+        QVERIFY(mllp(m_port, adt).contains("MSA|AA|42"));
+        QCOMPARE(snapshot(original).statistics.lifetime.received, round);
+        QCOMPARE(snapshot(copy).statistics.lifetime.received, 0);
+    }
+
+    // The copy gets the port once the original has given it up.
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, original).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
+    QCOMPARE(m_engine->deployment().redeployAll().result().size(), size_t(1));
+    QCOMPARE(snapshot(copy).state, ChannelState::Started);
 }
 
 void TestEngine::importsDeploysAndReadsMessages()
