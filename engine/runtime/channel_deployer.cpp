@@ -220,8 +220,7 @@ Error ChannelDeployer::reportBlockedThreads(const ChannelId &id)
         if (thread.contains(u"(%1)"_s.arg(id)) && thread != taskThreadName(u"Halt"_s, id))
             threads << thread;
     }
-    const auto config = m_repository.find(id);
-    const QString name = config ? config->name : id;
+    const QString name = nameOf(id);
     const Error error{
         ErrorCode::Timeout,
         u"Channel \"%1\" has not halted, and stops when these blocked threads return: %2"_s.arg(
@@ -312,6 +311,7 @@ void ChannelDeployer::recordRequest(const ChannelId &id, Task task, Scope scope,
         m_record.update(id, InitialState::Paused);
 }
 
+// Runs after the task, so that the next operation knows which channel has had a shared port.
 void ChannelDeployer::recordOutcome(const ChannelId &id, Task task, MetaDataId connector,
                                     const Result<void> &outcome)
 {
@@ -320,16 +320,15 @@ void ChannelDeployer::recordOutcome(const ChannelId &id, Task task, MetaDataId c
     if (!startsSource)
         return;
 
-    // Not every error is a failed start. A refused deployment leaves the previous version as it
-    // was, and a source that the engine holds resumes by itself.
+    // A refused deployment leaves the previous version running, and a source that the engine holds
+    // resumes by itself. Neither is a failed start.
     const std::shared_ptr<Channel> channel = m_deployments.channel(id);
-    const ChannelState state = channel ? channel->state() : ChannelState::Undeployed;
-    const bool staysPaused = state == ChannelState::Paused
-        && (task == Task::Deploy || !channel->sourceHold().isEmpty());
-    const bool hasFailed = !outcome && state != ChannelState::Started && !staysPaused;
-
-    using LastStart = DeploymentRecord::LastStart;
-    m_record.setLastStart(id, hasFailed ? LastStart::Failed : LastStart::Succeeded);
+    const bool isRunning = channel
+        && (channel->state() == ChannelState::Started || !channel->sourceHold().isEmpty());
+    if (isRunning)
+        m_record.noteStart(id);
+    else if (!outcome)
+        m_record.noteFailedStart(id);
 }
 
 Result<void> ChannelDeployer::restore(const ChannelId &id, Scope scope)
@@ -583,22 +582,35 @@ bool ChannelDeployer::wouldDeployDisabled(const ChannelId &id, Task task) const
 
 Error ChannelDeployer::skipDisabled(const ChannelId &id) const
 {
-    const auto config = m_repository.find(id);
     QString text =
         u"Channel \"%1\" was skipped because it is disabled. Enable it to deploy it."_s.arg(
-            config ? config->name : id);
+            nameOf(id));
     if (isDeployed(id))
         text += u" The previous version stays deployed."_s;
     Log::warning("engine", text);
     return {ErrorCode::Invalid, text};
 }
 
+Error ChannelDeployer::skipForPort(const ChannelId &id, const ChannelId &owner)
+{
+    const Error error{
+        ErrorCode::Busy,
+        u"Channel \"%1\" was skipped: \"%2\" has the same port, and is still starting"_s.arg(
+            nameOf(id), nameOf(owner))};
+    if (m_repository.find(id))
+        m_deployments.setProblem(id, error.message);
+    Log::warning("engine", error.message);
+    return error;
+}
+
+QString ChannelDeployer::nameOf(const ChannelId &id) const
+{
+    const auto config = m_repository.find(id);
+    return config ? config->name : id;
+}
+
 Error ChannelDeployer::skip(const ChannelId &id, Task task, const ChannelId &cause)
 {
-    const auto nameOf = [this](const ChannelId &channel) {
-        const auto config = m_repository.find(channel);
-        return config ? config->name : channel;
-    };
     const bool isStarting = task == Task::Deploy || task == Task::Restore || task == Task::Start;
     const QString text = isStarting
         ? u"Channel \"%1\" was skipped: it depends on \"%2\", which did not start"_s

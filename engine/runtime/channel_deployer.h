@@ -106,6 +106,9 @@ public:
     Error skipDisabled(const ChannelId &id) const;
     /// Records and returns the error for a task that is skipped because the channel `cause` failed.
     Error skip(const ChannelId &id, Task task, const ChannelId &cause);
+    /// Records and returns the error for a channel that is skipped because `owner`, which has the
+    /// better claim to their port, has not finished starting.
+    Error skipForPort(const ChannelId &id, const ChannelId &owner);
     /// Records and returns an error if the channel is deployed and its saved version could not
     /// replace it. See ChannelCompiler::checkRedeploy() for the first three arguments.
     std::optional<Error> checkRedeploy(const ChannelId &id,
@@ -156,6 +159,7 @@ private:
                         const std::function<Result<void>()> &onceStopped = {});
     Result<void> restore(const ChannelId &id, Scope scope);
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
+    QString nameOf(const ChannelId &id) const;
     void recordOutcome(const ChannelId &id, Task task, MetaDataId connector,
                        const Result<void> &outcome);
     void undeploy(const ChannelId &id, Scope scope);

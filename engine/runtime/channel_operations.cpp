@@ -8,6 +8,7 @@
 #include "engine/channel/channel.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
+#include "engine/runtime/endpoint_list.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/workspace/channel_repository.h"
 
@@ -41,53 +42,10 @@ std::set<ChannelId> blockedBy(const ChannelId &id, ChannelDeployer::Task task,
     }
 }
 
-ChannelDependencies recordedDependencies(const ChannelRepository &repository,
-                                         const DeploymentRecord &record)
-{
-    ChannelDependencies graph;
-    for (const ChannelId &id : repository.ids()) {
-        if (const auto version = record.versions().find(id); version && *version)
-            graph.add((*version)->channel);
-        else if (const ChannelRepository::ConfigPtr trusted = repository.trusted(id))
-            graph.add(*trusted);
-    }
-    return graph;
-}
-
 bool isStartup(ChannelDeployer::Task task)
 {
     return task == ChannelDeployer::Task::Deploy || task == ChannelDeployer::Task::Restore
         || task == ChannelDeployer::Task::Start;
-}
-
-// Returns the order in which to run `task`. Each plan waits for the previous one.
-//
-// Channels that were running start before the others. If two want the same port, the one that had
-// it then gets it back, instead of whichever is faster. Ports cannot be compared beforehand,
-// because a deploy script may set them.
-std::vector<ChannelDependencies::Plan> planTask(ChannelDeployer::Task task,
-                                                const std::vector<ChannelId> &ids,
-                                                const ChannelDependencies &dependencies,
-                                                const DeploymentRecord &record)
-{
-    using enum ChannelDependencies::Order;
-    if (!isStartup(task))
-        return {dependencies.plan(ids, DependentsFirst)};
-
-    std::set<ChannelId> goFirst;
-    for (const ChannelId &id : ids) {
-        if (record.wasRunning(id)) {
-            goFirst.insert(id);
-            goFirst.merge(dependencies.dependenciesOf(id));
-        }
-    }
-
-    std::vector<ChannelId> first;
-    std::vector<ChannelId> rest;
-    for (const ChannelId &id : ids)
-        (goFirst.contains(id) ? first : rest).push_back(id);
-    return {dependencies.plan(first, DependenciesFirst),
-            dependencies.plan(rest, DependenciesFirst)};
 }
 
 } // namespace
@@ -439,14 +397,83 @@ ChannelOperations::Failures ChannelOperations::undeploy(const std::vector<Channe
     return failures;
 }
 
+// Returns the version of each channel that `task` works with.
+ChannelOperations::Versions ChannelOperations::versionsFor(Task task) const
+{
+    Versions versions;
+    for (const ChannelRepository::ConfigPtr &saved : m_repository.all()) {
+        const ChannelId &id = saved->id;
+        if (task != Task::Restore)
+            versions[id] = saved;
+        else if (const auto recorded = m_record.versions().find(id); recorded && *recorded)
+            versions[id] = std::make_shared<const ChannelConfig>((*recorded)->channel);
+        else if (const ChannelRepository::ConfigPtr trusted = m_repository.trusted(id))
+            versions[id] = trusted;
+    }
+    return versions;
+}
+
+// Channels start in parallel, so a forgotten copy could take the port of the original, and with it
+// the messages. It is made to wait instead of being refused, because a variable such as ${port} may
+// have another value in each channel.
+ChannelOperations::PortOwners ChannelOperations::findPortOwners(const std::vector<ChannelId> &ids,
+                                                                const Versions &versions) const
+{
+    std::map<QByteArray, std::vector<ChannelId>> usersByPort;
+    for (const ChannelId &id : ids) {
+        if (!versions.contains(id))
+            continue;
+        for (const QByteArray &port : listeningPorts(*versions.at(id), m_workspace, m_connectors))
+            usersByPort[port].push_back(id);
+    }
+
+    PortOwners owners;
+    for (const auto &[port, users] : usersByPort) {
+        for (const ChannelId &id : users) {
+            for (const ChannelId &other : users) {
+                if (m_record.portClaim(other) > m_record.portClaim(id))
+                    owners.emplace(id, other);
+            }
+        }
+    }
+    return owners;
+}
+
+// The operation does not wait for an owner whose recovery is held up, so its port may still be
+// free.
+std::optional<ChannelId> ChannelOperations::findStartingOwner(const ChannelId &id,
+                                                              const PortOwners &owners) const
+{
+    const auto [first, last] = owners.equal_range(id);
+    for (auto entry = first; entry != last; ++entry) {
+        const auto owner = m_deployments.channel(entry->second);
+        if (owner && owner->state() == ChannelState::Starting)
+            return entry->second;
+    }
+    return std::nullopt;
+}
+
 ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                                         const std::vector<ChannelId> &ids,
                                                         const std::stop_token &stop,
                                                         const QStringList &acceptedQueues)
 {
-    const ChannelDependencies dependencies = task == Task::Restore
-        ? recordedDependencies(m_repository, m_record)
-        : m_repository.dependencies();
+    const Versions versions = versionsFor(task);
+    ChannelDependencies dependencies;
+    for (const auto &[id, version] : versions)
+        dependencies.add(*version);
+
+    // A channel waits for the owners of its ports, but is not skipped if they fail.
+    const PortOwners owners = isStartup(task) ? findPortOwners(ids, versions) : PortOwners();
+    ChannelDependencies order = dependencies;
+    for (const auto &[id, owner] : owners) {
+        if (!order.dependenciesOf(owner).contains(id))
+            order.add(id, owner);
+    }
+    const auto plan = order.plan(ids,
+                                 isStartup(task) ? ChannelDependencies::Order::DependenciesFirst
+                                                 : ChannelDependencies::Order::DependentsFirst);
+
     Failures failures;
     std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
@@ -455,6 +482,12 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
         for (const ChannelId &id : tier) {
             if (const auto found = blocked.find(id); found != blocked.end()) {
                 failures.push_back({id, m_deployer.skip(id, task, found->second)});
+                continue;
+            }
+            if (const std::optional<ChannelId> owner = findStartingOwner(id, owners)) {
+                failures.push_back({id, m_deployer.skipForPort(id, *owner)});
+                for (const ChannelId &dependent : dependencies.dependentsOf(id))
+                    blocked.emplace(dependent, id);
                 continue;
             }
             const auto done = std::make_shared<std::promise<Result<void>>>();
@@ -482,17 +515,13 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
         }
     };
 
-    for (const auto &plan : planTask(task, ids, dependencies, m_record)) {
-        Running unordered = begin(plan.unordered);
-        for (const auto &tier : plan.tiers) {
-            if (stop.stop_requested())
-                break;
-            end(begin(tier));
-        }
-        end(std::move(unordered));
+    Running unordered = begin(plan.unordered);
+    for (const auto &tier : plan.tiers) {
         if (stop.stop_requested())
             break;
+        end(begin(tier));
     }
+    end(std::move(unordered));
     return failures;
 }
 

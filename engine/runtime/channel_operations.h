@@ -8,16 +8,20 @@
 
 #include <functional>
 #include <future>
+#include <map>
 #include <mutex>
 #include <stop_token>
 #include <vector>
 
 namespace millrace {
 
+class ConnectorRegistry;
 class SharedMap;
+class WorkspaceRepository;
 
 /// Applies lifecycle actions to sets of channels in dependency order, running the global deploy and
-/// undeploy scripts once per operation. Channels that were running start before the others.
+/// undeploy scripts once per operation. Channels with the same port start in the order of their
+/// PortClaim.
 ///
 /// Methods return immediately. Operations run one at a time on a background thread and report the
 /// channels that failed to `done`. A deployed channel whose saved version is invalid counts as
@@ -27,13 +31,14 @@ class ChannelOperations
 {
 public:
     /// The arguments must outlive this object.
-    ChannelOperations(const ChannelRepository &repository, ChannelDeployer &deployer,
+    ChannelOperations(const ChannelRepository &repository, const WorkspaceRepository &workspace,
+                      const ConnectorRegistry &connectors, ChannelDeployer &deployer,
                       DeploymentRegistry &deployments, DeploymentRecord &record,
                       ChannelTransitions &transitions, GlobalScripts &globalScripts,
                       SharedMap &globalMap)
-        : m_repository(repository), m_deployer(deployer), m_deployments(deployments),
-          m_record(record), m_transitions(transitions), m_globalScripts(globalScripts),
-          m_globalMap(globalMap)
+        : m_repository(repository), m_workspace(workspace), m_connectors(connectors),
+          m_deployer(deployer), m_deployments(deployments), m_record(record),
+          m_transitions(transitions), m_globalScripts(globalScripts), m_globalMap(globalMap)
     {}
     /// Waits for all queued operations.
     ~ChannelOperations() { m_tasks.finish(); }
@@ -64,6 +69,9 @@ private:
     using Kind = ChannelTransitions::Kind;
     using Clock = std::chrono::steady_clock;
     using Running = std::vector<std::pair<ChannelId, std::future<Result<void>>>>;
+    using Versions = std::map<ChannelId, std::shared_ptr<const ChannelConfig>>;
+    /// Maps a channel to those that have a better claim to one of its ports.
+    using PortOwners = std::multimap<ChannelId, ChannelId>;
 
     void post(std::function<Failures(const std::stop_token &)> operation, Done done);
     Failures runAction(ChannelAction action, const std::vector<ChannelId> &ids,
@@ -82,10 +90,15 @@ private:
     bool isRecoveryStuck(const ChannelId &id, Clock::time_point notBefore = {}) const;
     void reportStuckRecovery(const ChannelId &id);
     bool waitForStart(const ChannelId &id, std::future<Result<void>> &outcome);
+    PortOwners findPortOwners(const std::vector<ChannelId> &ids, const Versions &versions) const;
+    std::optional<ChannelId> findStartingOwner(const ChannelId &id, const PortOwners &owners) const;
+    Versions versionsFor(Task task) const;
     Failures runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop,
                       const QStringList &acceptedQueues = {});
 
     const ChannelRepository &m_repository;
+    const WorkspaceRepository &m_workspace;
+    const ConnectorRegistry &m_connectors;
     ChannelDeployer &m_deployer;
     DeploymentRegistry &m_deployments;
     DeploymentRecord &m_record;

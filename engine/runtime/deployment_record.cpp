@@ -14,7 +14,6 @@ namespace {
 
 // Each channel has one setting, such as "PAUSED" or "STARTED FAILED".
 const QString deploymentsCategory = u"deployments"_s;
-const QString failedStartSuffix = u" FAILED"_s;
 // This setting tells an empty record from a missing one.
 const QString recordMarkerCategory = u"workspace"_s;
 const QString recordMarkerName = u"recordsDeployments"_s;
@@ -23,6 +22,12 @@ const QString recordMarkerName = u"recordsDeployments"_s;
 QStringList recordedStateNames()
 {
     return {u"STARTED"_s, u"PAUSED"_s, u"STOPPED"_s};
+}
+
+// These follow the state's name. In the order of DeploymentRecord::Starts.
+QStringList recordedStartSuffixes()
+{
+    return {QString(), u" FAILED"_s, u" NEW"_s};
 }
 
 } // namespace
@@ -35,10 +40,11 @@ Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &m
     ASSIGN_OR_RETURN(const auto stored, m_store.settings(deploymentsCategory));
     const std::lock_guard lock(m_mutex);
     for (const auto &[id, text] : stored) {
-        const qsizetype index = recordedStateNames().indexOf(text.section(u' ', 0, 0));
-        m_entries[id] = {index < 0 ? InitialState::Stopped : InitialState(index),
-                         text.endsWith(failedStartSuffix) ? LastStart::Failed
-                                                          : LastStart::Succeeded};
+        const QString name = text.section(u' ', 0, 0);
+        const qsizetype state = recordedStateNames().indexOf(name);
+        const qsizetype starts = recordedStartSuffixes().indexOf(text.sliced(name.size()));
+        m_entries[id] = {state < 0 ? InitialState::Stopped : InitialState(state),
+                         starts < 0 ? Starts::NeverSucceeded : Starts(starts)};
     }
     return {};
 }
@@ -62,7 +68,7 @@ Result<void> DeploymentRecord::create(ChannelRepository &channels, MessageStore 
         if (!highest && highest.error().code == ErrorCode::NotFound)
             saved = channels.distrust(config->id);
         else if (config->enabled)
-            saved = write(config->id, Entry{config->initialState});
+            saved = write(config->id, Entry{config->initialState, Starts::Succeeded});
         if (!saved)
             return saved;
     }
@@ -82,11 +88,14 @@ std::optional<InitialState> DeploymentRecord::state(const ChannelId &id) const
     return recorded ? std::optional(recorded->state) : std::nullopt;
 }
 
-bool DeploymentRecord::wasRunning(const ChannelId &id) const
+PortClaim DeploymentRecord::portClaim(const ChannelId &id) const
 {
     const std::optional<Entry> recorded = entry(id);
-    return recorded && recorded->state != InitialState::Stopped
-        && recorded->lastStart == LastStart::Succeeded;
+    if (!recorded || recorded->starts == Starts::NeverSucceeded)
+        return PortClaim::None;
+    if (recorded->starts == Starts::FailedLast || recorded->state != InitialState::Started)
+        return PortClaim::Former;
+    return PortClaim::Current;
 }
 
 void DeploymentRecord::add(const DeployedVersion &version)
@@ -103,7 +112,10 @@ void DeploymentRecord::add(const DeployedVersion &version)
                    {{"channelId", id}});
         return;
     }
-    writeOrLog(id, Entry{version.channel.initialState});
+
+    const std::optional<Entry> before = entry(id);
+    const Starts starts = before ? before->starts : Starts::NeverSucceeded;
+    writeOrLog(id, Entry{version.channel.initialState, starts});
 }
 
 std::vector<std::pair<ChannelId, Timestamp>> DeploymentRecord::takeDeployments()
@@ -124,14 +136,21 @@ void DeploymentRecord::setGlobalDeployCode(const WorkspaceCode &code)
 
 void DeploymentRecord::update(const ChannelId &id, InitialState state)
 {
-    if (!m_isFrozen && this->state(id))
-        writeOrLog(id, Entry{state});
+    if (const std::optional<Entry> before = entry(id); before && !m_isFrozen)
+        writeOrLog(id, Entry{state, before->starts});
 }
 
-void DeploymentRecord::setLastStart(const ChannelId &id, LastStart outcome)
+void DeploymentRecord::noteStart(const ChannelId &id)
 {
-    if (const std::optional<InitialState> requested = state(id); requested && !m_isFrozen)
-        writeOrLog(id, Entry{*requested, outcome});
+    if (const std::optional<Entry> before = entry(id))
+        writeOrLog(id, Entry{before->state, Starts::Succeeded});
+}
+
+void DeploymentRecord::noteFailedStart(const ChannelId &id)
+{
+    if (const std::optional<Entry> before = entry(id);
+        before && before->starts == Starts::Succeeded)
+        writeOrLog(id, Entry{before->state, Starts::FailedLast});
 }
 
 void DeploymentRecord::remove(const ChannelId &id)
@@ -148,8 +167,8 @@ Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<Entry> w
         return {};
 
     const auto textOf = [](const Entry &each) -> QString {
-        const QString name = recordedStateNames().at(int(each.state));
-        return each.lastStart == LastStart::Failed ? QString(name + failedStartSuffix) : name;
+        return recordedStateNames().at(int(each.state))
+            + recordedStartSuffixes().at(int(each.starts));
     };
     const std::lock_guard writing(m_writeMutex);
     Result<void> saved = wanted ? m_store.saveSetting(deploymentsCategory, id, textOf(*wanted))

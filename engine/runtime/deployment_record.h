@@ -13,6 +13,13 @@ namespace millrace {
 class ChannelRepository;
 class MessageStore;
 
+/// Decides which of two channels with the same port starts first. A later value takes precedence.
+enum class PortClaim {
+    None, ///< The channel has never run.
+    Former, ///< It has run, but was stopped or paused, or has failed to start again.
+    Current, ///< It is running, or was until a redeployment or shutdown.
+};
+
 /// Remembers across restarts which channels are deployed, with the version and the state requested
 /// for each. A channel that failed to start is therefore started again.
 ///
@@ -33,8 +40,8 @@ public:
 
     /// Returns the state to restore, or nothing if the channel was not deployed.
     std::optional<InitialState> state(const ChannelId &id) const;
-    /// Returns whether the channel is to be started or paused, and its last start has not failed.
-    bool wasRunning(const ChannelId &id) const;
+    /// Returns the channel's claim to its ports, from the starts since it entered the record.
+    PortClaim portClaim(const ChannelId &id) const;
     const DeployedVersions &versions() const { return m_versions; }
     /// Records a deployment, in the channel's initial state.
     void add(const DeployedVersion &version);
@@ -44,21 +51,22 @@ public:
     void setGlobalDeployCode(const WorkspaceCode &code);
     /// Changes the state of a channel that is in the record.
     void update(const ChannelId &id, InitialState state);
-    enum class LastStart { Succeeded, Failed };
-    /// Records the outcome of starting a channel that is in the record.
-    void setLastStart(const ChannelId &id, LastStart outcome);
+    /// Records that the source of a channel in the record has started.
+    void noteStart(const ChannelId &id);
+    /// Records that it has failed to start.
+    void noteFailedStart(const ChannelId &id);
     void remove(const ChannelId &id);
 
-    /// Makes update() and setLastStart() do nothing until thaw(), so that a shutdown leaves the
-    /// states as they were.
+    /// Makes update() do nothing until thaw(), so that a shutdown leaves the states as they were.
     void freeze() { m_isFrozen = true; }
     void thaw() { m_isFrozen = false; }
 
 private:
+    enum class Starts { Succeeded, FailedLast, NeverSucceeded };
     struct Entry
     {
         InitialState state;
-        LastStart lastStart = LastStart::Succeeded;
+        Starts starts;
 
         bool operator==(const Entry &) const = default;
     };

@@ -101,6 +101,21 @@ std::multimap<Endpoint, EndpointUser> declaredEndpoints(const ChannelRepository 
     return found;
 }
 
+QSet<QByteArray> listeningPorts(const ChannelConfig &channel, const WorkspaceRepository &workspace,
+                                const ConnectorRegistry &connectors)
+{
+    QSet<QByteArray> ports;
+    for (const ConnectorResource &resource : connectorResources(channel, connectors)) {
+        const PropertyTree *setting = resource.connector->properties.find(resource.use.key);
+        if (resource.use.kind != ExternalResource::Kind::Listens || !setting)
+            continue;
+        PropertyTree port = *setting;
+        fillInConfiguration(port, *workspace.configurationValues().current());
+        ports.insert(port.text.trimmed());
+    }
+    return ports;
+}
+
 EndpointList listEndpoints(const ChannelRepository &channels, const WorkspaceRepository &workspace,
                            const ConnectorRegistry &connectors, EndpointRepository &endpoints)
 {

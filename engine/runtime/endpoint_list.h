@@ -10,6 +10,8 @@
 #include "engine/workspace/endpoint_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
+#include <QSet>
+
 namespace millrace {
 
 /// Returns the endpoints that the enabled connectors of the saved channels name, with their users.
@@ -17,6 +19,11 @@ namespace millrace {
 std::multimap<Endpoint, EndpointUser> declaredEndpoints(const ChannelRepository &channels,
                                                         const WorkspaceRepository &workspace,
                                                         const ConnectorRegistry &connectors);
+
+/// Returns the ports on which the enabled connectors of `channel` listen. Entries of the
+/// configuration map are filled in, and other variables stay as they are: "6661", "${port}".
+QSet<QByteArray> listeningPorts(const ChannelConfig &channel, const WorkspaceRepository &workspace,
+                                const ConnectorRegistry &connectors);
 
 /// Returns the list for EndpointService::endpoints(), without the waiting messages.
 EndpointList listEndpoints(const ChannelRepository &channels, const WorkspaceRepository &workspace,

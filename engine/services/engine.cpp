@@ -472,7 +472,8 @@ struct Engine::Components
                            archiveKeys.current(), connectors.limits().pathMap},
                           events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
-    ChannelOperations operations{repository,  deployer,      deployments, deploymentRecord,
+    ChannelOperations operations{repository,  workspace,     connectors,
+                                 deployer,    deployments,   deploymentRecord,
                                  transitions, globalScripts, globalMap};
     WorkspaceFiles workspaceFiles{repository, workspace, globalScripts, alerts, pruner};
     MessageJobs jobs{deployer, repository, *store};

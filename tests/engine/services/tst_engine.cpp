@@ -41,6 +41,9 @@ QByteArray adtChannel(int port, const QString &out)
 const QByteArray adt =
     "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|42|P|2.5\rPID|1||77||FAM^GIV\rPV1|1|I\r";
 
+// With this deploy script, a channel would lose a race for its port.
+const QByteArray slowScript = "java.lang.Thread.sleep(200);";
+
 QByteArray mllp(int port, const QByteArray &message)
 {
     QTcpSocket socket;
@@ -75,6 +78,9 @@ private Q_SLOTS:
     void redeployedTogetherNoChannelTakesAnothersPlace();
     void aRunningChannelKeepsItsPort_data();
     void aRunningChannelKeepsItsPort();
+    void aFailedStartDoesNotGiveUpThePort();
+    void aRunningChannelComesBeforeAPausedOne();
+    void channelsWithOtherPortsStartInParallel();
     void channelsAndMessagesSurviveReopening();
     void importingAgainRaisesTheRevisionOnlyOnChange();
     void theLargestRevisionStays_data();
@@ -110,6 +116,26 @@ private:
         return outcome->channels.front();
     }
     ChannelId importAdt() { return import(adtChannel(m_port, m_folder->path())); }
+    // The channel's name is also its ID. `port` may be ${port}, which its deploy script sets.
+    ChannelId importListener(const QByteArray &name, const QByteArray &port,
+                             const QByteArray &deployScript = {})
+    {
+        const QByteArray number = QByteArray::number(m_port);
+        QByteArray xml = adtChannel(m_port, m_folder->path());
+        const qsizetype id = xml.indexOf("<id>") + 4;
+        xml.replace(xml.mid(id, xml.indexOf("</id>") - id), name);
+        xml.replace("<name>adt_mllp_basic</name>", "<name>" + name + "</name>");
+        xml.replace("<port>" + number, "<port>" + port);
+        xml.replace("<deployScript>",
+                    "<deployScript>globalMap.put('port', '" + number + "');" + deployScript);
+        return import(xml);
+    }
+    void restart()
+    {
+        m_engine.reset();
+        open();
+        m_engine->deployment().deployAtStartup({}).waitForFinished();
+    }
     ChannelSnapshot snapshot(const ChannelId &id)
     {
         for (const ChannelSnapshot &channel : m_engine->channels().snapshots()) {
@@ -212,33 +238,19 @@ void TestEngine::aRunningChannelKeepsItsPort()
 {
     QFETCH(QByteArray, operation);
     QFETCH(bool, hasVariablePort);
-    const QByteArray port = QByteArray::number(m_port);
-    const auto make = [&](const QByteArray &name, const QByteArray &deployScript) {
-        QByteArray xml = adtChannel(m_port, m_folder->path());
-        const qsizetype id = xml.indexOf("<id>") + 4;
-        xml.replace(xml.mid(id, xml.indexOf("</id>") - id), name);
-        xml.replace("<name>adt_mllp_basic</name>", "<name>" + name + "</name>");
-        xml.replace("<deployScript>", "<deployScript>" + deployScript);
-        if (hasVariablePort)
-            xml.replace("<port>" + port, "<port>${port}");
-        return import(xml);
-    };
-    const QByteArray setPort = "globalMap.put('port', '" + port + "');";
-    const ChannelId original = make("original", setPort + "java.lang.Thread.sleep(200);");
-    const ChannelId copy = make("copy", setPort);
+    const QByteArray port = hasVariablePort ? "${port}" : QByteArray::number(m_port);
+    const ChannelId original = importListener("original", port, slowScript);
+    const ChannelId copy = importListener("copy", port);
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, original).result());
     QVERIFY(!m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
 
     for (int round = 1; round <= 2; ++round) {
-        if (operation == "deploy all") {
+        if (operation == "deploy all")
             m_engine->deployment().deployAll().waitForFinished();
-        } else if (operation == "redeploy all") {
+        else if (operation == "redeploy all")
             m_engine->deployment().redeployAll().waitForFinished();
-        } else {
-            m_engine.reset();
-            open();
-            m_engine->deployment().deployAtStartup({}).waitForFinished();
-        }
+        else
+            restart();
 
         QVERIFY(mllp(m_port, adt).contains("MSA|AA|42"));
         QCOMPARE(snapshot(original).statistics.lifetime.received, round);
@@ -250,6 +262,54 @@ void TestEngine::aRunningChannelKeepsItsPort()
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
     QCOMPARE(m_engine->deployment().redeployAll().result().size(), size_t(1));
     QCOMPARE(snapshot(copy).state, ChannelState::Started);
+}
+
+void TestEngine::aFailedStartDoesNotGiveUpThePort()
+{
+    const ChannelId original = importListener("original", "${port}", slowScript);
+    const ChannelId copy = importListener("copy", "${port}");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, original).result());
+    QVERIFY(!m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
+
+    m_engine.reset();
+    QTcpServer otherProgram;
+    QVERIFY(otherProgram.listen(QHostAddress::LocalHost, quint16(m_port)));
+    restart();
+    QCOMPARE(snapshot(original).state, ChannelState::Stopped);
+
+    otherProgram.close();
+    restart();
+    QCOMPARE(snapshot(original).state, ChannelState::Started);
+    QCOMPARE(snapshot(copy).state, ChannelState::Stopped);
+}
+
+void TestEngine::aRunningChannelComesBeforeAPausedOne()
+{
+    const ChannelId paused = importListener("paused", "${port}");
+    const ChannelId running = importListener("running", "${port}", slowScript);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, paused).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Pause, paused).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, running).result());
+
+    QCOMPARE(m_engine->deployment().redeployAll().result().size(), size_t(1));
+    QCOMPARE(snapshot(running).state, ChannelState::Started);
+    restart();
+    QCOMPARE(snapshot(running).state, ChannelState::Started);
+}
+
+// A deploy script may wait for another channel without declaring a dependency.
+void TestEngine::channelsWithOtherPortsStartInParallel()
+{
+    const ChannelId waiting = importListener("waiting", "${port}");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, waiting).result());
+
+    importListener("waiting", "${port}",
+                   "for (var i = 0; !globalMap.get('ready'); i++) {"
+                   "  if (i == 1000) throw 'The other channel has not started';"
+                   "  java.lang.Thread.sleep(10);"
+                   "}");
+    importListener("added", QByteArray::number(freePort()), "globalMap.put('ready', true);");
+    QVERIFY(m_engine->deployment().deployAll().result().empty());
 }
 
 void TestEngine::importsDeploysAndReadsMessages()
