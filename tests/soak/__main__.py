@@ -192,12 +192,19 @@ class Soak:
     def drain(self):
         """Waits for the last deliveries. Stopping the engines then rules out any later ones."""
 
+        def count_missing():
+            return sum(len(each.missing()) for each in self.receivers)
+
         def is_done():
             self.hospital.repair()
             queues = [self.box.engine.statistics(name)["queued"] for name in self.hospital.channels]
-            return not any(queues) and not any(each.missing() for each in self.receivers)
+            return not any(queues) and not count_missing()
 
-        poll(is_done, PATIENCE, pause=2)
+        # A backlog on an overloaded machine is not a loss, so wait for as long as it shrinks.
+        while True:
+            before = count_missing()
+            if poll(is_done, PATIENCE, pause=2) or count_missing() == before:
+                break
         for engine in self.box.engine, self.hospital.partner.box.engine:
             engine.stop()
 
