@@ -17,6 +17,16 @@ namespace millrace {
 
 namespace {
 
+// Without LANG, as in cron jobs and containers, Qt switches from the locale "C" to "C.UTF-8".
+// Qt 6.8 announces that in four lines, which would precede the output of every command.
+void printUnlessLocaleNotice(QtMsgType, const QMessageLogContext &, const QString &text)
+{
+    const bool isNotice = text.startsWith(u"Detected locale \"C\"")
+        && text.contains(u"has switched to");
+    if (!isNotice)
+        commands::printError(text, LogLevel::Warning);
+}
+
 ExitCode runCommand(const CommandLine &line)
 {
     if (const LocalCommand *command = std::get_if<LocalCommand>(&line.function))
@@ -57,7 +67,10 @@ int runProgram(int argc, char **argv, ProgramKind program, const char *version,
 
     line->keyring = std::move(keyring);
     if (!line->command.isEmpty()) {
+        const QtMessageHandler usualHandler = qInstallMessageHandler(printUnlessLocaleNotice);
         QCoreApplication application(argc, argv);
+        qInstallMessageHandler(usualHandler);
+
         ExitCode code = runCommand(*line);
         if (code == ExitCode::Done && !line->successText.isEmpty())
             commands::printSuccess(line->successText);
