@@ -142,7 +142,7 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
     }
     if (!answer->isObject() && !answer->isArray())
         return ExitCode::Done;
-    if (printsText(line) && *answer == QJsonArray()) {
+    if (printsText(line) && isEmptyArray(*answer)) {
         printOut("(none)");
         return ExitCode::Done;
     }

@@ -74,7 +74,7 @@ QJsonValue valueForReader(const QString &key, const QJsonValue &value)
     const bool isEmptyGroup = value[u"count"] == 0;
     if (internal.contains(key) || isEmptyGroup || (key == u"job" && value == 0))
         return {};
-    if (key == u"undelivered" && value == QJsonArray())
+    if (key == u"undelivered" && isEmptyArray(value))
         return u"none"_s;
 
     if (const QJsonValue text = value[u"text"];
@@ -117,7 +117,7 @@ QStringList valueLines(const QJsonValue &value, RecordPart part)
 {
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     // That a variable is set but empty can be just what the user is looking for.
-    if (part == RecordPart::UserData && (value.isNull() || value == u""_s || value == QJsonArray()))
+    if (part == RecordPart::UserData && (value.isNull() || value == u""_s || isEmptyArray(value)))
         return {value.isNull() ? u"(null)"_s : u"(empty)"_s};
     if (value.isObject())
         return objectLines(value.toObject(), part);
@@ -176,6 +176,11 @@ QStringList tracedMessageLines(const QJsonObject &trace, int index)
 }
 
 } // namespace
+
+bool isEmptyArray(const QJsonValue &value)
+{
+    return value.isArray() && value.toArray().isEmpty();
+}
 
 QStringList recordLines(const QJsonObject &record)
 {

@@ -16,4 +16,8 @@ QStringList recordLines(const QJsonObject &record);
 /// Returns the messages of traceJson(), each indented below the connector that has sent it.
 QStringList traceLines(const QJsonObject &trace);
 
+/// Returns whether `value` is an array without items. Do not compare with QJsonArray() instead:
+/// in Qt 6.8, that also equals every value that is not an array.
+bool isEmptyArray(const QJsonValue &value);
+
 } // namespace millrace::commands
