@@ -200,6 +200,8 @@ class Soak:
             queues = [self.box.engine.statistics(name)["queued"] for name in self.hospital.channels]
             return not any(queues) and not count_missing()
 
+        self.hospital.set_fault(None)  # A late run can end during an outage.
+
         # A backlog on an overloaded machine is not a loss, so wait for as long as it shrinks.
         while True:
             before = count_missing()
