@@ -21,6 +21,10 @@ struct TypeSlot
 
     bool isInbound() const { return side == TemplateSide::Inbound; }
     bool isResponse() const { return list.part == StepPart::ResponseTransformer; }
+    bool readsFromSource() const
+    {
+        return isInbound() && !isResponse() && list.connector != sourceMetaDataId;
+    }
     // Returns the name of an element, such as "inboundDataType" for "DataType".
     QByteArray key(const char *suffix) const
     {
@@ -94,6 +98,11 @@ void changeSlot(PropertyTree &document, const TypeSlot &slot, const DataTypeDesc
 
     for (const TypeSlot &next : slotsAfter(document, slot)) {
         const PropertyTree *holder = stepHolder(document, next.list);
+        if (holder && next.readsFromSource()) {
+            if (holder->trimmed(next.key("DataType")) != type.name)
+                changeSlot(document, next, type);
+            continue;
+        }
         if (!holder || isDecided(document, next))
             continue;
         // HL7 is often passed through as Raw. If its acknowledgments were Raw too, a negative one
@@ -121,6 +130,13 @@ void setTransformerDataType(PropertyTree &document, const StepList &list, Templa
         return;
     changeSlot(document, slot, type);
     rememberChoice(document, slot, type.name);
+}
+
+bool mayChooseDataType(const PropertyTree &document, const StepList &list, TemplateSide side,
+                       const QString &name)
+{
+    return !TypeSlot{list, side}.readsFromSource()
+        || name == document.trimmed("sourceConnector/transformer/outboundDataType");
 }
 
 void completeDataTypeChange(PropertyTree &document, const StepList &list, TemplateSide side,

@@ -7,7 +7,7 @@
 ///
 /// A message passes through the source's inbound and outbound type, then through each destination's
 /// inbound and outbound type, and its response through two more. Each of them follows the one
-/// before it, unless
+/// before it. A destination's inbound type always does, and the others unless
 /// - it differs from that one, or the user has chosen it since the channel was saved,
 /// - it is an outbound type and there is an outbound template or a step that may replace `msg`, or
 /// - it is the type of a response that has steps, or that is validated as an HL7 acknowledgment.
@@ -21,7 +21,12 @@ namespace millrace::ui {
 /// properties that it last had with this type (see TypeMemory), or the defaults.
 void setTransformerDataType(PropertyTree &document, const StepList &list, TemplateSide side,
                             const DataTypeDescription &type);
-/// Does the same after a form has replaced only the type's name, which was `before`.
+/// Returns whether the user may give this side of the list's transformer the data type `name`. A
+/// destination reads what the source passes on, so it can only get the source's outbound type.
+bool mayChooseDataType(const PropertyTree &document, const StepList &list, TemplateSide side,
+                       const QString &name);
+/// Does what setTransformerDataType() does after a form has replaced only the type's name, which
+/// was `before`.
 void completeDataTypeChange(PropertyTree &document, const StepList &list, TemplateSide side,
                             const QString &before);
 /// Gives the source the data type that `type` produces, if there is only one. Leaving such a type,

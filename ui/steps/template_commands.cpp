@@ -36,11 +36,18 @@ QByteArray TemplateCommands::treeContent() const
 
 void TemplateCommands::fillTypeMenu(QMenu *menu)
 {
+    const auto add = [this, menu](const QString &text, const DataTypeDescription &type,
+                                  CsvHeader header) {
+        QAction *action = menu->addAction(text, this,
+                                          [this, &type, header] { setDataType(type, header); });
+        connect(menu, &QMenu::aboutToShow, action, [this, action, &type] {
+            action->setEnabled(mayChooseDataType(m_document.tree(), m_list, m_side, type.name));
+        });
+    };
     for (const DataTypeDescription &type : authoring::dataTypes()) {
-        menu->addAction(type.label, this, [this, &type] { setDataType(type, CsvHeader::No); });
+        add(type.label, type, CsvHeader::No);
         if (type.name == u"DELIMITED")
-            menu->addAction(tr("CSV with header"), this,
-                            [this, &type] { setDataType(type, CsvHeader::Yes); });
+            add(tr("CSV with header"), type, CsvHeader::Yes);
     }
     menu->addSeparator();
     QAction *split = menu->addAction(tr("One message for each row"), this, [this] {
@@ -249,7 +256,8 @@ void TemplateCommands::offerOtherDataType(MessageBar &bar)
     const QString name =
         authoring::guessSampleFormat(content()).value_or(authoring::SampleFormat()).dataType;
     const auto type = std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name);
-    if (type == authoring::dataTypes().end() || name == dataType().name)
+    if (type == authoring::dataTypes().end() || name == dataType().name
+        || !mayChooseDataType(m_document.tree(), m_list, m_side, name))
         return;
     const auto change = [this, type] {
         edit(tr("Change data type"),

@@ -118,6 +118,15 @@ private Q_SLOTS:
         QCOMPARE(dataTypes(), original);
     }
 
+    void aDestinationAlwaysFollowsTheSource()
+    {
+        set(1, "transformer/inboundDataType", "XML");
+        changeDataType(source, TemplateSide::Outbound, u"JSON"_s);
+        QCOMPARE(connector(1).transformer.inbound.name, u"JSON"_s);
+        QVERIFY(!mayChooseDataType(m_document->tree(), lab, TemplateSide::Inbound, u"XML"_s));
+        QVERIFY(mayChooseDataType(m_document->tree(), lab, TemplateSide::Outbound, u"XML"_s));
+    }
+
     void aConnectorGetsItsSettingsBackUntilItIsSaved()
     {
         const PropertyTree original = m_document->tree();
