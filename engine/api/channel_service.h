@@ -36,7 +36,6 @@ struct ImportOutcome
     qint64 version = 0; ///< Changes with anything that the file could replace.
     /// The lines of `migration` that only say that an item was converted.
     QStringList migratedItems = {};
-    QStringList repeatedProblems = {}; ///< The `warnings` that checkChannel() reports too.
 };
 
 /// Lists, saves, validates, imports and exports channels.

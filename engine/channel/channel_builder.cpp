@@ -15,6 +15,8 @@
 #include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
+#include "engine/db/sql_dialect.h"
+#include "engine/model/column_names.h"
 #include "engine/settings/property_values.h"
 
 #include <set>
@@ -57,6 +59,15 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
                 diagnostic("duplicate-name/id"_code, {QString::number(destination.metaDataId)}),
                 position, {});
     }
+}
+
+void checkColumns(const ChannelConfig &config, const ChannelServices &services,
+                  ProblemReport &report)
+{
+    const SqlDialect &dialect = services.hasDatabaseServer ? SqlDialect::postgres()
+                                                           : SqlDialect::sqlite();
+    if (const auto problem = columnNameProblem(config.metaDataColumns, dialect.maxColumnNameBytes))
+        report.add(*problem, {{}, ProblemPart::Summary, u"metaDataColumns"_s}, {});
 }
 
 class Builder
@@ -102,6 +113,8 @@ public:
     ChannelBuild build()
     {
         checkNames(m_compiled.config, m_report);
+        if (!isPreview()) // Its store has no columns.
+            checkColumns(m_compiled.config, m_services, m_report);
         checkQueues(m_compiled.config, m_compiled.sourceSettings, m_compiled.storage, m_report);
         scripts();
         attachments();

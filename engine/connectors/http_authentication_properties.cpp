@@ -56,6 +56,7 @@ std::vector<PropertySpec> userListSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "isUseCredentialsVariable",
          .shownWhenValues = {"false"},
+         .requiredWhen = always,
          .target = TemplateTarget::Password,
          .columns = {{"username", SpecText::tr("Username")},
                      {"password", SpecText::tr("Password"), PropertyKind::Password}}},
@@ -70,7 +71,8 @@ std::vector<PropertySpec> userListSpecs()
          .label = SpecText::tr("Credentials variable"),
          .help = SpecText::tr("The name of the map variable."),
          .shownWhenKey = "isUseCredentialsVariable",
-         .shownWhenValues = {"true"}},
+         .shownWhenValues = {"true"},
+         .requiredWhen = always},
     };
 }
 
@@ -111,7 +113,8 @@ std::vector<PropertySpec> authenticationScriptSpecs()
              "// Check the request in sourceMap here.\nreturn AuthenticationResult.Success();",
          .label = SpecText::tr("Script"),
          .help = SpecText::tr(
-             "Accepts a request by returning true or AuthenticationResult.Success().")},
+             "Accepts a request by returning true or AuthenticationResult.Success()."),
+         .requiredWhen = always},
     };
 }
 

@@ -58,6 +58,11 @@ std::optional<QString> notEmpty(const QByteArray &text)
     return u"This must not be empty."_s;
 }
 
+bool always(const PropertyTree &)
+{
+    return true;
+}
+
 bool isLoopbackHost(const QString &host)
 {
     static const QRegularExpression loopback(
@@ -76,17 +81,6 @@ bool isPlainHttpOverNetwork(const PropertyTree &properties, const QByteArray &ke
         uR"(\A\w+://(\[::1\]|[\w.]+)(?::[^/?#@]*)?(?:[/?#]|\z))"_s);
     return properties.flag("useProxyServer", false)
         || !isLoopbackHost(authority.match(url).captured(1));
-}
-
-std::vector<SettingProblem> blankSettingWarnings(const PropertyTree &properties,
-                                                 const QByteArrayList &keys)
-{
-    std::vector<SettingProblem> warnings;
-    for (const QByteArray &key : keys) {
-        if (properties.trimmed(key).isEmpty())
-            warnings.push_back({key, diagnostic("empty-setting"_code)});
-    }
-    return warnings;
 }
 
 Result<qint64> readNumber(const PropertyTree &properties, QByteArrayView key, qint64 defaultValue,
@@ -192,13 +186,15 @@ std::vector<PropertySpec> listenerConnectorSpecs(const QByteArray &defaultPort)
          .defaultValue = "0.0.0.0",
          .label = SpecText::tr("Local address"),
          .help = SpecText::tr("The address to listen on. 0.0.0.0 accepts connections on all "
-                              "interfaces, 127.0.0.1 only from this computer.")},
+                              "interfaces, 127.0.0.1 only from this computer."),
+         .requiredWhen = always},
         {.key = "listenerConnectorProperties/port",
          .kind = PropertyKind::Port,
          .defaultValue = defaultPort,
          .label = SpecText::tr("Local port"),
          .help = SpecText::tr("The port senders connect to."),
-         .validate = numberBetween(1, 65535)},
+         .validate = numberBetween(1, 65535),
+         .requiredWhen = always},
     };
 }
 

@@ -54,10 +54,8 @@ std::function<std::optional<QString>(const QByteArray &)> numberBetween(qint64 m
 std::optional<QString> portOrTemplate(const QByteArray &text);
 /// Returns an error message if `text` is blank.
 std::optional<QString> notEmpty(const QByteArray &text);
-/// Returns a warning for each of `keys` that is blank. It is for settings that a connector needs,
-/// but that do not keep OIE from deploying it.
-std::vector<SettingProblem> blankSettingWarnings(const PropertyTree &properties,
-                                                 const QByteArrayList &keys);
+/// The PropertySpec::requiredWhen of a setting that is needed whenever it is in use.
+bool always(const PropertyTree &properties);
 /// Returns whether `host` is "localhost" or a loopback address. Resolves no name.
 bool isLoopbackHost(const QString &host);
 /// Returns whether the setting `key` is an http:// URL whose requests may leave this machine.

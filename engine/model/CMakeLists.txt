@@ -16,6 +16,7 @@ millrace_add_module(millrace_model
         channel_state.cpp
         channel_test.cpp
         code_template.cpp
+        column_names.cpp
         configuration_file.cpp
         credential_mask.cpp
         credentials.cpp

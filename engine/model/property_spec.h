@@ -16,6 +16,8 @@
 
 namespace millrace {
 
+struct PropertyTree;
+
 /// The type of a setting, which determines its editor and its XML form. The list kinds (NameValues
 /// and later) have an empty default value, except for ChoiceSet.
 enum class PropertyKind {
@@ -141,6 +143,9 @@ struct PropertySpec
     std::vector<QByteArray> shownWhenValues = {};
     /// Returns an error message for an invalid value, or nothing for a valid one. May be null.
     std::function<std::optional<QString>(const QByteArray &)> validate = {};
+    /// Returns whether a connector with these properties needs a value here. Validation then warns
+    /// if the setting is in use and empty. Null if it is optional, or `validate` rejects that.
+    std::function<bool(const PropertyTree &)> requiredWhen = {};
     PropertyRank rank = PropertyRank::Usual;
     PropertyGroup group = PropertyGroup::Automatic;
     TemplateTarget target = TemplateTarget::Undeclared; ///< Used only for templates.

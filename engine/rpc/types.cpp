@@ -380,8 +380,7 @@ STRUCT(ActionOutcome, message, changes, question);
 STRUCT(ActionCall, connector, action, answers);
 STRUCT(HeldChange, part, name, current, proposed);
 STRUCT(ImportOutcome, channels, alerts, groups, tags, libraries, resources, configurationEntries,
-       globalScripts, warnings, held, migration, skipped, lookupTables, version, migratedItems,
-       repeatedProblems);
+       globalScripts, warnings, held, migration, skipped, lookupTables, version, migratedItems);
 STRUCT(LookupTable, name, description, values);
 STRUCT(ChannelAccess, kind, target, where);
 STRUCT(ChannelReview, name, accesses);

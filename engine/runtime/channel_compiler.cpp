@@ -10,7 +10,6 @@
 #include "engine/channel/validation/channel_access.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/foreign_paths.h"
-#include "engine/channel/validation/setting_check.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -293,29 +292,6 @@ QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
 
     warnings.removeDuplicates(); // Channels share code templates.
     return warnings;
-}
-
-std::vector<ChannelProblem> ChannelCompiler::checkSettings(const ChannelConfig &config) const
-{
-    std::vector<ChannelProblem> problems = checkChannelSettings(config, m_services.connectors,
-                                                                m_services.dataTypes);
-    const PathMap paths = m_workspace.pathMap();
-    std::ranges::move(checkConnectorPaths(config, m_services.connectors, paths),
-                      std::back_inserter(problems));
-    std::ranges::move(checkScriptPaths(config, m_services.connectors, paths.unconfined(), paths),
-                      std::back_inserter(problems));
-    for (const LibraryResource &resource : m_workspace.resources()) {
-        const Result<QString> local = paths.unconfined().toLocal(resource.directory);
-        if (!local && std::ranges::count(config.resourceIds, resource.id) > 0) {
-            problems.push_back({diagnostic("unmapped-path"_code, {local.error().message}),
-                                {},
-                                u"Resource \"%1\""_s.arg(resource.name)});
-        }
-    }
-
-    std::ranges::move(checkResourceIds(config, m_workspace.resources()),
-                      std::back_inserter(problems));
-    return problems;
 }
 
 JavaPlan ChannelCompiler::javaPlan(const ChannelConfig &config) const

@@ -51,8 +51,6 @@ public:
     /// Returns the portability warnings about what these exported files contain, as sentences,
     /// whatever their levels. A file may also hold a single connector.
     QStringList checkExports(const QByteArrayList &files) const;
-    /// Returns only the settings that cannot be honored. Unlike check(), it compiles nothing.
-    std::vector<ChannelProblem> checkSettings(const ChannelConfig &config) const;
     /// Returns the first error that the channel would have once the channels `undeployed` are down
     /// and the saved versions of `deployed` are running. This allows channels to swap ports.
     std::optional<ChannelProblem> checkRedeploy(const ChannelConfig &config,

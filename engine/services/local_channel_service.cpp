@@ -60,23 +60,6 @@ ChannelProblem differenceWarning(const ProblemLocation &location, const QString 
             difference};
 }
 
-void addSettingWarnings(ImportOutcome &outcome, const ChannelRepository &repository,
-                        const ChannelCompiler &compiler)
-{
-    for (const ChannelId &id : outcome.channels) {
-        const auto config = repository.find(id);
-        if (!config)
-            continue;
-        for (const ChannelProblem &problem :
-             compiler.applyLevels(compiler.checkSettings(*config), id)) {
-            const QString format = problem.isError() ? u"Channel \"%1\" can't be deployed. %2"_s
-                                                     : u"Channel \"%1\": %2"_s;
-            outcome.warnings << format.arg(config->name, problem.sentenceWithCode());
-            outcome.repeatedProblems << outcome.warnings.last();
-        }
-    }
-}
-
 } // namespace
 
 LocalChannelService::LocalChannelService(RequestRunner &runner, ChannelRepository &repository,
@@ -271,8 +254,6 @@ QFuture<Result<ImportOutcome>> LocalChannelService::runImport(const QByteArray &
 {
     return m_runner.run([this, xml, origin, accepted, reviewed] {
         Result<ImportOutcome> outcome = m_files.importXml(xml, origin, accepted, reviewed);
-        if (outcome)
-            addSettingWarnings(*outcome, m_repository, m_compiler);
         m_deployer.compareSharedCode();
         QMap<QString, QString> attributes = importedNames(outcome ? *outcome : ImportOutcome());
         QStringList parts;

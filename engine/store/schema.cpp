@@ -2,6 +2,7 @@
 #include "engine/store/schema.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/column_names.h"
 #include "engine/model/message_outcome.h"
 #include "engine/store/search/search_index.h"
 
@@ -397,19 +398,8 @@ QByteArray renameColumnSql(LocalChannelId local, const QString &from, const QStr
 
 Result<void> checkColumnNames(const std::vector<MetaDataColumn> &columns, const SqlDialect &dialect)
 {
-    std::set<QString> seen;
-    for (const MetaDataColumn &column : columns) {
-        if (column.name.trimmed().isEmpty() || column.name.contains(QChar(u'\0')))
-            return Error{ErrorCode::Invalid, u"a custom metadata column has no name"_s};
-        if (isReservedColumnName(column.name) || !seen.insert(column.name.toUpper()).second)
-            return Error{ErrorCode::Invalid,
-                         u"custom metadata column %1: the name is taken"_s.arg(column.name)};
-        if (dialect.maxColumnNameBytes > 0
-            && column.name.toUpper().toUtf8().size() > dialect.maxColumnNameBytes)
-            return Error{ErrorCode::Invalid,
-                         u"custom metadata column %1: the name is too long for the database"_s.arg(
-                             column.name)};
-    }
+    if (const auto problem = columnNameProblem(columns, dialect.maxColumnNameBytes))
+        return Error{ErrorCode::Invalid, problem->text()};
     return {};
 }
 

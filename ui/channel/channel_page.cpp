@@ -438,7 +438,7 @@ void ChannelPage::showProblems()
         m_source->setProblems(problems);
     if (m_destinations) {
         m_destinations->setProblems(
-            editorProblems(m_document->channel(), m_problems).errorsByConnector());
+            editorProblems(m_document->id(), m_problems).errorsByConnector());
         m_destinations->pane()->setProblems(problems);
     }
 }

@@ -422,33 +422,26 @@ void ConnectorPane::changeType(int row)
 
 void ConnectorPane::setProblems(const std::vector<ChannelProblem> &problems)
 {
-    m_found = problems;
+    const bool hasChanged = std::exchange(m_found, problems) != problems;
     markFields();
+    if (hasChanged)
+        Q_EMIT statusTextChanged();
 }
 
 void ConnectorPane::markFields()
 {
-    std::map<QByteArray, QString> sentences;
-    std::map<QByteArray, QString> warnings;
-    QString settingError;
-    for (const ChannelProblem &problem : m_found) {
-        const ProblemLocation &location = problem.location;
-        if (location.connector != m_id || location.part != ProblemPart::Properties
-            || location.item.isEmpty())
-            continue;
-        const bool hasField = std::ranges::find(m_specs, location.item.toUtf8(), &PropertySpec::key)
-            != m_specs.end();
-        if (problem.isError() && problem.has(ProblemTrait::ShownAtDeployment) && !hasField
-            && settingError.isEmpty())
-            settingError = problem.sentence();
-        (problem.isError() ? sentences : warnings)
-            .emplace(propertiesPrefix + location.item.toUtf8(), problem.capitalizedText());
-    }
-
-    m_settingError->setText(settingError);
-    m_settingError->setVisible(!settingError.isEmpty());
-    m_form->setExternalProblems(std::move(sentences));
-    m_form->setWarnings(warnings);
+    const auto isErrorWithoutField = [this](const ChannelProblem &problem) {
+        const ProblemLocation &at = problem.location;
+        return problem.isError() && at.connector == m_id && at.part == ProblemPart::Properties
+            && !at.item.isEmpty()
+            && std::ranges::count(m_specs, at.item.toUtf8(), &PropertySpec::key) == 0;
+    };
+    const auto error = std::ranges::find_if(m_found, isErrorWithoutField);
+    m_settingError->setText(error == m_found.end() ? QString() : error->sentence());
+    m_settingError->setVisible(error != m_found.end());
+    m_form->setProblems(m_found, [this](const ProblemLocation &location) {
+        return location.connector == m_id ? pathInConnector(location) : QByteArray();
+    });
 }
 
 // Rescans only when scripts or steps have changed.
@@ -518,11 +511,13 @@ QString ConnectorPane::statusText() const
     if (!connector)
         return {};
     const QString title = connectorLabel(m_id, connector->isSource() ? QString() : connector->name);
-    for (const PropertyProblem &problem : propertyProblems(m_specs, connector->properties)) {
-        const auto spec = std::find_if(
-            m_specs.begin(), m_specs.end(),
-            [&](const PropertySpec &each) { return each.key == problem.key; });
-        return tr("%1 · %2: %3").arg(title, specText(spec->label), problem.sentence);
+    for (const ChannelProblem &problem : m_found) {
+        if (!problem.isError() || problem.location.connector != m_id)
+            continue;
+        if (const PropertyField *faulty = m_form->field(pathInConnector(problem.location))) {
+            return tr("%1 · %2: %3")
+                .arg(title, specText(faulty->spec().label), problem.capitalizedText());
+        }
     }
     const PropertyField *field = m_form->currentField();
     return field ? tr("%1 · %2").arg(title, specText(field->spec().label)) : title;

@@ -7,7 +7,9 @@
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
+#include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/menu_button.h"
 
@@ -123,7 +125,8 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
     const auto apply = [&](PropertyTree &document) {
         const PropertyTree original = *m_shown.transformerIn(document);
         for (const DataTypeSlot &slot : m_typeSlots) {
-            if (!slot.transformerIn(document) || !isTarget(slot))
+            if (!slot.transformerIn(document) || !isTarget(slot)
+                || !mayChooseDataType(document, slot.list(), slot.side(), type->name))
                 continue;
             setTransformerDataType(document, slot.list(), slot.side(), *type);
             PropertyTree *transformer = slot.transformerIn(document);
@@ -257,8 +260,13 @@ void DataTypesDialog::showTypeSlot()
         .label = tr("Data type"),
         .help = tr("Later entries of the same type change with it, unless a step or a "
                    "template decides their type.")};
-    for (const DataTypeDescription &type : m_types)
-        choice.choices.push_back({type.name.toUtf8(), type.label});
+    for (const DataTypeDescription &type : m_types) {
+        if (type.name == m_shownType
+            || mayChooseDataType(m_document.tree(), m_shown.list(), m_shown.side(), type.name))
+            choice.choices.push_back({type.name.toUtf8(), type.label});
+    }
+    if (choice.choices.size() < m_types.size())
+        choice.help = tr("A destination reads the source's outbound data type.");
     std::vector<FormGroup> groups{{{}, FormColumn::Left, {choice}}};
     if (const DataTypeDescription *type = findDataType(m_types, m_shownType)) {
         const QByteArray prefix = m_shown.propertiesPrefix();
@@ -288,6 +296,32 @@ void DataTypesDialog::showTypeSlot()
     m_form->show(
         groups, [slot = m_shown](PropertyTree &document) { return slot.transformerIn(document); },
         u"types:%1:%2"_s.arg(m_shown.connector).arg(int(m_shown.part)));
+    const bool isFixed = choice.choices.size() == 1 && findDataType(m_types, m_shownType);
+    m_form->field(choice.key)->editor()->setEnabled(!isFixed);
+    markFields();
+}
+
+void DataTypesDialog::setProblems(const std::vector<ChannelProblem> &problems)
+{
+    m_problems = problems;
+    markFields();
+}
+
+void DataTypesDialog::follow(const ProblemList &problems)
+{
+    const auto update = [this, &problems] { setProblems(problems.problemsOf(m_document.id())); };
+    connect(&problems, &ProblemList::changed, this, update);
+    update();
+}
+
+void DataTypesDialog::markFields()
+{
+    const QByteArray prefix = m_shown.isResponse() ? "responseTransformer/" : "transformer/";
+    m_form->setProblems(m_problems, [&](const ProblemLocation &location) {
+        const QByteArray path = pathInConnector(location);
+        const bool isShown = location.connector == m_shown.connector && path.startsWith(prefix);
+        return isShown ? path.mid(prefix.size()) : QByteArray();
+    });
 }
 
 } // namespace millrace::ui

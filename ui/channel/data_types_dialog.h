@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/data_types.h"
+#include "engine/model/channel_problem.h"
 #include "ui/document/step_edits.h"
 
 #include <QDialog>
@@ -15,14 +16,14 @@ namespace millrace::ui {
 
 class ChannelDocument;
 class ChannelList;
+class ProblemList;
 class PropertyForm;
 
 /// Returns the source's inbound and outbound data types, such as "HL7 v2.x → XML".
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types);
 
 /// Edits the data types and their properties for all connectors of a channel. Changes apply to the
-/// document immediately and can be undone. One entry can be applied to many. Invalid values are
-/// marked at their fields. UI thread only.
+/// document immediately and can be undone. One entry can be applied to many. UI thread only.
 class DataTypesDialog : public QDialog
 {
     Q_OBJECT
@@ -35,6 +36,10 @@ public:
     /// Selects the entry for one data type of `list`, if there is one, and focuses the field for
     /// `key`, a path below the transformer.
     void select(const StepList &list, TemplateSide side, const QByteArray &key = {});
+    /// Marks the engine's problems at the fields they refer to.
+    void setProblems(const std::vector<ChannelProblem> &problems);
+    /// Calls setProblems() now, and whenever `problems` changes.
+    void follow(const ProblemList &problems);
 
 private:
     enum class Part { In, Out, ResponseIn, ResponseOut };
@@ -67,6 +72,7 @@ private:
     void fill();
     void syncWithDocument();
     void showTypeSlot();
+    void markFields();
     QString typeName(const DataTypeSlot &slot) const;
     std::vector<PropertySpec> relevant(const DataTypeDescription &type,
                                        const DataTypeSlot &slot) const;
@@ -76,6 +82,7 @@ private:
     QListWidget *m_list;
     PropertyForm *m_form;
     std::vector<DataTypeSlot> m_typeSlots; ///< One per row.
+    std::vector<ChannelProblem> m_problems;
     DataTypeSlot m_shown;
     QString m_shownType;
     bool m_isShowing = false;

@@ -68,7 +68,7 @@ const ChannelSnapshot *EditedChannel::snapshot() const
 const EditorProblems &EditedChannel::problems() const
 {
     if (!m_problems)
-        m_problems = editorProblems(config(), m_sources.problems);
+        m_problems = editorProblems(m_id, m_sources.problems);
     return *m_problems;
 }
 

@@ -26,9 +26,8 @@ struct EditorProblems
     std::map<MetaDataId, int> errorsByConnector() const;
 };
 
-/// Combines the forms' immediate validation with the engine's asynchronous results, counting each
-/// problem once. UI thread only.
-EditorProblems editorProblems(const ChannelConfig &channel, const ProblemList &problems);
+/// Returns the engine's latest results for a channel. UI thread only.
+EditorProblems editorProblems(const ChannelId &channel, const ProblemList &problems);
 
 /// Returns the target that shows the settings of a connector.
 NavigationTarget targetForConnector(const ChannelId &channel, MetaDataId connector);

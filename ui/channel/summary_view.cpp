@@ -47,29 +47,12 @@ constexpr double stackedWidth = 720;
 constexpr double summaryLabelWidth = 104;
 const QByteArray pruning = "exportData/metadata/pruningSettings/";
 
-std::optional<QString> daysProblem(const QByteArray &value)
-{
-    bool isNumber = false;
-    const int days = value.trimmed().toInt(&isNumber);
-    if (value.trimmed().isEmpty() || (isNumber && days >= 0))
-        return std::nullopt;
-    return SummaryView::tr(
-               "\"%1\" is not a number of days. Use digits, or leave it empty for never.")
-        .arg(QString::fromUtf8(value));
-}
-
 std::vector<FormGroup> channelGroups()
 {
     PropertySpec name{.key = "name",
                       .defaultValue = {},
                       .label = SummaryView::tr("Name"),
                       .help = SummaryView::tr("Channel names must be unique.")};
-    name.validate = [](const QByteArray &value) -> std::optional<QString> {
-        if (value.trimmed().isEmpty())
-            return SummaryView::tr("Enter a channel name.");
-        return std::nullopt;
-    };
-
     PropertySpec starts{.key = "properties/initialState",
                         .kind = PropertyKind::Choice,
                         .defaultValue = "STARTED",
@@ -107,33 +90,32 @@ std::vector<FormGroup> channelGroups()
 
 std::vector<FormGroup> pruningGroups()
 {
-    return {{SummaryView::tr("Message pruning"),
-             FormColumn::Left,
-             {{.key = pruning + "pruneMetaDataDays",
-               .kind = PropertyKind::Number,
-               .defaultValue = {},
-               .label = SummaryView::tr("Metadata (days)"),
-               .help = SummaryView::tr(
-                   "Older messages are removed completely. Leave empty to keep them indefinitely."),
-               .validate = daysProblem},
-              {.key = pruning + "pruneContentDays",
-               .kind = PropertyKind::Number,
-               .defaultValue = {},
-               .label = SummaryView::tr("Content (days)"),
-               .help = SummaryView::tr("The content of older messages is removed; their metadata "
-                                       "is kept. Leave empty to keep it indefinitely."),
-               .validate = daysProblem},
-              {.key = pruning + "pruneErroredMessages",
-               .kind = PropertyKind::Flag,
-               .defaultValue = "false",
-               .label = SummaryView::tr("Prune errored messages"),
-               .help = SummaryView::tr("If off, messages with errors are kept.")},
-              {.key = pruning + "archiveEnabled",
-               .kind = PropertyKind::Flag,
-               .defaultValue = "true",
-               .label = SummaryView::tr("Allow message archiving"),
-               .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
-                                       "enabled for the Data Pruner.")}}}};
+    return {
+        {SummaryView::tr("Message pruning"),
+         FormColumn::Left,
+         {{.key = pruning + "pruneMetaDataDays",
+           .kind = PropertyKind::Number,
+           .defaultValue = {},
+           .label = SummaryView::tr("Whole messages (days)"),
+           .help = SummaryView::tr(
+               "Older messages are removed completely. Leave empty to keep them indefinitely.")},
+          {.key = pruning + "pruneContentDays",
+           .kind = PropertyKind::Number,
+           .defaultValue = {},
+           .label = SummaryView::tr("Content (days)"),
+           .help = SummaryView::tr("The content of older messages is removed; their metadata "
+                                   "is kept. Leave empty to keep it indefinitely.")},
+          {.key = pruning + "pruneErroredMessages",
+           .kind = PropertyKind::Flag,
+           .defaultValue = "false",
+           .label = SummaryView::tr("Prune errored messages"),
+           .help = SummaryView::tr("If off, messages with errors are kept.")},
+          {.key = pruning + "archiveEnabled",
+           .kind = PropertyKind::Flag,
+           .defaultValue = "true",
+           .label = SummaryView::tr("Allow message archiving"),
+           .help = SummaryView::tr("Exports messages before pruning them, if archiving is "
+                                   "enabled for the Data Pruner.")}}}};
 }
 
 } // namespace
@@ -445,6 +427,7 @@ void SummaryView::showResources()
 void SummaryView::openDataTypes()
 {
     auto *dialog = new DataTypesDialog(m_document, m_channels, this);
+    dialog->setProblems(m_problems);
     dialog->open();
 }
 
@@ -546,23 +529,30 @@ void SummaryView::editDependencies(const std::vector<ChannelId> &ids)
     MILLRACE_CHECK(done.ok());
 }
 
-int SummaryView::problemCount(const ChannelConfig &channel)
-{
-    int count = StorageTableModel::conflictCount(channel);
-    for (const std::vector<FormGroup> &groups : {channelGroups(), pruningGroups()})
-        count += int(propertyProblems(groups.front().specs, channel.document).size());
-    return count + (metaDataColumnProblem(channel.metaDataColumns).isEmpty() ? 0 : 1);
-}
-
 void SummaryView::setProblems(const std::vector<ChannelProblem> &problems)
 {
     QStringList warnings;
+    QStringList aboutColumns;
+    m_problems.clear();
     for (const ChannelProblem &problem : problems) {
         if (problem.isAboutPruner())
             warnings << problem.text();
+        else if (problem.location.item == u"metaDataColumns")
+            aboutColumns << problem.text();
+        else
+            m_problems.push_back(problem);
     }
     m_pruningWarning->setText(warnings.join(u' '));
     m_pruningWarning->setVisible(!warnings.isEmpty());
+    m_columns->setProblem(aboutColumns.value(0));
+
+    for (PropertyForm *form : m_forms) {
+        form->setProblems(m_problems, [](const ProblemLocation &location) {
+            return location.part == ProblemPart::Summary ? location.item.toUtf8() : QByteArray();
+        });
+    }
+    for (DataTypesDialog *dialog : findChildren<DataTypesDialog *>())
+        dialog->setProblems(m_problems);
 }
 
 void SummaryView::goTo(const QString &item)

@@ -43,9 +43,7 @@ public:
 
     RoutePicture *route() const { return m_route; }
     StorageView *storage() const { return m_storage; }
-    /// Returns the number of problems on this tab, without creating it.
-    static int problemCount(const ChannelConfig &channel);
-    /// Shows the warnings about pruning that are among `problems`.
+    /// Shows the engine's problems at the fields they refer to.
     void setProblems(const std::vector<ChannelProblem> &problems);
     /// Navigates to "storage", "dataTypes", "attachments", "dependencies", "libraries", "java",
     /// "resources" or a property key.
@@ -107,6 +105,7 @@ private:
     QScrollArea *m_scroll = nullptr;
     RoutePicture *m_route = nullptr;
     StorageView *m_storage;
+    std::vector<ChannelProblem> m_problems; ///< Those that forms may show.
 };
 
 } // namespace millrace::ui

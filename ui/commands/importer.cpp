@@ -144,10 +144,8 @@ void Importer::next(const std::shared_ptr<Import> &import)
                                  outcome.parts << tr("Configuration map");
                              if (result->globalScripts)
                                  outcome.parts << tr("Global scripts");
-                             for (const QString &warning : result->warnings) {
-                                 if (!result->repeatedProblems.contains(warning))
-                                     outcome.warnings << u"%1: %2"_s.arg(shortName, warning);
-                             }
+                             for (const QString &warning : result->warnings)
+                                 outcome.warnings << u"%1: %2"_s.arg(shortName, warning);
                          } else {
                              outcome.problems << u"%1: %2"_s.arg(shortName, result.error().message);
                          }

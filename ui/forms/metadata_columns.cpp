@@ -16,7 +16,6 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
-#include <set>
 
 namespace millrace::ui {
 
@@ -74,27 +73,6 @@ public:
 
 } // namespace
 
-QString metaDataColumnProblem(const std::vector<MetaDataColumn> &columns)
-{
-    std::set<QString> names;
-    for (const MetaDataColumn &column : columns) {
-        const QString name = column.name.toUpper();
-        if (name.isEmpty())
-            return MetaDataColumnsTable::tr("A column has no name. Use letters, digits and _.");
-        if (!isColumnIdentifier(name))
-            return MetaDataColumnsTable::tr("%1 is not a valid column name. Use letters, digits "
-                                            "and _, beginning with a letter.")
-                .arg(name);
-        if (isReservedColumnName(name))
-            return MetaDataColumnsTable::tr("%1 is a reserved column name. Use another name.")
-                .arg(name);
-        if (!names.insert(name).second)
-            return MetaDataColumnsTable::tr("%1 is used twice. Column names must be unique.")
-                .arg(name);
-    }
-    return {};
-}
-
 MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *parent)
     : QWidget(parent), m_table(new QTableWidget(0, 3, this)),
       m_remove(new LinkButton(tr("Remove"), this)), m_problem(new ErrorLine(this))
@@ -140,7 +118,7 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
     connect(m_remove, &QAbstractButton::clicked, this, &MetaDataColumnsTable::remove);
     connect(m_table, &QTableWidget::cellChanged, this, [this] {
         if (!m_isFilling)
-            take();
+            Q_EMIT edited();
     });
     fill({});
 }
@@ -181,20 +159,12 @@ void MetaDataColumnsTable::setColumns(const std::vector<MetaDataColumn> &wanted)
 {
     if (wanted != columns())
         fill(wanted);
-    showProblem();
 }
 
-void MetaDataColumnsTable::showProblem()
+void MetaDataColumnsTable::setProblem(const QString &sentence)
 {
-    const QString problem = metaDataColumnProblem(columns());
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
-}
-
-void MetaDataColumnsTable::take()
-{
-    Q_EMIT edited();
-    showProblem();
+    m_problem->setText(sentence);
+    m_problem->setVisible(!sentence.isEmpty());
 }
 
 void MetaDataColumnsTable::add()
@@ -220,7 +190,7 @@ void MetaDataColumnsTable::remove()
         return;
     m_table->removeRow(row);
     fitHeight();
-    take();
+    Q_EMIT edited();
 }
 
 bool MetaDataColumnsTable::eventFilter(QObject *watched, QEvent *event)

@@ -38,6 +38,16 @@ QString sentenceFor(const FormRow &row, const std::map<QByteArray, QString> &sen
 
 } // namespace
 
+QByteArray pathInConnector(const ProblemLocation &location)
+{
+    const QByteArray item = location.item.toUtf8();
+    if (location.part == ProblemPart::Properties && !item.isEmpty())
+        return "properties/" + item;
+    if (location.part != ProblemPart::DataTypes)
+        return {};
+    return item.isEmpty() ? location.field : QByteArray(location.field + '/' + item);
+}
+
 PropertyForm::PropertyForm(ChannelDocument &document, const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_document(document), m_channels(channels),
       m_moreHeading(makeFormHeading(MoreLine::tr("More"), this))
@@ -180,33 +190,31 @@ void PropertyForm::commitEdit(FormRow &row)
 
 void PropertyForm::check(FormRow &row)
 {
-    const PropertyTree *tree = properties();
-    if (!tree)
-        return;
     if (&row == m_refused || std::ranges::count(m_unvisited, &row) > 0)
         return;
-    if (const auto problem = propertyProblem(row.spec(), *tree)) {
-        row.setProblem(*problem);
-        return;
-    }
     row.setProblem(sentenceFor(row, m_found));
 }
 
-void PropertyForm::setExternalProblems(std::map<QByteArray, QString> sentences)
+void PropertyForm::setProblems(const std::vector<ChannelProblem> &problems, const KeyOf &keyOf)
 {
-    if (sentences == m_found)
-        return;
-    m_found = std::move(sentences);
-    for (FormRow *row : m_rows) {
-        if (!row->field()->editor()->hasFocus()) // The focused field is checked on leaving.
-            check(*row);
+    std::map<QByteArray, QString> errors;
+    m_warnings.clear();
+    for (const ChannelProblem &problem : problems) {
+        if (const QByteArray key = keyOf(problem.location); !key.isEmpty())
+            (problem.isError() ? errors : m_warnings).emplace(key, problem.capitalizedText());
     }
-    updateVisibility();
-}
 
-void PropertyForm::setWarnings(const std::map<QByteArray, QString> &sentences)
-{
-    m_warnings = sentences;
+    if (errors != m_found) {
+        m_found = std::move(errors);
+        for (FormRow *row : m_rows) {
+            // The field that is being typed in gets its error on leaving.
+            const bool isTyping = row->field()->editor()->hasFocus();
+            if (!isTyping || (row->hasProblem() && sentenceFor(*row, m_found).isEmpty()))
+                check(*row);
+        }
+        updateVisibility();
+    }
+
     for (FormRow *row : m_rows)
         showWarning(*row);
     refreshTabs();
@@ -232,7 +240,7 @@ void PropertyForm::refresh()
         return;
     for (FormRow *row : m_rows) {
         row->field()->read(*tree);
-        // Undo and redo change values, so validate them again.
+        // Undo and redo also end a rejected edit.
         if (row != m_edited && !row->field()->editor()->hasFocus())
             check(*row);
         else if (row != m_edited)

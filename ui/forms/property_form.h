@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_problem.h"
 #include "ui/forms/form_groups.h"
 #include "ui/forms/property_check.h"
 
@@ -21,9 +22,13 @@ class FormSection;
 class FormTabs;
 class PropertyField;
 
+/// Returns the path of the setting at `location` below its connector's element, such as
+/// "properties/host" or "transformer/inboundDataType". Empty if it is no such setting.
+QByteArray pathInConnector(const ProblemLocation &location);
+
 /// A form generated from property specs, used for connectors, data types and channel settings.
-/// Input becomes undo steps on the ChannelDocument, and document changes update the fields. Invalid
-/// values and rejected edits are explained under their field.
+/// Input becomes undo steps on the ChannelDocument, and document changes update the fields. The
+/// form validates nothing. It shows the engine's problems and rejected edits under their field.
 ///
 /// UI thread only. The document and channel list must outlive it.
 class PropertyForm : public QWidget
@@ -67,11 +72,11 @@ public:
     /// For settings that have just been created: focuses the first line of text, and shows a
     /// field's error only once the user has left that field, or after the next show().
     void startFilling();
-    /// Sets error messages by property key, shown at fields that pass the form's own validation.
-    void setExternalProblems(std::map<QByteArray, QString> sentences);
-    /// Shows warnings by property key, until their field is edited or show() is called. An
-    /// empty field that has just appeared shows none until the user has left it.
-    void setWarnings(const std::map<QByteArray, QString> &sentences);
+    /// Returns the key of the field that a location refers to, or an empty one if it is elsewhere.
+    using KeyOf = std::function<QByteArray(const ProblemLocation &)>;
+    /// Shows the engine's problems at their fields, until the field is edited. show() removes the
+    /// warnings. An empty field that has just appeared shows none until the user has left it.
+    void setProblems(const std::vector<ChannelProblem> &problems, const KeyOf &keyOf);
     /// Shows the groups as tabs, below a line with `lead` and the group that has no title. Takes
     /// ownership of `lead`. Call it once, before show().
     void useTabs(QWidget *lead);

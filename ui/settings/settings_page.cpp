@@ -469,6 +469,10 @@ void SettingsPage::makeNewChannelSection(QVBoxLayout *page)
         page, tr("Default metadata columns for new channels. Existing channels are not affected."));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), this);
     connect(m_columns, &MetaDataColumnsTable::edited, this, &SettingsPage::edited);
+    connect(m_columns, &MetaDataColumnsTable::edited, this, [this] {
+        const Result<void> checked = checkSettings({.newChannelColumns = m_columns->columns()});
+        m_columns->setProblem(checked ? QString() : checked.error().message);
+    });
     layout->addWidget(m_columns);
 }
 
@@ -683,6 +687,7 @@ void SettingsPage::showState(const State &state)
     m_warningsAsErrors->setChecked(state.workspace.warningsAsErrors);
     m_warningLevels->setLevels(state.workspace.warningLevels);
     m_columns->setColumns(state.workspace.newChannelColumns);
+    m_columns->setProblem({});
     m_files->setChecked(state.workspace.scriptsMayUseFiles);
     m_network->setChecked(state.workspace.scriptsMayUseNetwork);
     m_programs->setChecked(state.workspace.scriptsMayRunPrograms);

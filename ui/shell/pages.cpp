@@ -405,9 +405,10 @@ Page *makeSteps(const NavigationTarget &location, const PageContext &context, QW
     auto *page = new StepsPage(document, context.services.configuration, context.channels,
                                context.problems, context.previews, parent);
     QObject::connect(page, &StepsPage::dataTypesRequested, page,
-                     [page, edited = document.get(),
-                      &channels = context.channels](const StepList &list, TemplateSide side) {
+                     [page, edited = document.get(), &channels = context.channels,
+                      &problems = context.problems](const StepList &list, TemplateSide side) {
                          auto *dialog = new DataTypesDialog(*edited, channels, page);
+                         dialog->follow(problems);
                          dialog->select(list, side);
                          dialog->open();
                      });

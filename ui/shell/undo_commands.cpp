@@ -142,6 +142,7 @@ void UndoCommands::showDataType(ChannelDocument &document, const ChangeLocation 
     } else {
         auto *dialog = new DataTypesDialog(document, m_pages->context().channels,
                                            m_pages->current());
+        dialog->follow(m_pages->context().problems);
         dialog->addActions({m_undo, m_redo});
         dialog->open();
         dialog->select({*location.connector,

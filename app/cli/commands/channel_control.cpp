@@ -6,6 +6,7 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/workspace_check.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
@@ -181,11 +182,26 @@ Result<QStringList> reviewDeployment(const CommandLine &line, const EngineServic
     return accepted;
 }
 
+// Starting a channel that is not deployed deploys it.
+std::vector<ChannelId> channelsDeployedBy(ChannelAction action, const ChannelService &channels,
+                                          const std::vector<ChannelId> &ids)
+{
+    std::vector<ChannelId> deployed;
+    for (const ChannelSnapshot &channel : channels.snapshots()) {
+        const bool isDeployed = action == ChannelAction::Deploy
+            || (action == ChannelAction::Start && channel.state == ChannelState::Undeployed);
+        if (isDeployed && std::ranges::count(ids, channel.id) > 0)
+            deployed.push_back(channel.id);
+    }
+    return deployed;
+}
+
 Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction action,
                                  const std::vector<ChannelId> &ids,
                                  const QStringList &acceptedQueues = {})
 {
     const EngineServices &services = engine.services();
+    const std::vector<ChannelId> deployed = channelsDeployedBy(action, services.channels, ids);
     std::vector<ChannelFailure> failures;
     {
         const ProgressLine progress("Working");
@@ -193,13 +209,18 @@ Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction actio
         if (action != ChannelAction::Halt)
             reporter = reportWaiting(engine, services.channels, ids);
         if (ids.size() == 1) {
-            RETURN_IF_ERROR(
-                awaitResult(services.deployment.apply(action, ids.front(), acceptedQueues)));
+            const Result<void> done = awaitResult(
+                services.deployment.apply(action, ids.front(), acceptedQueues));
+            if (!done)
+                failures.push_back({ids.front(), done.error()});
         } else {
             ASSIGN_OR_RETURN(
                 failures, awaitResult(services.deployment.applyToSet(action, ids, acceptedQueues)));
         }
     }
+    reportProblems(services, deployed, failures);
+    if (ids.size() == 1 && !failures.empty())
+        return failures.front().error;
     return reportOutcomes(engine, action, ids, failures);
 }
 
@@ -224,20 +245,7 @@ Result<ExitCode> deploy(const CommandLine &line, EngineAccess &engine)
     }
 
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, ids));
-    ASSIGN_OR_RETURN(const ExitCode code,
-                     applyToChannels(engine, ChannelAction::Deploy, ids, accepted));
-    for (const ChannelId &id : ids) {
-        ASSIGN_OR_RETURN(const ChannelConfig config, services.channels.channelConfig(id));
-        ASSIGN_OR_RETURN(const auto problems, awaitResult(services.channels.checkChannel(config)));
-        const QString prefix = ids.size() == 1 ? u"warning: "_s
-                                               : u"warning: %1: "_s.arg(config.name);
-        for (const ChannelProblem &problem : problems) {
-            if (problem.has(ProblemTrait::ShownAtDeployment)
-                && (code == ExitCode::Done || !problem.isError()))
-                printError(prefix + problem.sentenceWithCode());
-        }
-    }
-    return code;
+    return applyToChannels(engine, ChannelAction::Deploy, ids, accepted);
 }
 
 Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
@@ -254,15 +262,8 @@ Result<ExitCode> redeploy(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const QStringList accepted, reviewDeployment(line, services, enabled));
     ASSIGN_OR_RETURN(const auto failures,
                      resultWithProgress("Redeploying", services.deployment.redeployAll(accepted)));
+    reportProblems(services, enabled, failures);
     return reportOutcomes(engine, ChannelAction::Deploy, enabled, failures);
-}
-
-// Starting a channel that is not deployed deploys it.
-bool isAnyUndeployed(const ChannelService &channels, const std::vector<ChannelId> &ids)
-{
-    return std::ranges::any_of(channels.snapshots(), [&ids](const ChannelSnapshot &channel) {
-        return channel.state == ChannelState::Undeployed && std::ranges::count(ids, channel.id) > 0;
-    });
 }
 
 template<ChannelAction action>
@@ -283,7 +284,7 @@ Result<ExitCode> applyAction(const CommandLine &line, EngineAccess &engine)
         std::vector<ChannelId> ids,
         selectedChannels(line, services,
                          mayDeploy ? DisabledMembers::Skipped : DisabledMembers::Included));
-    if (mayDeploy && isAnyUndeployed(services.channels, ids))
+    if (mayDeploy && !channelsDeployedBy(action, services.channels, ids).empty())
         RETURN_IF_ERROR(checkLinkedFolder(line, services));
     if (hasSeveral && !mayDeploy) { // Otherwise one that is not deployed would count as a failure.
         for (const ChannelSnapshot &channel : services.channels.snapshots()) {

@@ -2,6 +2,7 @@
 // Commands that create channels from the built-in templates and examples.
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
+#include "app/cli/commands/workspace_check.h"
 #include "engine/api/as4_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/authoring/adt_example.h"
@@ -127,6 +128,8 @@ Result<ExitCode> createChannel(const CommandLine &line, EngineAccess &engine)
                      awaitResult(services.channels.importXml(writeProperties(*channel))));
     for (const QString &warning : importWarnings(outcome))
         printError(warning, LogLevel::Warning);
+    engine.refresh();
+    reportProblems(services, outcome.channels);
     printRecord(line, {{u"id"_s, channel->string("id")}, {u"name"_s, name}}, printJson);
     return ExitCode::Done;
 }
@@ -238,6 +241,7 @@ private:
                 RETURN_IF_ERROR(
                     awaitResult(m_services.deployment.apply(ChannelAction::Deploy, id)));
         }
+        reportProblems(m_services, m_ids);
         return {};
     }
 

@@ -3,6 +3,7 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/commands/workspace_check.h"
 #include "app/cli/message_selection.h"
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
@@ -316,14 +317,13 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
                 inFile(file.name, {ErrorCode::Invalid, u"only part of it was imported"_s}));
     }
 
+    engine.refresh();
+    reportProblems(services, imported);
     printMigrationSummary(migrated);
     for (const Error &error : leftOut)
         code = failed({error.code, u"not imported: "_s + error.message});
     if (services.isolation == Isolation::Ordinary)
         printPathCommand(line, services, imported);
-    if (!imported.empty() && printsText(line))
-        printError(u"scripts are not checked by an import; see: millrace validate"_s,
-                   LogLevel::Info);
     printSuccess(importSummary(outcomes, keys.size()));
     return code;
 }

@@ -3,6 +3,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
 #include "app/cli/commands/folder_workspace.h"
+#include "app/cli/commands/workspace_check.h"
 #include "app/cli/workspace_folder.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"
@@ -93,16 +94,21 @@ bool deployChannels(Engine &engine, const Imported &imported, const CommandLine 
     }
 
     deploysAll = deploysAll && checked;
+    std::vector<ChannelId> deployed;
     for (const ChannelSnapshot &channel : engine.channels().snapshots()) {
         const auto file = std::ranges::find_if(imported.files, [&channel](const auto &ids) {
             return std::ranges::find(ids, channel.id) != ids.end();
         });
-        if (file != imported.files.end() || deploysAll)
-            groups[size_t(file - imported.files.begin())].push_back(channel.id);
+        if (file == imported.files.end() && !deploysAll)
+            continue;
+        groups[size_t(file - imported.files.begin())].push_back(channel.id);
+        if (channel.enabled)
+            deployed.push_back(channel.id);
     }
 
     const std::vector<ChannelFailure> failures =
         engine.deployment().deployAtStartup(groups).result();
+    reportProblems(services, deployed, failures);
     bool hasFailed = filesDiffer;
     for (const ChannelFailure &failure : failures) {
         // Neither must a waiting message. The engine has restored what ran before.

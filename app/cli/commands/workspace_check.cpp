@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/workspace_check.h"
 
+#include "app/cli/commands/console.h"
 #include "app/cli/commands/terminal.h"
 #include "engine/base/literals.h"
 
@@ -9,6 +10,8 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QRegularExpression>
+
+#include <set>
 
 namespace millrace::commands {
 
@@ -98,6 +101,29 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
         found.push_back({group, owner, places.placeOf(id, group.problem)});
     }
     return found;
+}
+
+void reportProblems(const EngineServices &services, const std::vector<ChannelId> &ids,
+                    const std::vector<ChannelFailure> &refusals)
+{
+    std::vector<ChannelConfig> channels;
+    for (const ChannelId &id : std::set(ids.begin(), ids.end())) {
+        if (Result<ChannelConfig> channel = services.channels.channelConfig(id))
+            channels.push_back(std::move(*channel));
+    }
+    if (channels.empty())
+        return;
+
+    const OpenedWorkspace workspace{services};
+    for (const FoundProblem &found :
+         checkWorkspace(workspace, channels, ProblemPlaces(workspace))) {
+        const auto namesIt = [&found](const ChannelFailure &refusal) {
+            return (found.channel.isEmpty() || refusal.id == found.channel)
+                && refusal.error.message.contains(found.problem.sentenceWithCode());
+        };
+        if (std::ranges::none_of(refusals, namesIt))
+            printError(found.text(), found.isError ? LogLevel::Error : LogLevel::Warning);
+    }
 }
 
 } // namespace millrace::commands

@@ -2,7 +2,8 @@
 #pragma once
 
 /// \file
-/// The validation of `millrace validate` and `millrace test`. Main thread only.
+/// The validation of `millrace validate`, and of the commands that test, import or deploy channels.
+/// Main thread only, unless the engine is in this process.
 
 #include "app/cli/commands/problem_places.h"
 #include "engine/model/problem_groups.h"
@@ -29,5 +30,10 @@ struct FoundProblem : ProblemGroup
 std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
                                          const std::vector<ChannelConfig> &channels,
                                          const ProblemPlaces &places);
+
+/// Blocks, and prints what `millrace validate` reports for the channels `ids` to standard error,
+/// except for problems that `refusals` name. Prints nothing if `ids` is empty.
+void reportProblems(const EngineServices &services, const std::vector<ChannelId> &ids,
+                    const std::vector<ChannelFailure> &refusals = {});
 
 } // namespace millrace::commands

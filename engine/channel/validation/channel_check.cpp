@@ -318,6 +318,23 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
     }
 }
 
+// Raw says nothing about the format, so it suits any other type.
+void checkInboundTypes(const ChannelConfig &config, ProblemReport &report)
+{
+    const auto formatOf = [](const QString &type) { return type == u"HL7V3" ? u"XML"_s : type; };
+    const QString &passed = config.source.transformer.outbound.name;
+    for (const ConnectorConfig &destination : config.destinations) {
+        const QString &read = destination.transformer.inbound.name;
+        if (!destination.enabled || formatOf(read) == formatOf(passed) || read == u"RAW"
+            || passed == u"RAW")
+            continue;
+        report.add(
+            diagnostic("inbound-type-mismatch"_code, {read, passed}),
+            {destination.metaDataId, ProblemPart::DataTypes, {}, 0, "transformer/inboundDataType"},
+            describeConnector(destination));
+    }
+}
+
 // Returns the data type that a media type announces, or an empty string for one such as text/plain.
 QString dataTypeOfMediaType(const QString &contentType)
 {
@@ -424,6 +441,12 @@ void checkRetentionPeriods(const ChannelConfig &config, ProblemReport &report)
         warn(diagnostic("ignored-pruning-period/disabled"_code));
     } else if (config.storageMode == StorageMode::Metadata && isContentDueFirst) {
         warn(diagnostic("ignored-pruning-period/metadata"_code));
+    } else if (content && metadata && *content > *metadata) {
+        report.add(
+            diagnostic("ignored-pruning-period/content"_code,
+                       {QString::number(*metadata), QString::number(*content)}),
+            {{}, ProblemPart::Summary, u"exportData/metadata/pruningSettings/pruneContentDays"_s},
+            {});
     }
 }
 
@@ -581,6 +604,16 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
     return report.take();
 }
 
+std::vector<ChannelProblem> checkEnabledDestinations(const ChannelConfig &config)
+{
+    if (std::ranges::any_of(config.destinations, &ConnectorConfig::enabled))
+        return {};
+    ProblemLocation location;
+    if (!config.destinations.empty())
+        location = {config.destinations.front().metaDataId, ProblemPart::Properties};
+    return {ChannelProblem{diagnostic("no-destination"_code), location, {}}};
+}
+
 std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
                                          const PrunerSettings &pruner)
 {
@@ -608,6 +641,8 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     ProblemReport outside;
     checkStarts(build, services, outside);
     checkExternalResources(config, services.connectors, validation, outside);
+    outside.merge(checkEnabledDestinations(config));
+    checkInboundTypes(config, outside);
     checkDataTypePairs(config, outside);
     if (services.hasDatabaseServer)
         checkQueuesForOutages(config, services.connectors, outside);

@@ -56,6 +56,9 @@ std::vector<ChannelProblem> checkUsedNames(const ChannelConfig &config,
 std::vector<ChannelProblem> checkNamesInGlobalScripts(const ChannelServices &services,
                                                       const ValidationContext &validation);
 
+/// Returns a warning if the channel has no enabled destination.
+std::vector<ChannelProblem> checkEnabledDestinations(const ChannelConfig &config);
+
 /// Returns warnings if the channel asks for pruning or archiving that `pruner` turns off.
 std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,
                                          const PrunerSettings &pruner);

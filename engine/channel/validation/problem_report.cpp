@@ -60,6 +60,19 @@ DiagnosticCode effectOfInvalid(const PropertySpec &spec, const PropertyTree &set
     return "invalid-template/variables"_code;
 }
 
+// `name` is a key, or the last part of the key of a setting that is in use.
+const PropertySpec *settingNamed(const QByteArray &name, const ConnectorType &type,
+                                 const PropertyTree &properties)
+{
+    auto found = std::ranges::find(type.properties, name, &PropertySpec::key);
+    if (found == type.properties.end()) {
+        found = std::ranges::find_if(type.properties, [&](const PropertySpec &spec) {
+            return spec.key.endsWith(QByteArray('/' + name)) && isInUse(spec, type, properties);
+        });
+    }
+    return found == type.properties.end() ? nullptr : &*found;
+}
+
 QString beginningSmall(QString text)
 {
     if (text.startsWith(QLatin1String("This ")))
@@ -135,14 +148,13 @@ void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType
             cause = u"driver "_s + JdbcUrl::scheme(jdbc->url);
     }
 
-    for (const PropertySpec &spec : type.properties) {
-        const QString key = QString::fromUtf8(spec.key);
-        if (!failure.message.startsWith(key + QLatin1Char(' ')))
-            continue;
+    const QString firstWord = failure.message.section(u' ', 0, 0);
+    if (const PropertySpec *spec = settingNamed(firstWord.toUtf8(), type, config.properties)) {
         // Users know the property by its label, not its key.
-        const QString reason = u"it"_s + failure.message.mid(key.size());
-        add(diagnostic(code, {reason}), {config.metaDataId, ProblemPart::Properties, key},
-            u"%1, %2"_s.arg(where, spec.label));
+        const QString reason = u"it"_s + failure.message.mid(firstWord.size());
+        add(diagnostic(code, {reason}),
+            {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec->key)},
+            u"%1, %2"_s.arg(where, spec->label));
         return;
     }
     add(diagnostic(code, {failure.message}), {config.metaDataId, ProblemPart::Properties}, where)
@@ -179,6 +191,10 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         const bool isEmpty = value.trimmed().isEmpty();
         if (isEmpty && type.expectsPayload && spec.key == type.payloadKey) // OIE allows this.
             add(diagnostic("empty-template"_code), location, field);
+        const bool hasItems = setting && !setting->children.empty();
+        if (isEmpty && !hasItems && !reported.contains(key) && spec.requiredWhen
+            && spec.requiredWhen(config.properties))
+            add(diagnostic("empty-setting"_code), location, field);
         // The resolver would accept the number as an IPv4 address.
         if (spec.kind == PropertyKind::HostName && value.trimmed().toUInt() > 0)
             add(diagnostic("invalid-setting/host"_code), location, field);

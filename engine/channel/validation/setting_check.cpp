@@ -105,6 +105,21 @@ std::map<QByteArray, SettingSchema> elementSchemas()
     };
 }
 
+// An empty field compiles, but a rule then tests nothing, and a result gets no name.
+QByteArrayList requiredFields(const QByteArray &kind)
+{
+    static const std::map<QByteArray, QByteArrayList> fields{
+        {"MapperStep", {"variable"}},
+        {"XsltStep", {"sourceXml", "resultVariable"}},
+        {"DestinationSetFilterStep", {"field"}},
+        {"IteratorStep", {"properties/target"}},
+        {"RuleBuilderRule", {"field"}},
+        {"IteratorRule", {"properties/target"}},
+    };
+    const auto found = fields.find(kind);
+    return found == fields.end() ? QByteArrayList() : found->second;
+}
+
 // The properties of an attachment handler are map entries. They are checked as if their keys were
 // element names.
 std::vector<SettingProblem> attachmentSettingProblems(const ChannelConfig &channel)
@@ -237,6 +252,10 @@ public:
             std::vector<SettingProblem> problems = schema->second.check(element.properties);
             if (element.properties.flag("useCustomFactory", false)) {
                 problems.push_back({"useCustomFactory", diagnostic("custom-xslt-factory"_code)});
+            }
+            for (const QByteArray &key : requiredFields(schema->first)) {
+                if (element.properties.trimmed(key).isEmpty())
+                    problems.push_back({key, diagnostic("empty-setting"_code)});
             }
             for (const DoubtfulField &field : doubtfulFields(element))
                 problems.push_back({field.key, field.diagnostic});

@@ -108,7 +108,7 @@ std::vector<SettingProblem> connectionWarnings(const PropertyTree &properties)
 {
     if (properties.flag("useScript", false))
         return {};
-    std::vector<SettingProblem> warnings = blankSettingWarnings(properties, {"url"});
+    std::vector<SettingProblem> warnings;
     if (properties.value("driver").trimmed() == noDriver)
         warnings.push_back({"driver", diagnostic("oie-no-driver/unselected"_code)});
     return warnings;
@@ -151,6 +151,8 @@ std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use)
          .label = SpecText::tr("URL"),
          .help = SpecText::tr("The JDBC URL, such as jdbc:postgresql://host:5432/name."),
          .use = use,
+         .requiredWhen =
+             [](const PropertyTree &properties) { return !properties.flag("useScript", false); },
          .target = TemplateTarget::Url},
         {.key = "username",
          .defaultValue = "",

@@ -155,6 +155,7 @@ std::vector<PropertySpec> documentSpecs()
          .shownWhenKey = "encrypt",
          .shownWhenValues = {"true"},
          .validate = notEmpty,
+         .requiredWhen = always,
          .protectsOutput = true},
         pageSide("pageWidth", "8.5", SpecText::tr("Page width")),
         pageSide("pageHeight", "11", SpecText::tr("Page height")),

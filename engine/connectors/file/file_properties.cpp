@@ -57,7 +57,8 @@ std::vector<PropertySpec> sftpSpecs()
          .help = SpecText::tr("A key in OpenSSH or PEM format."),
          .use = PropertyUse::Template,
          .shownWhenKey = "schemeProperties/keyAuth",
-         .shownWhenValues = {"true"}},
+         .shownWhenValues = {"true"},
+         .requiredWhen = always},
         {.key = "schemeProperties/passPhrase",
          .kind = PropertyKind::Password,
          .defaultValue = "",
@@ -266,6 +267,8 @@ std::vector<PropertySpec> accountSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "scheme",
          .shownWhenValues = remoteSchemes(),
+         .requiredWhen =
+             [](const PropertyTree &properties) { return properties.trimmed("scheme") == u"SFTP"; },
          .target = TemplateTarget::UserName},
         {.key = "password",
          .kind = PropertyKind::Password,

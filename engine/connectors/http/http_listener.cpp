@@ -96,6 +96,7 @@ std::vector<PropertySpec> listenerResponseSpecs()
          .help = SpecText::tr("The name of the map variable."),
          .shownWhenKey = "useResponseHeadersVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .group = PropertyGroup::Response},
         {.key = "useResponseHeadersVariable",

@@ -42,12 +42,14 @@ std::vector<PropertySpec> httpOAuthSpecs()
          .defaultValue = "",
          .label = SpecText::tr("Token endpoint URL"),
          .help = SpecText::tr("Where the client asks for its tokens."),
-         .validate = checkTokenUrl},
+         .validate = checkTokenUrl,
+         .requiredWhen = always},
         {.key = oAuthKey("clientId"),
          .defaultValue = "",
          .label = SpecText::tr("Client ID"),
          .help = SpecText::tr("The ID of the application at the identity provider."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .target = TemplateTarget::UserName},
         {.key = oAuthKey("method"),
          .kind = PropertyKind::Choice,
@@ -65,7 +67,8 @@ std::vector<PropertySpec> httpOAuthSpecs()
          .help = SpecText::tr("The secret of that application."),
          .use = PropertyUse::Template,
          .shownWhenKey = oAuthKey("method"),
-         .shownWhenValues = {"client_secret_basic", "client_secret_post"}},
+         .shownWhenValues = {"client_secret_basic", "client_secret_post"},
+         .requiredWhen = always},
         {.key = oAuthKey("keyAlias"),
          .defaultValue = "",
          .label = SpecText::tr("Signing key"),
@@ -73,6 +76,7 @@ std::vector<PropertySpec> httpOAuthSpecs()
                               "certificates in Settings."),
          .shownWhenKey = oAuthKey("method"),
          .shownWhenValues = {"private_key_jwt"},
+         .requiredWhen = always,
          .namedItem = WorkspaceItem::PrivateKey},
         {.key = oAuthKey("keyId"),
          .defaultValue = "",
@@ -109,11 +113,7 @@ std::vector<SettingProblem> oAuthSettingWarnings(const PropertyTree &properties)
     if (!properties.flag(oAuthSwitchKey, false))
         return {};
 
-    QByteArrayList required{oAuthKey("tokenUrl"), oAuthKey("clientId")};
-    if (oAuthProofOf(properties) != OAuthClient::Proof::Assertion)
-        required << oAuthKey("clientSecret");
-    std::vector<SettingProblem> problems = blankSettingWarnings(properties, required);
-
+    std::vector<SettingProblem> problems;
     for (const QByteArray &key : {oAuthKey("tokenUrl"), QByteArray("host")}) {
         if (isPlainHttpOverNetwork(properties, key)) {
             problems.push_back({key, diagnostic("unencrypted-credentials/oauth"_code)});

@@ -59,6 +59,7 @@ std::vector<PropertySpec> requestSpecs()
          .label = SpecText::tr("URL"),
          .help = SpecText::tr("The request URL, starting with http:// or https://."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .target = TemplateTarget::Url},
         {.key = "useProxyServer",
          .kind = PropertyKind::Flag,
@@ -74,6 +75,7 @@ std::vector<PropertySpec> requestSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "useProxyServer",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare},
         {.key = "proxyPort",
          .kind = PropertyKind::Port,
@@ -84,6 +86,7 @@ std::vector<PropertySpec> requestSpecs()
          .shownWhenKey = "useProxyServer",
          .shownWhenValues = {"true"},
          .validate = portOrTemplate,
+         .requiredWhen = always,
          .rank = PropertyRank::Rare},
         {.key = "method",
          .kind = PropertyKind::Choice,
@@ -127,6 +130,7 @@ std::vector<PropertySpec> requestSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "useHeadersVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .target = TemplateTarget::Line},
         {.key = "useParametersVariable",
@@ -144,6 +148,7 @@ std::vector<PropertySpec> requestSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "useParametersVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .target = TemplateTarget::Line},
     };
@@ -399,10 +404,6 @@ ConnectorType HttpSender::descriptor()
         answer.statusCode = isSent ? 200 : 500;
         answer.statusLine = isSent ? "HTTP/1.1 200 OK" : "HTTP/1.1 500 Internal Server Error";
         setResponseVariables(answer, message.message->connectorMap);
-    };
-
-    type.overriddenSettings = [](const PropertyTree &properties) {
-        return blankSettingWarnings(properties, {"host"});
     };
 
     type.addAction(testConnectionAction("host"), testHttpConnection);

@@ -26,7 +26,8 @@ std::vector<PropertySpec> JavaScriptReader::propertySpecs()
          .defaultValue = "",
          .label = SpecText::tr("Script"),
          .help = SpecText::tr("Returns a string, a RawMessage, or a list of them. Return nothing "
-                              "if there are no messages.")},
+                              "if there are no messages."),
+         .requiredWhen = always},
     };
     return joinSpecs({pollConnectorSpecs(), sourceConnectorSpecs(), own});
 }

@@ -26,7 +26,8 @@ std::vector<PropertySpec> JavaScriptWriter::propertySpecs()
          .kind = PropertyKind::Script,
          .defaultValue = "",
          .label = SpecText::tr("Script"),
-         .help = SpecText::tr("Its return value is the response: a Response, a Status, or text.")},
+         .help = SpecText::tr("Its return value is the response: a Response, a Status, or text."),
+         .requiredWhen = always},
     };
     return joinSpecs({destinationConnectorSpecs(), own});
 }

@@ -75,6 +75,7 @@ std::vector<PropertySpec> jmsProviderSpecs(ConnectorMode mode)
          .help = SpecText::tr("The name of the queue or topic. With JNDI, dynamicQueues/NAME or "
                               "dynamicTopics/NAME."),
          .use = mode == ConnectorMode::Source ? PropertyUse::Literal : PropertyUse::Template,
+         .requiredWhen = [mode](const PropertyTree &) { return mode == ConnectorMode::Source; },
          .target = TemplateTarget::Line,
          .namesReceiver = true},
         {.key = "topic",
@@ -192,11 +193,10 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
     type.externalResources = jmsResources;
     type.writesToWorkspace = &JmsProvider::isEmbedded;
     type.overriddenSettings = [mode](const PropertyTree &properties) {
-        std::vector<SettingProblem> problems = blankSettingWarnings(properties,
-                                                                    {"destinationName"});
-        if (mode == ConnectorMode::Destination) { // It would fail each message.
-            for (SettingProblem &problem : problems)
-                problem.diagnostic = diagnostic("invalid-setting/empty"_code);
+        std::vector<SettingProblem> problems;
+        if (mode == ConnectorMode::Destination) {
+            if (properties.trimmed("destinationName").isEmpty()) // It would fail each message.
+                problems.push_back({"destinationName", diagnostic("invalid-setting/empty"_code)});
         } else if (properties.flag("topic", false) && !properties.flag("durableTopic", false)) {
             problems.push_back({"durableTopic", diagnostic("non-durable-topic"_code)});
         }

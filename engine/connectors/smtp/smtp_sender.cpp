@@ -29,13 +29,15 @@ std::vector<PropertySpec> mailServerSpecs()
          .defaultValue = "",
          .label = SpecText::tr("SMTP host"),
          .help = SpecText::tr("The host name or address of the mail server."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .requiredWhen = always},
         {.key = "smtpPort",
          .kind = PropertyKind::Port,
          .defaultValue = "25",
          .label = SpecText::tr("SMTP port"),
          .help = SpecText::tr("Usually 25, 587 for STARTTLS or 465 for SSL."),
-         .use = PropertyUse::Template},
+         .use = PropertyUse::Template,
+         .requiredWhen = always},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -50,6 +52,7 @@ std::vector<PropertySpec> mailServerSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "overrideLocalBinding",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare},
         {.key = "localPort",
          .kind = PropertyKind::Port,
@@ -105,17 +108,20 @@ std::vector<PropertySpec> mailOAuthSpecs()
          .kind = PropertyKind::Text,
          .defaultValue = "",
          .label = SpecText::tr("Token endpoint URL"),
-         .help = SpecText::tr("Where the client ID and secret are exchanged for a token.")},
+         .help = SpecText::tr("Where the client ID and secret are exchanged for a token."),
+         .requiredWhen = always},
         {.key = "oAuthClientId",
          .kind = PropertyKind::Text,
          .defaultValue = "",
          .label = SpecText::tr("Client ID"),
-         .help = SpecText::tr("The ID of the application at the identity provider.")},
+         .help = SpecText::tr("The ID of the application at the identity provider."),
+         .requiredWhen = always},
         {.key = "oAuthClientSecret",
          .kind = PropertyKind::Password,
          .defaultValue = "",
          .label = SpecText::tr("Client secret"),
-         .help = SpecText::tr("The secret of that application.")},
+         .help = SpecText::tr("The secret of that application."),
+         .requiredWhen = always},
         {.key = "oAuthScope",
          .kind = PropertyKind::Text,
          .defaultValue = "",
@@ -164,6 +170,8 @@ void addMailLoginConditions(ConnectorType &type)
     type.showWhile({"username"}, [](const PropertyTree &properties) {
         return mailLoginOf(properties) != MailLogin::None;
     });
+    std::ranges::find(type.properties, QByteArray("username"), &PropertySpec::key)->requiredWhen =
+        always;
     type.showWhile({"password"}, [](const PropertyTree &properties) {
         return mailLoginOf(properties) == MailLogin::Password;
     });
@@ -173,10 +181,8 @@ std::vector<SettingProblem> mailSettingWarnings(const PropertyTree &properties)
 {
     const std::optional<OAuthClient> client = oAuthClientOf(properties);
     if (!client)
-        return blankSettingWarnings(properties, {"smtpHost"});
-    std::vector<SettingProblem> problems = blankSettingWarnings(
-        properties,
-        {"smtpHost", "username", "oAuthTokenEndpointUrl", "oAuthClientId", "oAuthClientSecret"});
+        return {};
+    std::vector<SettingProblem> problems;
     if (isPlainHttpOverNetwork(properties, "oAuthTokenEndpointUrl")) {
         problems.push_back(
             {"oAuthTokenEndpointUrl", diagnostic("unencrypted-credentials/secret"_code)});
@@ -189,6 +195,11 @@ std::vector<SettingProblem> mailSettingWarnings(const PropertyTree &properties)
     return problems;
 }
 
+bool hasNoCopies(const PropertyTree &properties)
+{
+    return properties.trimmed("cc").isEmpty() && properties.trimmed("bcc").isEmpty();
+}
+
 std::vector<PropertySpec> mailHeaderSpecs()
 {
     return {
@@ -198,6 +209,7 @@ std::vector<PropertySpec> mailHeaderSpecs()
          .label = SpecText::tr("To"),
          .help = SpecText::tr("The recipients, separated by commas."),
          .use = PropertyUse::Template,
+         .requiredWhen = hasNoCopies,
          .group = PropertyGroup::Content,
          .target = TemplateTarget::MailAddresses,
          .namesReceiver = true},
@@ -207,6 +219,7 @@ std::vector<PropertySpec> mailHeaderSpecs()
          .label = SpecText::tr("From"),
          .help = SpecText::tr("The address of the sender."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .group = PropertyGroup::Content,
          .target = TemplateTarget::MailAddresses},
         {.key = "cc",
@@ -257,6 +270,7 @@ std::vector<PropertySpec> mailHeaderSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "isUseHeadersVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .group = PropertyGroup::Content,
          .target = TemplateTarget::Line},
@@ -319,6 +333,7 @@ std::vector<PropertySpec> mailContentSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "isUseAttachmentsVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .group = PropertyGroup::Content,
          .target = TemplateTarget::Line},

@@ -199,7 +199,8 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"false"},
-         .validate = portOrTemplate},
+         .validate = portOrTemplate,
+         .requiredWhen = always},
         {.key = "overrideLocalBinding",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -215,6 +216,7 @@ std::vector<PropertySpec> TcpSender::propertySpecs()
          .help = SpecText::tr("The address to listen on in server mode, or to connect from if the "
                               "local binding is overridden."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .rank = PropertyRank::Rare},
         {.key = "localPort",
          .kind = PropertyKind::Port,

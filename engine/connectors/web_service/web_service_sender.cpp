@@ -28,18 +28,21 @@ std::vector<PropertySpec> endpointSpecs()
          .label = SpecText::tr("WSDL URL"),
          .help = SpecText::tr("The description of the service, as an http:, https: or file: URL."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .target = TemplateTarget::Url},
         {.key = "service",
          .defaultValue = "",
          .label = SpecText::tr("Service"),
          .help = SpecText::tr("A name from the WSDL, written as {namespace}name."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .target = TemplateTarget::Line},
         {.key = "port",
          .defaultValue = "",
          .label = SpecText::tr("Port / Endpoint"),
          .help = SpecText::tr("A name from the WSDL, written as {namespace}name."),
          .use = PropertyUse::Template,
+         .requiredWhen = always,
          .target = TemplateTarget::Line},
         {.key = "operation",
          .defaultValue = "Press Get Operations",
@@ -103,6 +106,7 @@ std::vector<PropertySpec> invocationSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "isUseHeadersVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .rank = PropertyRank::Rare,
          .target = TemplateTarget::Line},
         {.key = "isUseHeadersVariable",
@@ -153,6 +157,7 @@ std::vector<PropertySpec> mtomSpecs()
          .use = PropertyUse::Template,
          .shownWhenKey = "isUseAttachmentsVariable",
          .shownWhenValues = {"true"},
+         .requiredWhen = always,
          .group = PropertyGroup::Content,
          .target = TemplateTarget::Line},
         {.key = "isUseAttachmentsVariable",
@@ -351,7 +356,7 @@ ConnectorType WebServiceSender::descriptor()
     type.externalResources = serviceResources;
     type.overriddenSettings = [](const PropertyTree &settings) {
         constexpr char key[] = "destinationConnectorProperties/validateResponse";
-        std::vector<SettingProblem> problems = blankSettingWarnings(settings, {"wsdlUrl"});
+        std::vector<SettingProblem> problems;
         if (settings.flag(key, false))
             problems.push_back({key, diagnostic("ineffective-setting/soap-validation"_code)});
         return problems;

@@ -58,6 +58,15 @@ std::vector<DiagnosticType> errorRows()
          .texts = {{"", "%1"},
                    {"data-type", "the data type %1 cannot be split into messages."},
                    {"script", "no batch script was set."}}},
+        {.code = "invalid-column",
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::None,
+         .meaning = "The message store cannot create a metadata column with this name.",
+         .remedy = "Rename the column.",
+         .texts = {{"empty", "A metadata column has no name."},
+                   {"long", "The name of the metadata column %1 is too long for the database."},
+                   {"reserved", "%1 is a reserved column name. Use another name."},
+                   {"twice", "Two metadata columns are named %1; names must be unique."}}},
         {.code = "invalid-data-type",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,
@@ -81,7 +90,6 @@ std::vector<DiagnosticType> errorRows()
         {.code = "invalid-tls",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The TLS settings are incomplete or contradict each other.",
          .texts = {{"certificate", "a TLS server needs a local certificate."},
                    {"ciphers", "at least one must be chosen."},
@@ -98,7 +106,6 @@ std::vector<DiagnosticType> errorRows()
         {.code = "malformed-setting",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An element of the channel's file has a value or form that it cannot "
                     "have.",
          .remedy = "Correct the value.",
@@ -221,7 +228,6 @@ std::vector<DiagnosticType> errorRows()
         {.code = "unsupported-security",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The channel asks for encryption or authentication that Millrace does "
                     "not provide.",
          .remedy = "To run without that protection, disable it in the channel's file.",
@@ -235,7 +241,7 @@ std::vector<DiagnosticType> errorRows()
         {.code = "windows-path",
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::None,
-         .traits = {ProblemTrait::DependsOnMachine, ProblemTrait::ShownAtDeployment},
+         .traits = ProblemTrait::DependsOnMachine,
          .meaning = "A setting has a Windows path that is not mapped to a local folder.",
          .remedy = "Change it, or map it in Settings > Endpoints or with `endpoints --map`.",
          .texts = {{"", "%1."}, {"script-file", "%1"}}},
@@ -251,14 +257,12 @@ std::vector<DiagnosticType> mandatoryWarningRows()
          .texts = {{"", "%1"}}},
         {.code = "obsolete-tls",
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The connector asks for a TLS version or cipher that Millrace does not "
                     "offer.",
          .texts = {{"cipher", "this cipher is obsolete; the peer must support a current one."},
                    {"version", "TLS 1.1 is obsolete and is not offered."}}},
         {.code = "unencrypted-credentials",
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An OAuth secret or token is sent to another machine without "
                     "encryption.",
          .texts = {{"oauth", "the OAuth credentials are sent without encryption. Use https://."},
@@ -273,12 +277,10 @@ std::vector<DiagnosticType> mandatoryWarningRows()
                     "address."}}},
         {.code = "unused-keystore",
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A DICOM connector has a keystore, but uses no TLS.",
          .texts = {{"", "the keystore is not used with No TLS."}}},
         {.code = "unverified-peer",
          .choice = LevelChoice::None,
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The connector does not verify who its TLS or SSH peer is.",
          .texts = {{"certificate",
                     "the peer's certificate is not verified, so anyone can pose as the "
@@ -295,7 +297,6 @@ std::vector<DiagnosticType> settingWarningRows()
 {
     return {
         {.code = "cannot-append",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A File Writer is set to append, but its method or other settings "
                     "prevent that.",
          .texts = {{"method", "this method cannot append, so an existing file is an error."},
@@ -324,16 +325,14 @@ std::vector<DiagnosticType> settingWarningRows()
                     "Attachments are extracted but not stored, so messages are sent without "
                     "them. Choose another storage mode to keep them."}}},
         {.code = "empty-setting",
-         .traits = ProblemTrait::ShownAtDeployment,
-         .meaning = "A setting that the connector needs is empty.",
+         .meaning = "A setting that a connector, step or rule needs is empty.",
          .remedy = "Enter a value.",
-         .texts = {{"", "this is empty, so the connector will fail."}}},
+         .texts = {{"", "this setting is required, but it is empty."}}},
         {.code = "empty-template",
          .meaning = "A destination's template is empty, so it sends nothing of the message.",
          .remedy = "Enter `${message.encodedData}` or other content.",
          .texts = {{"", "this setting is empty, so the destination will send empty content."}}},
         {.code = "file-name-not-unique",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A file name varies only with the time, so one message can replace the "
                     "file of another.",
          .remedy = "Add `${UUID}` to the name.",
@@ -341,7 +340,6 @@ std::vector<DiagnosticType> settingWarningRows()
                     "the file name varies only by seconds or minutes, so a message can "
                     "replace the file of the one before it. Add ${UUID} to the name."}}},
         {.code = "file-read-again",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A File Reader leaves each file in place, and so sends it at every "
                     "poll.",
          .remedy = "Choose Move or Delete.",
@@ -349,15 +347,25 @@ std::vector<DiagnosticType> settingWarningRows()
                     "each file stays in place and is sent again at every poll, unless a "
                     "script removes it. Choose Move or Delete to send it once."}}},
         {.code = "ignored-pruning-period",
-         .meaning = "The Data Pruner ignores a period in the channel's storage mode.",
-         .texts = {{"disabled",
+         .meaning = "The Data Pruner ignores a period, because of the channel's storage mode or "
+                    "its other period.",
+         .texts = {{"content",
+                    "Whole messages are removed after %1 days, so their content is not kept for "
+                    "%2 days. Change one of the periods."},
+                   {"disabled",
                     "The Data Pruner ignores a channel whose storage is Disabled, so any "
                     "messages from an earlier mode are kept."},
                    {"metadata",
                     "The Data Pruner ignores the content period in Metadata mode, so any "
                     "attachments and earlier content are kept as long as the metadata."}}},
+        {.code = "inbound-type-mismatch",
+         .meaning = "A destination's inbound data type is not the source's outbound data type.",
+         .remedy = "Give the destination the source's type. To convert the message, change an "
+                   "outbound type.",
+         .texts = {{"",
+                    "the inbound data type is %1, but the source passes on %2, which is not "
+                    "converted. Choose %2."}}},
         {.code = "ineffective-setting",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A setting has no effect, usually because of another one.",
          .texts = {{"", "this setting has no effect in Millrace."},
                    {"anonymous", "this has no effect while another username is set."},
@@ -395,7 +403,7 @@ std::vector<DiagnosticType> settingWarningRows()
                     "The channel depends on one that is not in this workspace (%1). Import "
                     "that one, or remove the dependency."}}},
         {.code = "missing-folder",
-         .traits = {ProblemTrait::DependsOnMachine, ProblemTrait::ShownAtDeployment},
+         .traits = ProblemTrait::DependsOnMachine,
          .meaning = "A connector's folder does not exist, and the connector cannot create "
                     "it.",
          .remedy = "Create the folder.",
@@ -404,12 +412,19 @@ std::vector<DiagnosticType> settingWarningRows()
                     "the folder %1 does not exist and can't be created. Create it, or "
                     "choose another."}}},
         {.code = "negative-pruning-period",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A negative period turns pruning off here, but makes OIE prune all "
                     "messages.",
          .texts = {{"", "a negative period turns pruning off. OIE prunes all messages instead."}}},
+        {.code = "no-destination",
+         .meaning = "No destination is on, so the channel accepts messages, but no destination "
+                    "sends or queues them.",
+         .remedy = "Turn a destination on. While its receiver is down, a stopped destination "
+                   "with a queue keeps the messages.",
+         .texts = {{"",
+                    "No destination is on, so messages are accepted, but no destination sends or "
+                    "queues them. To keep messages for later, turn on a destination and its "
+                    "queue, and stop that destination."}}},
         {.code = "non-durable-topic",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A JMS Listener misses what is published to its topic while it is not "
                     "connected.",
          .remedy = "Make the subscription durable.",
@@ -431,7 +446,6 @@ std::vector<DiagnosticType> settingWarningRows()
                     "without a queue, a message fails if the workspace's database goes down "
                     "while it is sent. Turn the queue on."}}},
         {.code = "repeated-setting",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The channel's file has a setting twice, with the same value.",
          .remedy = "Delete one of the two.",
          .texts = {{"", "this setting appears more than once."}}},
@@ -456,7 +470,6 @@ std::vector<DiagnosticType> settingWarningRows()
                     "although the queue rotates, a new message can wait this long behind "
                     "one that keeps failing."}}},
         {.code = "select-changes-rows",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The query of a Database Reader changes rows, so a crash can lose them.",
          .remedy = "Mark each row with the post-process SQL.",
          .texts = {{"",
@@ -503,13 +516,12 @@ std::vector<DiagnosticType> settingWarningRows()
                     "outbound one. The message is written with the strict parser anyway, "
                     "where OIE writes invalid HL7. Turn it on for both."}}},
         {.code = "unknown-setting",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The channel's file has a setting or plugin that Millrace ignores.",
          .remedy = "Delete it from the file.",
          .texts = {{"", "this setting is unknown and has no effect."},
                    {"plugin", "this plugin is unknown and has no effect."}}},
         {.code = "unusable-folder",
-         .traits = {ProblemTrait::DependsOnMachine, ProblemTrait::ShownAtDeployment},
+         .traits = ProblemTrait::DependsOnMachine,
          .meaning = "A connector's folder is a file, or cannot be read or written.",
          .remedy = "Choose another folder.",
          .texts = {{"file", "%1 is a file, not a folder. Choose a folder."},
@@ -519,7 +531,6 @@ std::vector<DiagnosticType> settingWarningRows()
                    {"read-only", "the folder %1 can't be written to: %2."},
                    {"unreadable", "%1 is not a readable folder. Choose another."}}},
         {.code = "update-ignores-row",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "The post-process SQL runs for each row, but does not refer to it.",
          .remedy = "Add a condition such as `WHERE id = ${id}`.",
          .texts = {{"",
@@ -532,7 +543,6 @@ std::vector<DiagnosticType> scriptWarningRows()
 {
     return {
         {.code = "custom-xslt-factory",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An XSLT step names a factory, which is used only on the JVM.",
          .texts = {{"",
                     "it is used only if the channel runs on the JVM and has that class. "
@@ -639,7 +649,6 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "this script cannot use %1, because the code template \"%2\" lacks the "
                     "context \"%3\". Add that context to it."}}},
         {.code = "operator-precedence",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "An operator in a rule's field or value combines with the whole "
                     "condition, or reduces several values to one.",
          .remedy = "Give each value a row and each field a rule. Put an expression that computes "
@@ -665,7 +674,6 @@ std::vector<DiagnosticType> scriptWarningRows()
                "as in OIE, \"%1\" combines with the whole condition, which may then "
                "always be true. Give each value a row."}}},
         {.code = "ambiguous-target",
-         .traits = ProblemTrait::ShownAtDeployment,
          .meaning = "A mapping row from version 1.3 reads the item that meets its condition, but "
                     "can overwrite another one.",
          .remedy = "Click **Choose the item…** in Problems.",

@@ -40,7 +40,6 @@ enum class ProblemTrait {
     DependsOnMachine = 0x1, ///< Another machine with the same channels may not have the problem.
     Java = 0x2, ///< It is about a Java class, a resource or the JVM.
     Conflict = 0x4, ///< It may involve another channel, which then has it too.
-    ShownAtDeployment = 0x8, ///< `millrace deploy` prints it.
 };
 Q_DECLARE_FLAGS(ProblemTraits, ProblemTrait)
 

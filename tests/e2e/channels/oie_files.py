@@ -158,7 +158,7 @@ def every_version_2_connector_is_converted(w):
     report = w.imports(f"<list>{''.join(channels)}</list>")
     assert f"{len(channels)} items were migrated" in report, report
     assert not any(
-        text in report for text in ("unknown", "missing", "can't be deployed", "no longer exist")
+        text in report for text in ("unknown", "missing", ": error: ", "no longer exist")
     ), report
     assert "migrated" not in w.imports(w.run("export", "--channel", "all").stdout, "--replace")
 
@@ -206,9 +206,7 @@ def old_settings_keep_their_meaning(w):
         "TIME",
         "14",
     ]
-    assert "can't be deployed" in w.imports(
-        old_channel("c", old_connector("LLP Listener", useSsl=1))
-    )
+    assert ": error: c: " in w.imports(old_channel("c", old_connector("LLP Listener", useSsl=1)))
 
 
 @check

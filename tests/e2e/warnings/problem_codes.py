@@ -131,6 +131,13 @@ CASES = {
         DESTINATION[:-1], Twice(metaDataId=2), Twice(metaDataId=2, name="other"), "aabb"
     ),
     "missing-dependency": changed("exportData/dependencyIds/string", "absent", None),
+    "invalid-column": changed(
+        "properties/metaDataColumns/metaDataColumn/name",
+        "MESSAGE_ID",
+        "CONTROL_ID",
+        base={"properties/metaDataColumns/metaDataColumn/type": "STRING"},
+    ),
+    "no-destination": changed(DESTINATION + "enabled", False, True),
     "insufficient-storage-mode": changed(MODE, "METADATA", "PRODUCTION", base=QUEUED),
     "rotation-reorders": changed(
         QUEUE + "rotate",
@@ -179,6 +186,14 @@ CASES = {
         HL7,
         [HL7],
         types("HL7V2", "JSON") | {TRANSFORMER + "elements": Children()},
+    ),
+    "inbound-type-mismatch": changed(
+        DESTINATION + "transformer/inboundDataType",
+        "XML",
+        "JSON",
+        "{}",
+        ["{}"],
+        types("JSON", "JSON") | {DESTINATION + "transformer/outboundDataType": "JSON"},
     ),
     "strict-parser-mismatch": changed(
         STRICT_OUTPUT,
@@ -326,6 +341,7 @@ WITHOUT_REMEDY = {
     "invalid-tls": LISTENER | {FROM + TLS + "enabled": True},
     "unverified-peer": SECURE | {TO + TLS + "hostnameVerificationEnabled": False},
     "missing-certificate": SECURE | {TO + TLS + "localCertificateAlias": "absent"},
+    "oie-form-body": HTTP | {TO + "contentType": "application/x-www-form-urlencoded"},
     "oie-no-tls": SECURE,
     "oie-no-oauth": HTTP | {OAUTH + "enabled": True},
     "oie-queue-setting": HTTP | QUEUED | {LONGEST_INTERVAL: 60000},

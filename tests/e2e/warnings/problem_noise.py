@@ -79,11 +79,11 @@ def an_export_names_a_connector_that_oie_lacks(w):
 @check
 def levels_apply_to_import_deployment_and_folders(w):
     both = f"<list>{channel('a', export='<odd/>')}{channel('b', export='<odd/>')}</list>"
-    expect(w.imports(both).count("[unknown-setting]"), 2)
+    expect(w.imports(both).count("[unknown-setting] [2 channels]"), 1)
     w.serve()
     w.run("warnings", "--channel", "a", "--set", "unknown-setting=off")
     expect(listed(w), [("unknown-setting", ["b"])])
-    expect(w.imports(both, "--replace").count("[unknown-setting]"), 1)
+    expect(w.imports(both, "--replace").count("[unknown-setting]\n"), 1)
     expect(w.run("deploy", "--channel", "a", "--channel", "b").stderr.count("[unknown-setting]"), 1)
 
     (w.marks / "both.xml").write_text(both)

@@ -845,15 +845,34 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                 comparedPatterns << problem.where.section(u'"', 1, 1);
                 continue;
             }
-            static const QByteArrayList tolerated{"custom-xslt-factory", "missing-folder",
-                                                  "unusable-folder"};
-            static const QByteArrayList aboutNames{
-                "undefined-map-variable",    "unknown-lookup-table", "undefined-function",
-                "unsupported-lookup-method", "library-not-enabled",  "missing-template-context",
-                "undeclared-variable"};
+            static const QByteArrayList alarming{"ambiguous-target",
+                                                 "cannot-append",
+                                                 "empty-setting",
+                                                 "file-name-not-unique",
+                                                 "file-read-again",
+                                                 "inbound-type-mismatch",
+                                                 "ineffective-setting",
+                                                 "library-not-enabled",
+                                                 "missing-template-context",
+                                                 "negative-pruning-period",
+                                                 "non-durable-topic",
+                                                 "obsolete-tls",
+                                                 "operator-precedence",
+                                                 "overwritten-variable",
+                                                 "repeated-setting",
+                                                 "select-changes-rows",
+                                                 "undeclared-variable",
+                                                 "undefined-function",
+                                                 "undefined-map-variable",
+                                                 "unencrypted-credentials",
+                                                 "unknown-lookup-table",
+                                                 "unknown-setting",
+                                                 "unsupported-lookup-method",
+                                                 "unused-keystore",
+                                                 "unverified-peer",
+                                                 "update-ignores-row"};
             const QByteArray &code = problem.diagnostic.code;
-            const bool isAlarm = aboutNames.contains(code) || problem.isError()
-                || (problem.has(ProblemTrait::ShownAtDeployment) && !tolerated.contains(code));
+            const bool isAlarm = alarming.contains(code) || problem.isError();
             const bool isMatch = problem.text().contains(
                 QLatin1String("\"nope\"")); // what a variable is that nobody sets
             if (isAlarm && !isMatch

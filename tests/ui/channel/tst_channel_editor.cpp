@@ -427,21 +427,52 @@ private Q_SLOTS:
         replaceText(port, u"70100"_s);
         auto *sentence = m_page->findChild<QWidget *>(
             u"problem.properties/listenerConnectorProperties/port"_s);
-        QVERIFY(sentence->isHidden());
+        QVERIFY(waitForIdle() && sentence->isHidden());
         QTest::keyClick(port, Qt::Key_Tab);
         QVERIFY(sentence->isVisible());
-        QVERIFY2(sentence->accessibleName().startsWith(u"70100 is not a port."_s),
+        QVERIFY2(sentence->accessibleName().startsWith(u"It is \"70100\", but"_s),
                  qPrintable(sentence->accessibleName()));
         QVERIFY(port->property("invalid").toBool());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QVERIFY(!deploy->isEnabled());
-        QVERIFY(deploy->accessibleDescription().contains(u"70100 is not a port"_s));
+        QVERIFY(deploy->accessibleDescription().contains(u"it is \"70100\", but"_s));
         QVERIFY(described(u"Source"_s).contains(u"1 error"_s));
         shoot(u"error"_s);
         port->setFocus();
         QTest::keyClick(port, Qt::Key_Backspace);
         QVERIFY(sentence->isHidden());
-        QVERIFY(deploy->isEnabled());
+        QVERIFY(waitForIdle() && deploy->isEnabled());
+
+        QTest::keyClick(port, Qt::Key_Tab);
+        m_page->undoStack()->undo();
+        QVERIFY(waitForIdle() && sentence->isVisible());
+        m_page->undoStack()->redo();
+        QVERIFY(waitForIdle() && sentence->isHidden());
+    }
+
+    void deployingWithoutADestinationAsks()
+    {
+        const auto turnOff = [this](PropertyTree &tree) {
+            for (const ConnectorConfig &destination : channel().destinations)
+                connectorElement(tree, destination.metaDataId)->set("enabled", "false");
+        };
+        const auto isDeployed = [this] {
+            return m_channels->find(m_id)->state != ChannelState::Undeployed;
+        };
+        QVERIFY(document()->edit(u"Turn off"_s, turnOff).ok() && waitForIdle());
+        QVERIFY(m_problems->problemsOf(m_id).at(0).is("no-destination"_code));
+        auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
+        deploy->click();
+        QVERIFY(waitForIdle() && !isDeployed());
+        QWidget *question = QApplication::activeModalWidget();
+        QVERIFY(question && question->findChild<QWidget *>(u"reviewWithoutDestination"_s));
+        if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS"); !folder.isEmpty())
+            question->grab().save(folder + u"/editor-no-destination.png"_s);
+        question->findChild<QPushButton *>(u"reviewDeploy"_s)->click();
+        QVERIFY(waitForIdle() && isDeployed());
+
+        deploy->click();
+        QVERIFY(waitForIdle() && !QApplication::activeModalWidget());
     }
 
     // All at once were felt; and what is made later would come last in the window for the keys.

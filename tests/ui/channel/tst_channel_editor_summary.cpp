@@ -55,6 +55,13 @@ private:
     {
         QVERIFY(m_document->edit(u"x"_s, change).ok());
     }
+    // Does what the page does after an edit, and returns the number of errors.
+    qsizetype showProblems()
+    {
+        const auto problems = engine().channels().checkChannel(channel()).result();
+        m_view->setProblems(problems);
+        return std::ranges::count_if(problems, &ChannelProblem::isError);
+    }
     void saveAndDeploy()
     {
         QSignalSpy saved(m_document.get(), &ChannelDocument::saved);
@@ -254,7 +261,7 @@ private Q_SLOTS:
         QVERIFY2(bar->text().contains(u"Raw does not support a destination queue."_s),
                  qPrintable(bar->text()));
         QVERIFY2(bar->text().contains(u"queues on failure"_s), qPrintable(bar->text()));
-        QCOMPARE(SummaryView::problemCount(m_document->channel()), 1);
+        QCOMPARE(showProblems(), 1);
         shoot(u"conflict"_s);
         QSignalSpy spots(m_view->storage(), &StorageView::settingRequested);
         const auto links = bar->findChildren<LinkButton *>();
@@ -393,16 +400,65 @@ private Q_SLOTS:
         QCOMPARE(channel().metaDataColumns[last].name, u"MRN"_s);
         table->item(int(last), 2)->setText(u"patientMrn"_s);
         QCOMPARE(channel().metaDataColumns[last].mappingName, u"patientMrn"_s);
-        table->item(int(last), 0)->setText(u"1 bad"_s);
+        table->item(int(last), 0)->setText(u"message_id"_s);
+        QCOMPARE(showProblems(), 1);
         auto *problem = child<QWidget>("metaDataColumnsProblem");
         QVERIFY(problem->isVisible());
-        QVERIFY(problem->accessibleName().startsWith(u"1 BAD is not a valid column name."_s));
-        QCOMPARE(SummaryView::problemCount(m_document->channel()), 1);
+        QVERIFY(problem->accessibleName().startsWith(u"MESSAGE_ID is a reserved column name."_s));
         table->setCurrentCell(int(last), 0);
         table->setFocus();
         QTest::keyClick(table, Qt::Key_Delete);
         QCOMPARE(channel().metaDataColumns.size(), last);
+        QCOMPARE(showProblems(), 0);
         QVERIFY(!problem->isVisible());
+    }
+
+    void pruningPeriodsAreChecked()
+    {
+        const QByteArray pruning = "exportData/metadata/pruningSettings/";
+        const auto textWith = [&](const QByteArray &contentDays) {
+            edit([&](PropertyTree &document) {
+                document.set(QByteArray(pruning + "pruneMetaDataDays"), "30");
+                document.set(QByteArray(pruning + "pruneContentDays"), contentDays);
+            });
+            showProblems();
+            const auto *line = child<QWidget>(
+                QByteArray("problem." + pruning + "pruneContentDays"));
+            return line->isHidden() ? QString() : line->accessibleName();
+        };
+        QVERIFY(textWith("365").startsWith(u"Whole messages are removed after 30 days"_s));
+        shoot(u"pruning"_s);
+        QVERIFY(textWith("soon").contains(u"must be a whole number"_s));
+        QCOMPARE(textWith("30"), QString());
+    }
+
+    void aDestinationReadsWhatTheSourcePassesOn()
+    {
+        const MetaDataId id = channel().destinations.front().metaDataId;
+        const QString passed = channel().source.transformer.outbound.name;
+        edit([id](PropertyTree &document) { // As in an imported file.
+            connectorElement(document, id)->set("transformer/inboundDataType", "JSON");
+        });
+        showProblems();
+        m_view->goTo(u"dataTypes"_s);
+        auto *dialog = child<QDialog>("dataTypesDialog");
+        auto *list = dialog->findChild<QListWidget *>(u"dataTypeList"_s);
+        list->setCurrentRow(2);
+        QVERIFY(waitForIdle());
+        const auto box = [dialog] {
+            return dialog->findChild<QComboBox *>(u"field.inboundDataType"_s);
+        };
+        QVERIFY(dialog->findChild<QWidget *>(u"problem.inboundDataType"_s)->isVisible());
+        QCOMPARE(box()->count(), 2);
+
+        box()->setCurrentIndex(box()->findData(passed.toUtf8()));
+        Q_EMIT box()->activated(box()->currentIndex());
+        QVERIFY(waitForIdle());
+        QCOMPARE(channel().connector(id)->transformer.inbound.name, passed);
+        QVERIFY(!box()->isEnabled());
+        list->setCurrentRow(0);
+        QVERIFY(box()->isEnabled());
+        dialog->close();
     }
 
     void tagsAndNeedsAreChips()

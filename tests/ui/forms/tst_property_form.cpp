@@ -108,6 +108,14 @@ private:
         });
         QVERIFY(edited.ok());
     }
+    // Passes on an error, as the engine would report it. There is none for an empty `key`.
+    void report(const QString &key)
+    {
+        const ChannelProblem error{diagnostic("invalid-setting"_code, {u"it is no port."_s}),
+                                   {m_id, ProblemPart::Properties, key},
+                                   {}};
+        m_form->setProblems({error}, [](const ProblemLocation &at) { return at.item.toUtf8(); });
+    }
     static void typeOver(QLineEdit *line, const QString &text)
     {
         line->setFocus();
@@ -275,7 +283,7 @@ private Q_SLOTS:
         QVERIFY(!editor<QCheckBox>("flag")->isChecked());
     }
 
-    void showsAndReportsUnknownChoice()
+    void showsUnknownChoice()
     {
         QVERIFY(m_document
                     ->edit(u"x"_s,
@@ -287,7 +295,6 @@ private Q_SLOTS:
         choice.choices = {{"A", u"First"_s}};
         draw({choice});
         QCOMPARE(editor<QComboBox>("choice")->currentText(), u"FTP"_s);
-        QCOMPARE(problem("choice"), u"\"FTP\" is not supported. Choose First."_s);
     }
 
     void encodingsAndChannelsAreChosenOrWritten()
@@ -587,9 +594,10 @@ private Q_SLOTS:
         draw({port, spec("other", PropertyKind::Text)});
         auto *line = editor<QLineEdit>("port");
         typeOver(line, u"70100"_s);
+        report(u"port"_s);
         QVERIFY(problem("port").isEmpty());
         QTest::keyClick(line, Qt::Key_Tab);
-        QCOMPARE(problem("port"), u"70100 is not a port. Use 1–65535 or a ${variable}."_s);
+        QCOMPARE(problem("port"), u"It is no port."_s);
         QCOMPARE(line->accessibleDescription(), problem("port"));
         typeOver(line, u"${port}"_s);
         QVERIFY(problem("port").isEmpty());
@@ -597,16 +605,15 @@ private Q_SLOTS:
         QVERIFY(problem("port").isEmpty());
     }
 
-    void undoClearsError()
+    void anErrorEndsWithTheNextCheckEvenInTheFocusedField()
     {
         draw({spec("port", PropertyKind::Port, "6660"), spec("other", PropertyKind::Text)});
-        typeOver(editor<QLineEdit>("port"), u"0"_s);
-        QTest::keyClick(editor<QLineEdit>("port"), Qt::Key_Tab);
+        editor<QLineEdit>("other")->setFocus();
+        report(u"port"_s);
+        editor<QLineEdit>("port")->setFocus();
         QVERIFY(!problem("port").isEmpty());
-        m_document->undoStack()->undo();
+        report({});
         QVERIFY(problem("port").isEmpty());
-        m_document->undoStack()->redo();
-        QVERIFY(!problem("port").isEmpty());
     }
 
     void leavingAFieldEndsItsStep()
