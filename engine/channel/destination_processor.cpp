@@ -720,9 +720,11 @@ Response DestinationProcessor::sendAndValidate(const PropertyTree &properties)
     if (ignored)
         m_message.addUnconfirmedReason(UnconfirmedReason::IgnoredNack);
     m_message.sendResult = std::max(earlier, ignored.value_or(response.sendResult()));
+    m_resultBeforeDiscarding.reset();
+    if (m_destination.connector().discards(properties))
+        m_resultBeforeDiscarding = earlier;
     if (response.status == MessageStatus::Sent && mayHaveDuplicated(m_message, earlier, m_settings)
-        && !m_destination.connector().discards(properties)
-        && !m_destination.connector().onlyReads(properties))
+        && !m_resultBeforeDiscarding && !m_destination.connector().onlyReads(properties))
         m_message.addWarning(diagnostic("possible-duplicate/retry"_code));
 
     normalizeStatus(response, m_settings.queueEnabled);
@@ -939,6 +941,11 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
             m_message.sendResult = std::min(m_message.sendResult, SendResult::MayHaveArrived);
         if (isLeftToTarget(response))
             m_message.sendResult = SendResult::Routed;
+        // The status stays SENT, as in OIE, so only the result can tell that nothing has left.
+        if (m_resultBeforeDiscarding && response.status == MessageStatus::Sent) {
+            m_message.sendResult = *m_resultBeforeDiscarding;
+            batch.updateSend(m_message);
+        }
 
         const QByteArray columnsBefore = mapToStored(m_message.metaData);
         fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));

@@ -132,6 +132,8 @@ private:
     bool m_wasDelivered = false; ///< Whether the connector reported SENT.
     RetryAdvice m_advice; ///< Of the last attempt.
     Routing m_routing = Routing::None; ///< Of the last attempt.
+    /// Set if the connector has discarded the message instead of sending it.
+    std::optional<SendResult> m_resultBeforeDiscarding;
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };
 

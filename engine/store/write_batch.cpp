@@ -433,6 +433,8 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
 
 void WriteBatch::updateSend(const ConnectorMessage &owner)
 {
+    if (const auto earlier = find<UpdateSend>(owner); earlier != m_operations.end())
+        m_operations.erase(earlier);
     if (m_settings.enabled)
         m_operations.push_back(sendUpdateOf(owner));
 }

@@ -315,6 +315,19 @@ QString sendResultLabel(SendResult result)
     Q_UNREACHABLE();
 }
 
+// A Channel Writer without a channel has the status SENT, but no receiver.
+static bool hasSentNothing(const MessageSummary &message)
+{
+    const auto isSent = [](const ConnectorSummary &each) {
+        return each.status == MessageStatus::Sent;
+    };
+    const auto hasLeft = [](const ConnectorSummary &each) {
+        return each.sendResult != SendResult::NotSent || each.routes > 0;
+    };
+    return std::ranges::any_of(message.connectors, isSent)
+        && std::ranges::none_of(message.connectors, hasLeft);
+}
+
 QString messageNote(const MessageSummary &message)
 {
     if (!message.note.isEmpty())
@@ -347,6 +360,9 @@ QString messageNote(const MessageSummary &message)
         if (!connector.warnings.isEmpty())
             return warningsNote(connector);
     }
+
+    if (hasSentNothing(message))
+        return MessageTextTr::tr("No destination has sent anything");
 
     // In a routing channel, nearly every delivered message is filtered somewhere.
     if (message.outcome() != MessageOutcome::Filtered)
