@@ -97,6 +97,7 @@ millrace_add_module(millrace_channel
         validation/mistake_check.cpp
         validation/name_check.cpp
         validation/named_items.cpp
+        validation/overwritten_variables.cpp
         validation/problem_report.cpp
         validation/setting_check.cpp
         validation/stale_helpers.cpp

@@ -10,6 +10,7 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/mistake_check.h"
 #include "engine/channel/validation/named_items.h"
+#include "engine/channel/validation/overwritten_variables.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/stale_helpers.h"
 #include "engine/model/channel_dependencies.h"
@@ -655,7 +656,8 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation),
-          checkNamedItems(config, services.connectors), checkScriptMistakes(config, services)})
+          checkNamedItems(config, services.connectors), checkScriptMistakes(config, services),
+          checkOverwrittenVariables(config, services.codeTemplates)})
         std::move(more.begin(), more.end(), std::back_inserter(problems));
     return problems;
 }

@@ -704,6 +704,12 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "digits, or fail to convert a value, without a warning: %1. Update the "
                     "table."},
                    {"order", "the steps after \"%1\" may have no effect. Update the table."}}},
+        {.code = "overwritten-variable",
+         .meaning = "A Mapper replaces the value of an earlier one before anything has read it.",
+         .remedy = "Give one of the variables another name.",
+         .texts = {{"",
+                    "this overwrites the variable \"%1\" of step %2 before anything has read it. "
+                    "Rename one of the two."}}},
         {.code = "repeated-header",
          .meaning = "A mapping table writes CSV with a header, and a File Writer appends it to a "
                     "file that several messages share.",
