@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel/spi/streamed_attachments.h"
+#include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
 #include "engine/model/retry_settings.h"
@@ -100,6 +101,9 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
         && properties.trimmed("authType", u"NONE"_s) != u"NONE") {
         warn("authType", diagnostic("oie-no-oauth/mail"_code));
     }
+
+    if (type.transportName == u"HTTP Sender" && sendsContentAsForm(properties))
+        warn("content", diagnostic("oie-form-body"_code));
 
     if (properties.flag(oAuthSwitchKey, false)) {
         warn(oAuthSwitchKey, diagnostic("oie-no-oauth"_code));

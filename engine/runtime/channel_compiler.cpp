@@ -218,8 +218,10 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     std::ranges::move(checkTableLevels(config, m_workspace.settings().levelsFor(config.id)),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
-    if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services))
+    if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
+        std::ranges::move(checkSimilarNames(config, context), std::back_inserter(problems));
+    }
     return problems;
 }
 

@@ -10,6 +10,8 @@
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/portability/script_portability.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace {
@@ -113,6 +115,44 @@ void addChannelScripts(const ChannelConfig &config, const ChannelServices &servi
         warnings.addAlone(*batch);
 }
 
+bool differOnlyInCase(const QString &a, const QString &b)
+{
+    return a != b && a.compare(b, Qt::CaseInsensitive) == 0;
+}
+
+std::vector<ChannelProblem> namesThatOieRefuses(const ChannelConfig &config)
+{
+    constexpr qsizetype maxChannelName = 40;
+    static const QRegularExpression foreignToChannel(uR"([^\w\s-])"_s);
+    static const QRegularExpression foreignToColumn(uR"(\W)"_s);
+
+    std::vector<ChannelProblem> problems;
+    const ProblemLocation name{{}, ProblemPart::Summary, u"name"_s};
+    if (config.name.size() > maxChannelName)
+        problems.push_back({diagnostic("oie-name/length"_code), name, {}});
+    if (config.name.contains(foreignToChannel))
+        problems.push_back({diagnostic("oie-name/characters"_code), name, {}});
+
+    for (const MetaDataColumn &column : config.metaDataColumns) {
+        if (column.name.contains(foreignToColumn)) {
+            problems.push_back({diagnostic("oie-name/column"_code, {column.name}),
+                                {{}, ProblemPart::Summary, u"metaDataColumns"_s},
+                                {}});
+        }
+    }
+
+    for (auto each = config.destinations.begin(); each != config.destinations.end(); ++each) {
+        for (auto earlier = config.destinations.begin(); earlier != each; ++earlier) {
+            if (differOnlyInCase(earlier->name, each->name)) {
+                problems.push_back({diagnostic("oie-name/case"_code, {earlier->name, each->name}),
+                                    {each->metaDataId, ProblemPart::Properties, u"name"_s},
+                                    {}});
+            }
+        }
+    }
+    return problems;
+}
+
 } // namespace
 
 bool cameFromOie(const ChannelConfig &config)
@@ -146,6 +186,7 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
     }
 
     std::vector<ChannelProblem> problems = warnings.problems();
+    std::ranges::move(namesThatOieRefuses(config), std::back_inserter(problems));
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const ConnectorType *type = services.connectors.find(connector->transportName,
                                                              connector->mode);
@@ -156,6 +197,20 @@ std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
             const ConnectorResource setting{{.key = problem.path}, connector, type};
             problems.push_back({problem.diagnostic, setting.location(), setting.where(),
                                 causeOfFinding(problem.diagnostic)});
+        }
+    }
+    return problems;
+}
+
+std::vector<ChannelProblem> checkSimilarNames(const ChannelConfig &config,
+                                              const ValidationContext &context)
+{
+    std::vector<ChannelProblem> problems;
+    for (const OtherChannel &other : context.otherChannels) {
+        if (differOnlyInCase(config.name, other.config->name)) {
+            problems.push_back({diagnostic("oie-name/case"_code, {config.name, other.config->name}),
+                                {{}, ProblemPart::Summary, u"name"_s},
+                                {}});
         }
     }
     return problems;

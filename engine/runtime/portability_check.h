@@ -5,7 +5,7 @@
 /// Warns about what works here but not in OIE 4.5.2; see docs/reference/portability.md. The
 /// functions run no script, read the files of External Scripts, and can be called from any thread.
 
-#include "engine/channel/compiled_channel.h"
+#include "engine/channel/validation/channel_check.h"
 #include "engine/model/channel_problem.h"
 
 namespace millrace {
@@ -21,6 +21,10 @@ bool isMadeForMillrace(const ChannelConfig &config, const ChannelServices &servi
 /// `services` only count as polyfills.
 std::vector<ChannelProblem> checkChannelPortability(const ChannelConfig &config,
                                                     const ChannelServices &services);
+
+/// Returns a warning for each other channel whose name OIE's Administrator takes for the same.
+std::vector<ChannelProblem> checkSimilarNames(const ChannelConfig &config,
+                                              const ValidationContext &context);
 
 /// Returns the warnings about code that channels share. `analyses` may be null.
 std::vector<ChannelProblem> checkSharedCodePortability(

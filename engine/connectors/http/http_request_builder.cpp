@@ -123,6 +123,12 @@ bool sendsHttpContent(const PropertyTree &properties)
     return methodHasBody(httpMethodOf(properties)) && !(sendsForm(properties) && mayHaveParameters);
 }
 
+bool sendsContentAsForm(const PropertyTree &properties)
+{
+    return sendsForm(properties) && sendsHttpContent(properties)
+        && !properties.trimmed("content").isEmpty();
+}
+
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
 {
     const QString name = properties.trimmed("charset", u"UTF-8"_s);

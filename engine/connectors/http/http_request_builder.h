@@ -23,6 +23,9 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
 /// the body of a form consists of its parameters, if it has any.
 bool sendsHttpContent(const PropertyTree &properties);
 
+/// Returns whether the Content setting is sent as the body of a form, for lack of parameters.
+bool sendsContentAsForm(const PropertyTree &properties);
+
 /// Returns the configured charset, or nothing for NONE, which means ISO-8859-1 for requests and
 /// UTF-8 for responses. Fails with Invalid for an unknown name.
 Result<std::optional<Charset>> httpCharset(const PropertyTree &properties);

@@ -870,6 +870,13 @@ std::vector<DiagnosticType> connectorPortabilityRows()
                     "Alert \"%1\": OIE ignores its conditions, and fires it only for errors"},
                    {"desktop", "Alert \"%1\": OIE shows no desktop notification"},
                    {"warnings", "Alert \"%1\": OIE does not know the type for message warnings"}}},
+        {.code = "oie-form-body",
+         .category = DiagnosticCategory::Portability,
+         .meaning = "OIE builds the body of a form only from the HTTP Sender's parameters.",
+         .remedy = "Enter the fields as query parameters.",
+         .texts = {{"",
+                    "with this content type, OIE ignores the content and sends an empty body. "
+                    "Enter the form's fields as query parameters."}}},
         {.code = "oie-jms-provider",
          .category = DiagnosticCategory::Portability,
          .meaning = "OIE can use neither the embedded broker nor a plain list of addresses.",
@@ -878,6 +885,21 @@ std::vector<DiagnosticType> connectorPortabilityRows()
                    {"list",
                     "OIE cannot use a plain list of addresses. Write "
                     "failover:(amqp://a,amqp://b)."}}},
+        {.code = "oie-name",
+         .category = DiagnosticCategory::Portability,
+         .meaning = "OIE or its Administrator does not accept the name of a channel, destination "
+                    "or metadata column.",
+         .remedy = "Change the name.",
+         .texts = {{"case",
+                    "OIE's Administrator does not accept both \"%1\" and \"%2\", because it "
+                    "ignores the case of names."},
+                   {"characters",
+                    "OIE's Administrator cannot save a channel whose name has other characters "
+                    "than A to Z, digits, spaces, hyphens and underscores."},
+                   {"column",
+                    "OIE's Administrator does not accept the column name %1. Use A to Z, digits "
+                    "and underscores."},
+                   {"length", "OIE does not accept a channel name of more than 40 characters."}}},
         {.code = "oie-no-connector",
          .category = DiagnosticCategory::Portability,
          .meaning = "OIE has no such connector, and cannot open the channel.",
