@@ -29,6 +29,9 @@ struct DeploymentReview
     std::vector<PendingChange> changes;
     /// One sentence for each script that routes to a name that a renamed channel is about to lose.
     QStringList lostRoutes = {};
+    /// The names of the channels that have no enabled destination, unless they run that way
+    /// already.
+    QStringList withoutDestination = {};
     /// One sentence for each queue whose messages would go to a destination of another name or,
     /// if a folder is linked, stay unsent.
     QStringList endangeredQueues = {};
@@ -36,7 +39,7 @@ struct DeploymentReview
     bool isEmpty() const
     {
         return fileDifferences.isEmpty() && imports.empty() && changes.empty()
-            && lostRoutes.isEmpty() && endangeredQueues.isEmpty();
+            && withoutDestination.isEmpty() && lostRoutes.isEmpty() && endangeredQueues.isEmpty();
     }
 };
 

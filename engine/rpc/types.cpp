@@ -510,7 +510,8 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
        changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
-STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, endangeredQueues);
+STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, withoutDestination,
+       endangeredQueues);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId, oldest, parts);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);

@@ -2,6 +2,7 @@
 #include "engine/runtime/pending_changes.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/document_parts.h"
@@ -106,6 +107,22 @@ QStringList PendingChanges::lostRoutes(std::vector<ChannelId> ids) const
     }
     sentences.removeDuplicates(); // Channels share their code.
     return sentences;
+}
+
+QStringList PendingChanges::withoutDestination(std::vector<ChannelId> ids) const
+{
+    if (ids.empty())
+        ids = m_channels.enabledIds();
+    QStringList names;
+    for (const ChannelId &id : ids) {
+        const ChannelRepository::ConfigPtr saved = m_channels.find(id);
+        if (!saved || m_compiler.applyLevels(checkEnabledDestinations(*saved), id).empty())
+            continue;
+        const auto deployed = m_record.versions().find(id);
+        if (!deployed || !*deployed || checkEnabledDestinations((*deployed)->channel).empty())
+            names << saved->name;
+    }
+    return names;
 }
 
 bool PendingChanges::wasReplacedFromOutside(const ChannelId &id, MetaDataId destination,

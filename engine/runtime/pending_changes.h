@@ -26,6 +26,8 @@ public:
     /// Returns DeploymentReview::lostRoutes. Empty `ids` stand for all enabled channels. A script
     /// counts if it calls `routeMessage()` and contains the name in quotes.
     QStringList lostRoutes(std::vector<ChannelId> ids) const;
+    /// Returns DeploymentReview::withoutDestination. Empty `ids` stand for all enabled channels.
+    QStringList withoutDestination(std::vector<ChannelId> ids) const;
     /// Returns whether an import, a revert or the files, and not the editor, have given the number
     /// of the destination `name` to one with another name and other settings.
     bool wasReplacedFromOutside(const ChannelId &id, MetaDataId destination,

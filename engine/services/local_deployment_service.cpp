@@ -57,8 +57,12 @@ DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDiffe
     if (enabled.empty() && !ids.empty()) // An empty list would stand for all channels.
         return {fileDifferences, {}, {}};
 
-    return {fileDifferences, m_compiler.review(enabled), m_changes.find(enabled),
-            m_changes.lostRoutes(enabled), m_checks.endangeredQueues(enabled)};
+    return {fileDifferences,
+            m_compiler.review(enabled),
+            m_changes.find(enabled),
+            m_changes.lostRoutes(enabled),
+            m_changes.withoutDestination(enabled),
+            m_checks.endangeredQueues(enabled)};
 }
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,

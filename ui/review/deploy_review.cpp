@@ -86,6 +86,16 @@ public:
                                        tr("Scripts that use the old name")));
         }
 
+        const bool sendsToNobody = review && !review->withoutDestination.isEmpty();
+        if (sendsToNobody) {
+            column->addWidget(makeText(
+                tr("No destination of these channels is on. They will accept messages, but no "
+                   "destination will send or queue them. To keep messages while a receiver is "
+                   "down, turn on its destination and the queue, and stop that destination.")));
+            column->addWidget(makeList(review->withoutDestination, u"reviewWithoutDestination"_s,
+                                       tr("Channels without a destination")));
+        }
+
         if (hasImports) {
             column->addWidget(
                 makeText(tr("An imported channel runs with your permissions. Check what it uses "
@@ -109,7 +119,8 @@ public:
                hasImports || hasChanges ? scaled(hasImports && hasChanges ? 600 : 480, this) : 0);
         auto *buttons = new QDialogButtonBox(this);
         QPushButton *deploy = buttons->addButton(
-            differs || endangersQueues || losesRoutes ? tr("Deploy anyway") : tr("Deploy"),
+            differs || endangersQueues || losesRoutes || sendsToNobody ? tr("Deploy anyway")
+                                                                       : tr("Deploy"),
             QDialogButtonBox::AcceptRole);
         deploy->setObjectName(u"reviewDeploy"_s);
         deploy->setEnabled(review.ok());
@@ -244,6 +255,7 @@ void reviewUnlessAccepted(DeploymentService &deployment, const std::vector<Chann
                 || (review->fileDifferences == accepted.fileDifferences
                     && review->changes == accepted.changes
                     && review->lostRoutes == accepted.lostRoutes
+                    && review->withoutDestination == accepted.withoutDestination
                     && review->endangeredQueues == accepted.endangeredQueues));
         if (isAccepted && (!steps.check || steps.isChecked))
             return steps.deploy(review->endangeredQueues);
