@@ -86,6 +86,8 @@ QString attentionReason(const AttentionItem &item)
         return u"No message within the limit of %1 min"_s.arg(item.limitMinutes);
     if (item.kind == AttentionItem::Kind::Certificate)
         return u"Valid until %1"_s.arg(timestampToJson(item.until).toString());
+    if (item.kind == AttentionItem::Kind::Stopped)
+        return u"Stopped until it is started with --destination %1"_s.arg(*item.metaDataId);
     // These errors can quote a message. Scripts log this output, and it has no audit event.
     const bool mayQuote = item.kind == AttentionItem::Kind::Failing
         || item.kind == AttentionItem::Kind::Failures

@@ -47,7 +47,8 @@ public:
     /// Starts one connector. Starting the source resumes the channel. Fails like apply().
     virtual QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) = 0;
     /// Stops one connector. Stopping the source pauses the channel. Fails like apply(), and for a
-    /// destination without a queue.
+    /// destination without a queue. A destination stays stopped until it is started by itself, even
+    /// through deployments and restarts.
     virtual QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) = 0;
     /// Makes a destination's queue try its failed messages without waiting for the retry interval.
     /// Finishes at once, before the attempts. Fails like stopConnector(), and with Invalid if the

@@ -315,7 +315,12 @@ Result<void> Channel::startPipeline()
 
     m_pool = std::make_unique<WorkerPool>();
     for (const auto &destination : m_compiled.destinations) {
-        if (auto started = destination->start(m_compiled); !started)
+        // The queue of a stopped destination still takes messages.
+        const bool staysStopped = destination->queue()
+            && m_keptStopped.contains(destination->position().metaDataId);
+        const Result<void> started = staysStopped ? destination->queue()->load(*m_compiled.store)
+                                                  : destination->start(m_compiled);
+        if (!started)
             return abandonStart({started.error().code,
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
@@ -335,6 +340,8 @@ Result<void> Channel::startPipeline()
 
     m_admitsAwaited = true;
     for (const auto &destination : m_compiled.destinations) {
+        if (!destination->isStarted())
+            continue;
         if (auto started = destination->startQueue(m_compiled, haltToken()); !started)
             return abandonStart(started.error());
     }

@@ -16,6 +16,7 @@
 #include <deque>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <stop_token>
 
 namespace millrace {
@@ -68,6 +69,8 @@ public:
     /// Stops one connector; for the source this is pause(). Fails like startConnector(), and with
     /// Invalid for a destination that has no queue to hold its messages.
     Result<void> stopConnector(MetaDataId metaDataId);
+    /// Makes start() and startPaused() leave these destinations stopped, if they have a queue.
+    void keepStopped(std::set<MetaDataId> destinations) { m_keptStopped = std::move(destinations); }
     /// Calls DestinationQueue::retryNow(). Fails like stopConnector(), and with Invalid if the
     /// destination is stopped. Thread-safe.
     Result<void> retryQueue(MetaDataId metaDataId) const;
@@ -179,6 +182,7 @@ private:
     StoreOutage m_storeOutage{m_compiled, [this] { interruptIfStopping(); }};
     SourceQueue m_sourceQueue{m_compiled};
     PublishedState m_state;
+    std::set<MetaDataId> m_keptStopped; ///< Used only by the lifecycle methods.
     std::atomic<Timestamp> m_lastMessageDate = 0;
     std::atomic<bool> m_admitsAwaited = false; ///< Applies while starting or stopping.
     std::atomic<bool> m_isPausedByCrashes = false;

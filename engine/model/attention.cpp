@@ -10,7 +10,7 @@ QString attentionKindName(AttentionItem::Kind kind)
 {
     static constexpr std::array names{"storage",  "not_running",   "failing", "backlog",
                                       "failures", "postprocessor", "silence", "channel_problem",
-                                      "damaged",  "certificate",   "broker"};
+                                      "damaged",  "certificate",   "broker",  "stopped"};
     return QString::fromLatin1(names[size_t(kind)]);
 }
 

@@ -26,6 +26,7 @@ struct AttentionItem
         Damaged, ///< Stored channels, alerts or certificates are damaged, and so are not used.
         Certificate, ///< It has expired, or soon will.
         Broker, ///< The embedded broker cannot listen, so other programs cannot reach it.
+        Stopped, ///< A user has stopped a destination.
     };
 
     Kind kind = Kind::Storage;

@@ -103,6 +103,7 @@ struct ConnectorSnapshot
     int connectionCount = 0;
     ConnectorStatistics statistics;
     bool isRetrying = false; ///< The last attempt of its queue, or of the source, failed.
+    bool hasQueue = false; ///< It is a deployed destination with a queue, so it can be stopped.
 
     bool operator==(const ConnectorSnapshot &) const = default;
 };

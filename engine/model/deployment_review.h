@@ -33,8 +33,10 @@ struct DeploymentReview
     /// already.
     QStringList withoutDestination = {};
     /// One sentence for each queue whose messages would go to a destination of another name or,
-    /// if a folder is linked, stay unsent.
+    /// if a folder is linked, stay unsent. It also has all of `stoppedDestinations`.
     QStringList endangeredQueues = {};
+    /// One sentence for each destination that a user has stopped, and that would lose its queue.
+    QStringList stoppedDestinations = {};
 
     bool isEmpty() const
     {

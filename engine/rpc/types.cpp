@@ -189,7 +189,7 @@ ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingF
 ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4,
      Unfinished);
 ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
-     ChannelProblem, Damaged, Certificate, Broker);
+     ChannelProblem, Damaged, Certificate, Broker, Stopped);
 ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
 ENUM(FieldChange::Part, MessageType, Segment, Field, Value);
 ENUM(broker::DestinationKind, Queue, Topic);
@@ -346,7 +346,7 @@ STRUCT(Error, code, message);
 STRUCT(Counters, received, filtered, sent, error, queued);
 STRUCT(ConnectorStatistics, current, lifetime);
 STRUCT(ConnectorSnapshot, metaDataId, name, transportName, endpoint, chainId, orderId, enabled,
-       state, connection, connectionCount, statistics, isRetrying);
+       state, connection, connectionCount, statistics, isRetrying, hasQueue);
 STRUCT(ChannelWork, kind, messageId, metaDataId);
 STRUCT(ThreadActivity, state, work, sender, channelId, thread, milliseconds);
 STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
@@ -511,7 +511,7 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, withoutDestination,
-       endangeredQueues);
+       endangeredQueues, stoppedDestinations);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId, oldest, parts);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);

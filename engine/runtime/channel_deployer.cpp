@@ -192,7 +192,7 @@ void ChannelDeployer::post(const ChannelId &id, Task task, Scope scope, const Do
         recordOutcome(config.id, task, connector, outcome);
         m_deployments.endTask(config.id, outcome ? QString() : outcome.error().message);
         if (task != Task::Drain)
-            report(config, task, outcome);
+            report(config, task, outcome, connector);
         return outcome;
     };
     enqueue(id, taskInfo(task).name, work, task == Task::Halt ? withHaltTimeout(id, done) : done);
@@ -284,12 +284,58 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
     case Task::StartConnector:
         if (channel && connector == sourceMetaDataId && channel->state() == ChannelState::Started)
             RETURN_IF_ERROR(checkSourceRuns(*channel));
-        return channel ? channel->startConnector(connector) : notDeployed(config.name);
+        return channel ? startConnector(*channel, connector) : notDeployed(config.name);
     case Task::StopConnector:
-        return channel ? channel->stopConnector(connector) : notDeployed(config.name);
+        return channel ? stopConnector(*channel, connector, request.requester)
+                       : notDeployed(config.name);
     case Task::Pause: return channel ? channel->pause() : notDeployed(config.name);
     }
     return {};
+}
+
+Result<void> ChannelDeployer::startConnector(Channel &channel, MetaDataId connector)
+{
+    RETURN_IF_ERROR(channel.startConnector(connector));
+    std::set<MetaDataId> stopped = m_record.stoppedDestinations(channel.config().id);
+    stopped.erase(connector);
+    setStoppedDestinations(channel, stopped);
+    return {};
+}
+
+// As in OIE, what a script has stopped runs again when its channel starts.
+Result<void> ChannelDeployer::stopConnector(Channel &channel, MetaDataId connector,
+                                            DeploymentRequest::Requester requester)
+{
+    if (connector == sourceMetaDataId || requester == DeploymentRequest::Requester::Script)
+        return channel.stopConnector(connector);
+
+    // Recorded first, because the process may end while the destination finishes a send.
+    const std::set<MetaDataId> before = m_record.stoppedDestinations(channel.config().id);
+    std::set<MetaDataId> stopped = before;
+    stopped.insert(connector);
+    setStoppedDestinations(channel, stopped);
+    const Result<void> outcome = channel.stopConnector(connector);
+    if (!outcome)
+        setStoppedDestinations(channel, before);
+    return outcome;
+}
+
+void ChannelDeployer::setStoppedDestinations(Channel &channel, const std::set<MetaDataId> &stopped)
+{
+    m_record.setStoppedDestinations(channel.config().id, stopped);
+    channel.keepStopped(stopped);
+}
+
+// A destination that is disabled or missing stays in the record, as a later version may bring it
+// back. One that now sends without a queue does not: DeploymentChecks has asked for that.
+void ChannelDeployer::applyStoppedDestinations(Channel &channel)
+{
+    std::set<MetaDataId> stopped = m_record.stoppedDestinations(channel.config().id);
+    for (const auto &destination : channel.compiled().destinations) {
+        if (!destination->queue())
+            stopped.erase(destination->position().metaDataId);
+    }
+    setStoppedDestinations(channel, stopped);
 }
 
 // Runs before the task, so that the request holds even if the process ends while the task waits.
@@ -464,6 +510,7 @@ Result<void> ChannelDeployer::deploy(const DeployedVersion &version, Task task, 
     if (task != Task::Restore)
         m_record.add(version);
     workerFor(config.id).lastDeployedRevision = config.revision;
+    applyStoppedDestinations(*channel);
 
     // If only the start fails, the channel stays deployed and stopped.
     Result<void> started;
@@ -515,6 +562,7 @@ Result<void> ChannelDeployer::remove(const ChannelId &id)
                                     {{u"channelId"_s, id}, {u"count"_s, QString::number(*count)}}));
     }
     RETURN_IF_ERROR(m_repository.remove(id));
+    m_record.setStoppedDestinations(id, {});
     Worker &worker = workerFor(id);
     ++worker.generation;
     worker.lastDeployedRevision.reset();
@@ -523,13 +571,24 @@ Result<void> ChannelDeployer::remove(const ChannelId &id)
     return {};
 }
 
-void ChannelDeployer::report(const ChannelConfig &config, Task task, const Result<void> &outcome)
+void ChannelDeployer::report(const ChannelConfig &config, Task task, const Result<void> &outcome,
+                             MetaDataId connector)
 {
     const QString name = taskInfo(task).name;
     if (!outcome)
         Log::error("engine", outcome.error().message, {{"channel", config.name}, {"task", name}});
-    m_events.publish(auditEvent(name + u" channel"_s, outcome,
-                                {{u"channel"_s, config.name}, {u"channelId"_s, config.id}}));
+
+    QMap<QString, QString> attributes{{u"channel"_s, config.name}, {u"channelId"_s, config.id}};
+    if (task != Task::StartConnector && task != Task::StopConnector)
+        return m_events.publish(auditEvent(name + u" channel"_s, outcome, attributes));
+
+    const std::shared_ptr<Channel> deployed = m_deployments.channel(config.id);
+    QString connectorName = QString::number(connector);
+    if (const ConnectorConfig *found =
+            (deployed ? deployed->config() : config).connector(connector))
+        connectorName = found->isSource() ? u"Source"_s : found->name;
+    attributes.insert(u"connector"_s, connectorName);
+    m_events.publish(auditEvent(name + u" connector"_s, outcome, attributes));
 }
 
 void ChannelDeployer::publishState(const ChannelConfig &config, ChannelState state)

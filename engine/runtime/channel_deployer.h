@@ -15,6 +15,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 
 namespace millrace {
 
@@ -159,6 +160,11 @@ private:
                         const std::function<Result<void>()> &onceStopped = {});
     Result<void> restore(const ChannelId &id, Scope scope);
     void recordRequest(const ChannelId &id, Task task, Scope scope, MetaDataId connector);
+    Result<void> startConnector(Channel &channel, MetaDataId connector);
+    Result<void> stopConnector(Channel &channel, MetaDataId connector,
+                               DeploymentRequest::Requester requester);
+    void setStoppedDestinations(Channel &channel, const std::set<MetaDataId> &stopped);
+    void applyStoppedDestinations(Channel &channel);
     QString nameOf(const ChannelId &id) const;
     void recordOutcome(const ChannelId &id, Task task, MetaDataId connector,
                        const Result<void> &outcome);
@@ -166,7 +172,8 @@ private:
     Done withHaltTimeout(const ChannelId &id, const Done &done);
     Error reportBlockedThreads(const ChannelId &id);
     Result<void> remove(const ChannelId &id);
-    void report(const ChannelConfig &config, Task task, const Result<void> &outcome);
+    void report(const ChannelConfig &config, Task task, const Result<void> &outcome,
+                MetaDataId connector = sourceMetaDataId);
     void publishState(const ChannelConfig &config, ChannelState state);
 
     ChannelRepository &m_repository;

@@ -41,7 +41,41 @@ QStringList DeploymentChecks::endangeredQueues(const std::vector<ChannelId> &ids
     QStringList sentences;
     for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
         if (ids.empty() ? channel->enabled : std::ranges::count(ids, channel->id) > 0)
-            sentences += endangeredQueuesOf(*channel);
+            sentences += endangeredQueuesOf(*channel) + stoppedDestinationsOf(*channel);
+    }
+    return sentences;
+}
+
+QStringList DeploymentChecks::stoppedDestinations(const std::vector<ChannelId> &ids) const
+{
+    QStringList sentences;
+    for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
+        if (ids.empty() ? channel->enabled : std::ranges::count(ids, channel->id) > 0)
+            sentences += stoppedDestinationsOf(*channel);
+    }
+    return sentences;
+}
+
+QStringList DeploymentChecks::stoppedDestinationsOf(const ChannelConfig &channel) const
+{
+    QStringList sentences;
+    for (const MetaDataId id : m_record.stoppedDestinations(channel.id)) {
+        if (senderOfQueue(channel, id))
+            continue;
+        if (const ConnectorConfig *now = channel.connector(id); now && now->enabled) {
+            sentences << u"%1: \"%2\" is stopped, and would send new messages again, because its "
+                         "queue is off"_s.arg(channel.name, now->name);
+            continue;
+        }
+
+        // If the deployed version lacks the queue too, that has been accepted before.
+        const auto recorded = m_record.versions().find(channel.id);
+        if (!recorded || !*recorded)
+            continue;
+        if (const std::optional<QString> name = senderOfQueue((*recorded)->channel, id)) {
+            sentences << u"%1: \"%2\" is stopped, and would no longer queue new messages, because "
+                         "it is disabled or missing"_s.arg(channel.name, *name);
+        }
     }
     return sentences;
 }
@@ -85,14 +119,22 @@ QStringList DeploymentChecks::endangeredQueuesOf(const ChannelConfig &channel) c
 Result<void> DeploymentChecks::checkQueues(const ChannelConfig &channel,
                                            const QStringList &accepted) const
 {
-    QStringList found = endangeredQueuesOf(channel);
-    found.removeIf([&accepted](const QString &sentence) { return accepted.contains(sentence); });
-    if (found.isEmpty())
+    QStringList reasons;
+    const auto add = [&](QStringList found, const QString &remedy) {
+        found.removeIf(
+            [&accepted](const QString &sentence) { return accepted.contains(sentence); });
+        if (!found.isEmpty())
+            reasons << found << remedy;
+    };
+    add(endangeredQueuesOf(channel),
+        u"Deliver them with the version that queued them, or remove them"_s);
+    add(stoppedDestinationsOf(channel), u"Keep its queue, or start it first"_s);
+    if (reasons.isEmpty())
         return {};
-    return Error{ErrorCode::Conflict,
-                 u"The saved version of channel \"%1\" was not deployed. %2. Deliver them with the "
-                 "version that queued them, or remove them. To deploy anyway, deploy in the window "
-                 "or with --accept-queues."_s.arg(channel.name, found.join(u". "_s))};
+    return Error{
+        ErrorCode::Conflict,
+        u"The saved version of channel \"%1\" was not deployed. %2. To deploy anyway, "
+        "deploy in the window or with --accept-queues."_s.arg(channel.name, reasons.join(u". "_s))};
 }
 
 void DeploymentChecks::warnOfLostRoutes(const std::vector<ChannelId> &ids) const

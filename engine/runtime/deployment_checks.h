@@ -43,6 +43,8 @@ public:
 
     /// Returns DeploymentReview::endangeredQueues. Empty `ids` stand for all enabled channels.
     QStringList endangeredQueues(const std::vector<ChannelId> &ids) const;
+    /// Likewise returns DeploymentReview::stoppedDestinations.
+    QStringList stoppedDestinations(const std::vector<ChannelId> &ids) const;
     /// Fails with Conflict if `channel` endangers a queue in a way that is not among `accepted`.
     Result<void> checkQueues(const ChannelConfig &channel, const QStringList &accepted) const;
     /// Logs DeploymentReview::lostRoutes for exactly these channels.
@@ -57,6 +59,7 @@ public:
 
 private:
     QStringList endangeredQueuesOf(const ChannelConfig &channel) const;
+    QStringList stoppedDestinationsOf(const ChannelConfig &channel) const;
 
     const ChannelRepository &m_channels;
     const WorkspaceRepository &m_workspace;

@@ -14,6 +14,8 @@ namespace {
 
 // Each channel has one setting, such as "PAUSED" or "STARTED FAILED".
 const QString deploymentsCategory = u"deployments"_s;
+// A channel's setting lists the numbers of the destinations, such as "1 3".
+const QString stoppedDestinationsCategory = u"stoppedDestinations"_s;
 // This setting tells an empty record from a missing one.
 const QString recordMarkerCategory = u"workspace"_s;
 const QString recordMarkerName = u"recordsDeployments"_s;
@@ -38,7 +40,12 @@ Result<void> DeploymentRecord::load(ChannelRepository &channels, MessageStore &m
     if (!marker.has_value())
         return create(channels, messages);
     ASSIGN_OR_RETURN(const auto stored, m_store.settings(deploymentsCategory));
+    ASSIGN_OR_RETURN(const auto stopped, m_store.settings(stoppedDestinationsCategory));
     const std::lock_guard lock(m_mutex);
+    for (const auto &[id, text] : stopped) {
+        for (const QString &number : text.split(u' '))
+            m_stoppedDestinations[id].insert(number.toInt());
+    }
     for (const auto &[id, text] : stored) {
         const QString name = text.section(u' ', 0, 0);
         const qsizetype state = recordedStateNames().indexOf(name);
@@ -159,6 +166,35 @@ void DeploymentRecord::remove(const ChannelId &id)
     writeOrLog(id, std::nullopt);
     if (wasRecorded && !state(id))
         (void)m_versions.remove(id); // Without a state, a version that stays is not restored.
+}
+
+std::set<MetaDataId> DeploymentRecord::stoppedDestinations(const ChannelId &id) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto found = m_stoppedDestinations.find(id);
+    return found == m_stoppedDestinations.end() ? std::set<MetaDataId>() : found->second;
+}
+
+void DeploymentRecord::setStoppedDestinations(const ChannelId &id,
+                                              const std::set<MetaDataId> &stopped)
+{
+    const std::lock_guard writing(m_writeMutex);
+    if (const std::lock_guard lock(m_mutex);
+        std::exchange(m_stoppedDestinations[id], stopped) == stopped)
+        return;
+
+    QStringList numbers;
+    for (const MetaDataId destination : stopped)
+        numbers << QString::number(destination);
+    const Result<void> saved = stopped.empty()
+        ? m_store.removeSetting(stoppedDestinationsCategory, id)
+        : m_store.saveSetting(stoppedDestinationsCategory, id, numbers.join(u' '));
+    if (!saved) {
+        Log::error("engine",
+                   u"The destination's new state was not saved, so a restart will undo it. "_s
+                       + saved.error().message,
+                   {{"channelId", id}});
+    }
 }
 
 Result<void> DeploymentRecord::write(const ChannelId &id, std::optional<Entry> wanted)

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <map>
 #include <mutex>
+#include <set>
 
 namespace millrace {
 
@@ -57,6 +58,11 @@ public:
     void noteFailedStart(const ChannelId &id);
     void remove(const ChannelId &id);
 
+    /// Returns the destinations that a user has stopped. They outlast the channel's entry.
+    std::set<MetaDataId> stoppedDestinations(const ChannelId &id) const;
+    /// Replaces them. If that cannot be stored, it still holds until the engine ends.
+    void setStoppedDestinations(const ChannelId &id, const std::set<MetaDataId> &stopped);
+
     /// Makes update() do nothing until thaw(), so that a shutdown leaves the states as they were.
     void freeze() { m_isFrozen = true; }
     void thaw() { m_isFrozen = false; }
@@ -82,6 +88,7 @@ private:
     std::mutex m_writeMutex; ///< Held while writing to the store; locked before m_mutex.
     mutable std::mutex m_mutex;
     std::map<ChannelId, Entry> m_entries; ///< As stored. Guarded by m_mutex.
+    std::map<ChannelId, std::set<MetaDataId>> m_stoppedDestinations; ///< Guarded by m_mutex.
     std::vector<std::pair<ChannelId, Timestamp>> m_deployments; ///< Guarded by m_mutex.
 };
 

@@ -62,7 +62,8 @@ DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDiffe
             m_changes.find(enabled),
             m_changes.lostRoutes(enabled),
             m_changes.withoutDestination(enabled),
-            m_checks.endangeredQueues(enabled)};
+            m_checks.endangeredQueues(enabled),
+            m_checks.stoppedDestinations(enabled)};
 }
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,

@@ -25,9 +25,12 @@ UndeliveredFeed::UndeliveredFeed(MonitorService &monitor, const ChannelList &cha
 void UndeliveredFeed::followQueues()
 {
     qint64 queued = 0; // Any sum will do that changes along with what it is made of.
-    for (const ChannelSnapshot &channel : m_channels.all())
+    for (const ChannelSnapshot &channel : m_channels.all()) {
         queued += channel.statistics.current.queued + channel.statistics.current.error
             + int(channel.state) + channel.problem.size() + channel.storageProblem.size();
+        for (const ConnectorSnapshot &connector : channel.connectors)
+            queued += int(connector.state);
+    }
     if (!m_isReading && std::exchange(m_queued, queued) != queued)
         poll();
 }

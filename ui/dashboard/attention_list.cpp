@@ -208,9 +208,10 @@ QString AttentionList::whyText(const AttentionItem &item) const
     const auto reasonOr = [&reason](const QString &text) {
         return reason.isEmpty() ? text : reason;
     };
-    if (item.waiting > 0 && isAtRest(channel))
+    if (item.waiting > 0 && isAtRest(channel) && item.kind != ItemKind::Stopped)
         return tr("The channel is not running");
-    if (item.waiting > 0 && channel && isConnectorStopped(*channel, item.metaDataId))
+    if (item.waiting > 0 && channel && isConnectorStopped(*channel, item.metaDataId)
+        && item.kind != ItemKind::Stopped)
         return tr("The destination is stopped");
 
     const Timestamp now = QDateTime::currentMSecsSinceEpoch();
@@ -231,6 +232,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
     case ItemKind::Certificate:
         return (item.until < now ? tr("Expired on %1") : tr("Expires on %1"))
             .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
+    case ItemKind::Stopped: return tr("The destination is stopped until you start it");
     case ItemKind::Storage:
     case ItemKind::Damaged:
     case ItemKind::Broker:
@@ -277,17 +279,19 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
     if (item.failed > 0 || item.affected > 0)
         return open(tr("Show messages"), messagesOf(item));
     if (isAtRest(channel) && channel->enabled) {
-        return channel->state == ChannelState::Stopped ? onChannel(tr("Start"), Command::Start)
-                                                       : onChannel(tr("Deploy"), Command::Deploy);
+        return channel->state == ChannelState::Stopped
+            ? onChannel(item.kind == ItemKind::Stopped ? tr("Start channel") : tr("Start"),
+                        Command::Start)
+            : onChannel(tr("Deploy"), Command::Deploy);
     }
     if (isAtRest(channel) || item.kind == ItemKind::ChannelProblem
         || item.kind == ItemKind::NotRunning
         || (item.waiting == 0 && item.metaDataId == sourceMetaDataId))
         return open(tr("Open channel"), {PageId::Channel, item.channelId});
-    if (item.waiting == 0)
+    if (item.waiting == 0 && item.kind != ItemKind::Stopped)
         return open(tr("Show connections"), {PageId::Connections});
     if (isConnectorStopped(*channel, item.metaDataId))
-        return onConnector(tr("Start connector"), ConnectorCommand::Start);
+        return onConnector(tr("Start destination"), ConnectorCommand::Start);
 
     return item.kind == ItemKind::Failing ? onConnector(tr("Retry now"), ConnectorCommand::Retry)
                                           : open(tr("Show queues"), {PageId::Queues});

@@ -70,11 +70,19 @@ public:
         if (differs)
             column->addWidget(makeFileDifferencesNotice(differences, this));
         const bool endangersQueues = review && !review->endangeredQueues.isEmpty();
-        if (endangersQueues) {
+        const QStringList stopped = review ? review->stoppedDestinations : QStringList();
+        QStringList mismatched = review ? review->endangeredQueues : QStringList();
+        mismatched.removeIf([&stopped](const QString &each) { return stopped.contains(each); });
+        if (!mismatched.isEmpty()) {
             const QString text = tr("Queued messages do not match this version. Deliver them with "
                                     "the version that queued them, or remove them:");
             column->addWidget(makeText(text));
-            column->addWidget(makeList(review->endangeredQueues, u"reviewQueues"_s, text));
+            column->addWidget(makeList(mismatched, u"reviewQueues"_s, text));
+        }
+        if (!stopped.isEmpty()) {
+            const QString text = tr("This version removes the queue of a stopped destination:");
+            column->addWidget(makeText(text));
+            column->addWidget(makeList(stopped, u"reviewStopped"_s, text));
         }
 
         const bool losesRoutes = review && !review->lostRoutes.isEmpty();

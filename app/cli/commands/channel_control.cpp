@@ -22,7 +22,7 @@ namespace millrace::commands {
 
 namespace {
 
-constexpr char acceptQueuesHelp[] = "Deploy even if queued messages do not match this version";
+constexpr char acceptQueuesHelp[] = "Deploy even if that endangers a queue";
 
 // Until it is destroyed, the thread tells the user whenever the channels wait for something else.
 std::jthread reportWaiting(const EngineAccess &engine, const ChannelService &channels,

@@ -66,6 +66,7 @@ public:
         }
 
         addQueues();
+        addStoppedDestinations();
         addConnectorFailures();
         addUnstoredFailures();
         addStoreFailures();
@@ -247,6 +248,29 @@ private:
         }
     }
 
+    void addStoppedDestinations()
+    {
+        for (const ObservedChannel &channel : m_seen.channels) {
+            const ChannelId &id = channel.snapshot.id;
+            for (const MetaDataId destination : channel.stoppedDestinations) {
+                const ConnectorSnapshot *connector = connectorOf(id, destination);
+                if (channel.wanted == ChannelState::Undeployed || !connector || !connector->enabled)
+                    continue;
+
+                AttentionItem item = *itemAt(IncidentKind::Stopped, id, destination);
+                item.store = UndeliveredStore::DestinationQueue;
+                for (const auto &[queue, head] : m_seen.stored.queues) {
+                    if (queue.store == item.store && queue.channelId == id
+                        && queue.metaDataId == destination) {
+                        item.waiting = queue.waiting;
+                        item.firstWaiting = head.id;
+                    }
+                }
+                addRemembered(item, u"%1/"_s.arg(destination));
+            }
+        }
+    }
+
     // The success that ended an outage may not be found again: the pruner removes it and keeps the
     // errors, and the search for it is limited. So this remembers the last recovery of a connector,
     // and corrects `failures` by it.
@@ -414,6 +438,17 @@ bool mayBeWaitingForItsTurn(const AttentionItem &item, Timestamp now)
         && now - item.since < transitionPatience;
 }
 
+// The row of a stopped destination also stands for its queue.
+bool isQueueOfStoppedDestination(const AttentionItem &item, const std::vector<AttentionItem> &all)
+{
+    if (item.kind == IncidentKind::Stopped || item.store != UndeliveredStore::DestinationQueue)
+        return false;
+    return std::ranges::any_of(all, [&item](const AttentionItem &other) {
+        return other.kind == IncidentKind::Stopped && other.channelId == item.channelId
+            && other.metaDataId == item.metaDataId;
+    });
+}
+
 } // namespace
 
 std::vector<AttentionItem> findIncidents(const Observation &seen, IncidentStarts &starts)
@@ -445,7 +480,7 @@ std::vector<AttentionItem> needingAttention(const std::vector<AttentionItem> &in
             }
             isListed = item.limitMinutes > 0;
         }
-        if (isListed)
+        if (isListed && !isQueueOfStoppedDestination(item, incidents))
             items.push_back(std::move(item));
     }
     return items;

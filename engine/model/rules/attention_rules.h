@@ -81,6 +81,7 @@ struct ObservedChannel
     QString sourceError = {};
     /// If it stores no messages, the connectors whose last message has failed. Their `count` is 0.
     std::vector<ConnectorFailures> unstoredFailures = {};
+    std::vector<MetaDataId> stoppedDestinations = {}; ///< By a user.
 };
 
 /// The state of a workspace at one moment.

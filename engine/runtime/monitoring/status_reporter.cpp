@@ -86,6 +86,7 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
                                                         : ChannelState::Stopped;
         if (!destination->queue())
             continue;
+        connector->hasQueue = true;
         // The last attempt says nothing once its message has been deleted.
         if (connector->statistics.current.queued > 0)
             connector->isRetrying = destination->queue()->retries().isRetrying;
@@ -178,6 +179,8 @@ std::vector<ObservedChannel> StatusReporter::observe(const DeploymentRecord &rec
                                                      .firstInARow = series.first});
             }
         }
+        std::ranges::copy(record.stoppedDestinations(id),
+                          std::back_inserter(observed.stoppedDestinations));
         observed.sourceError = m_connections.sourceError(id);
         channels.push_back(std::move(observed));
     }
