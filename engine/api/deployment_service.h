@@ -19,6 +19,8 @@ namespace millrace {
 /// The engine checks each deployment, whoever asks for it. It fails with Conflict if the review
 /// would have DeploymentReview::endangeredQueues other than the `acceptedQueues`. The version that
 /// was deployed then keeps running or, at startup, is restored.
+///
+/// While a restored workspace is held, all actions on channels fail with Stopped; see release().
 class DeploymentService
 {
 public:
@@ -75,6 +77,14 @@ public:
     /// Lets a queue give up messages again (see QueueState::isHeld), and then acts like
     /// retryQueue(). Can also fail with the store's error.
     virtual QFuture<Result<void>> continueQueue(const ChannelId &id, MetaDataId destination) = 0;
+
+    /// Returns whether the workspace was restored from a backup and has not been released. No
+    /// channel, script, pruner, alert, broker or AS4 transfer runs then. Does not query the
+    /// database.
+    virtual QFuture<Result<bool>> isHeld() = 0;
+    /// Ends that state for good, and starts what it has kept back, including a deployAtStartup().
+    /// Returns the channels that failed. Does nothing if the workspace is not held.
+    virtual QFuture<Result<std::vector<ChannelFailure>>> release() = 0;
 };
 
 } // namespace millrace

@@ -188,6 +188,7 @@ Result<void> PruneScheduler::setSettings(const PrunerSettings &settings,
 
 Result<std::vector<PruneReport>> PruneScheduler::run()
 {
+    RETURN_IF_ERROR(m_stores.hold.check());
     ASSIGN_OR_RETURN(PrunerSettings settings, this->settings());
     if (settings.archives) {
         ASSIGN_OR_RETURN(const QString local, m_stores.pathMap().toLocal(settings.archiveFolder));

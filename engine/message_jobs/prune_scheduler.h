@@ -6,6 +6,7 @@
 #include "engine/base/secret_key.h"
 #include "engine/model/original.h"
 #include "engine/model/pruner_settings.h"
+#include "engine/store/backup/restore_hold.h"
 
 #include <atomic>
 #include <condition_variable>
@@ -36,6 +37,7 @@ public:
         EventStore &events;
         SecretKey archiveKey; ///< For the archives of channels that use encryption.
         std::function<PathMap()> pathMap; ///< For the archive folder.
+        const RestoreHold &hold;
     };
     /// The objects referred to must outlive this one.
     PruneScheduler(const ChannelRepository &channels, const DeploymentRegistry &deployments,
@@ -57,8 +59,8 @@ public:
     int version() const { return m_settingsVersion; }
 
     /// Prunes on the calling thread, even if scheduling is disabled. Fails with Busy during another
-    /// run, Stopped after close(), or Io. An error in one channel appears in its report and does
-    /// not end the run.
+    /// run, Stopped after close() or while the workspace is held, or Io. An error in one channel
+    /// appears in its report and does not end the run.
     Result<std::vector<PruneReport>> run();
     /// Ends the current run after the block in progress.
     void halt();

@@ -128,6 +128,8 @@ QByteArray MetricsServer::healthProblem() const
 {
     if (const Phase phase = m_phase; phase != Phase::Running)
         return phase == Phase::Starting ? "starting" : "stopping";
+    if (const Result<bool> isHeld = m_services.deployment.isHeld().result(); isHeld && *isHeld)
+        return "restored, not released";
     const Result<QString> problem = m_services.monitor.storageProblem().result();
     return problem && problem->isEmpty() ? "" : "storage problem";
 }

@@ -67,6 +67,7 @@ struct Attention
 {
     UndeliveredWork work = {};
     std::vector<AttentionItem> items = {}; ///< Most urgent first. Empty if all is well.
+    bool isHeld = false; ///< The workspace was restored, and runs nothing until it is released.
 
     /// These return the columns Waiting and Failed of a channel, or of one of its connectors.
     qint64 waitingIn(const ChannelId &id, std::optional<MetaDataId> connector = {}) const;

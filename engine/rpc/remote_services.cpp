@@ -250,6 +250,8 @@ public:
     }
     QFuture<Result<void>> undeployAll() override { return call(__func__); }
     void interruptAll() override { notify(__func__); }
+    QFuture<Result<bool>> isHeld() override { return call(__func__); }
+    QFuture<Result<std::vector<ChannelFailure>>> release() override { return call(__func__); }
 };
 
 class RemoteMessageService final : public MessageService, private Proxy

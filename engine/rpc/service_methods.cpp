@@ -224,6 +224,8 @@ Methods serviceMethods(const EngineServices &services)
     deployment.addWithOptionalList("redeployAll", &DeploymentService::redeployAll, Status);
     deployment.add("undeployAll", &DeploymentService::undeployAll, Status);
     deployment.add("interruptAll", &DeploymentService::interruptAll);
+    deployment.add("isHeld", &DeploymentService::isHeld);
+    deployment.add("release", &DeploymentService::release, Status);
 
     const Table messages{methods, services.messages, u"messages."_s};
     messages.add("send", &MessageService::send, Status);

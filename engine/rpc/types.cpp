@@ -518,7 +518,7 @@ STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
        recovered, isUnreachable, waiting, failed, affected, limitMinutes, firstWaiting, examined,
        withReason, otherCauses);
-STRUCT(Attention, work, items);
+STRUCT(Attention, work, items, isHeld);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError, nextAttempt,
        refusalsLeft, isHeld, longestIntervalMillis);
 STRUCT(InFlightState, limitBytes, usedBytes, waiting, refused);

@@ -70,6 +70,7 @@
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/compaction.h"
 #include "engine/store/backup/database_check.h"
+#include "engine/store/backup/restore_hold.h"
 #include "engine/store/keys/archive_keys.h"
 #include "engine/store/keys/file_reencryption.h"
 #include "engine/store/keys/key_location.h"
@@ -253,14 +254,17 @@ struct Engine::Components
             certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink(),
             gate);
         result.onTypeSaved = [this] { embeddedBroker.createRequiredTopics(); };
-        if (options.lifetime == EngineOptions::Lifetime::Maintenance) {
-            // Waits, because a failure would be reported as an outage of the broker.
-            result.connect = [](const publisher::Connection &, const std::stop_token &stop) {
-                while (sleepUnlessStopped(std::chrono::hours(1), stop)) {
-                }
-                return Error{ErrorCode::Stopped, u"The workspace is open only for maintenance"_s};
-            };
-        }
+        // Waits, because a failure would be reported as an outage of the broker.
+        result.connect =
+            [this, connect = result.connect](
+                const publisher::Connection &connection,
+                const std::stop_token &stop) -> decltype(result.connect(connection, stop)) {
+            while (!mayPublish) {
+                if (!sleepUnlessStopped(std::chrono::milliseconds(200), stop))
+                    return Error{ErrorCode::Stopped, u"The workspace is not running"_s};
+            }
+            return connect(connection, stop);
+        };
         return result;
     }
 
@@ -273,6 +277,7 @@ struct Engine::Components
     Result<void> load()
     {
         globalScripts.setServices(scriptServices(), router);
+        RETURN_IF_ERROR(hold.load());
         RETURN_IF_ERROR(endpoints.load());
         RETURN_IF_ERROR(workspace.load());
         RETURN_IF_ERROR(certificates.load());
@@ -286,15 +291,28 @@ struct Engine::Components
     }
 
     // A port that is in use must not keep the channels from running.
-    void restoreBroker()
+    void restoreBroker(std::optional<int> port)
     {
-        const Result<void> restored = embeddedBroker.restore();
+        Result<void> restored = embeddedBroker.restore();
+        if (port)
+            restored = embeddedBroker.goOnline(port);
         if (restored)
             return;
         Log::error("broker",
                    u"The broker was online, but cannot listen again. "_s
                        + restored.error().message);
         events.publish(auditEvent(u"Take the broker online"_s, restored, {}));
+    }
+
+    // Starts what Engine::open() leaves out while the workspace is held.
+    void startReleasedWork()
+    {
+        if (options.lifetime == EngineOptions::Lifetime::Session) {
+            restoreBroker(options.brokerPortAtRelease);
+            pruner.start();
+            as4Handler.msh().start();
+        }
+        mayPublish = options.lifetime != EngineOptions::Lifetime::Maintenance;
     }
 
     ScriptMaps sharedMapsOf(const ChannelId &id)
@@ -381,6 +399,8 @@ struct Engine::Components
     const std::unique_ptr<FolderLock> lock; // Null if read-only.
     const std::unique_ptr<Heartbeat> heartbeat; // Null if read-only or on SQLite.
     const std::unique_ptr<SqlMessageStore> store;
+    RestoreHold hold{store->writers()};
+    std::atomic<bool> mayPublish = false; // Whether the publisher may connect to its brokers.
     EventBus events;
     std::optional<EventLog> eventLog; // Empty if read-only.
     std::unique_ptr<EventListener> readOnlyEventLog;
@@ -392,7 +412,7 @@ struct Engine::Components
     const EndpointGate gate{endpoints};
     CertificateStore certificates{store->configuration(), events};
     LateFailureReporter lateFailures{events};
-    EmbeddedBroker embeddedBroker{*store, certificates, lateFailures.sink(),
+    EmbeddedBroker embeddedBroker{*store, certificates, hold, lateFailures.sink(),
                                   [this] { return localTopics(); }};
     publisher::Publisher documents{*store, publisherOptions()};
     // Refers to a later member, and is stopped before that is destroyed.
@@ -469,7 +489,7 @@ struct Engine::Components
     PruneScheduler pruner{repository,
                           deployments,
                           {*store, store->configuration(), store->eventStore(),
-                           archiveKeys.current(), connectors.limits().pathMap},
+                           archiveKeys.current(), connectors.limits().pathMap, hold},
                           events};
     std::optional<DiskMonitor> diskMonitor; // Empty if read-only or on PostgreSQL.
     ChannelOperations operations{repository,  workspace,     connectors,
@@ -485,11 +505,11 @@ struct Engine::Components
     ReaderThread reader{*store};
     UndeliveredMonitor undelivered{status, *store, embeddedBroker, documents};
     VolumeRecorder volumeRecorder{*store, repository, deployments, deploymentRecord};
-    AttentionMonitor attention{
-        {status, deploymentRecord, undelivered, certificates, [this] { return findDamaged(); }},
-        store->configuration(),
-        alerts,
-        volumeRecorder};
+    AttentionMonitor attention{{status, deploymentRecord, undelivered, certificates,
+                                [this] { return findDamaged(); }, hold},
+                               store->configuration(),
+                               alerts,
+                               volumeRecorder};
     RequestRunner runner{events, [this] { deployer.compareSharedCode(); }};
 
     // These two refer to a later member, which only the runner's threads use.
@@ -504,9 +524,17 @@ struct Engine::Components
                                        folderService,
                                        store->configuration(),
                                        options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{deployer,      operations,     workspace,
-                                             compiler,      pendingChanges, deploymentChecks,
-                                             folderService, runner};
+    LocalDeploymentService deploymentService{deployer,
+                                             operations,
+                                             workspace,
+                                             compiler,
+                                             pendingChanges,
+                                             deploymentChecks,
+                                             folderService,
+                                             runner,
+                                             repository,
+                                             hold,
+                                             [this] { startReleasedWork(); }};
     LocalMessageService messageService{runner, reader,       audit,        repository, router,
                                        jobs,   reprocessing, messageFiles, pruner,     *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
@@ -639,12 +667,15 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
             components->events.publish(auditEvent(u"Damaged items are not used"_s, error, {}));
         }
         // The publisher would start the broker without the port that it had.
-        if (options.lifetime == EngineOptions::Lifetime::Session)
-            components->restoreBroker();
+        const bool isHeld = components->hold.isHeld();
+        if (options.lifetime == EngineOptions::Lifetime::Session && !isHeld)
+            components->restoreBroker({});
+        components->mayPublish = options.lifetime != EngineOptions::Lifetime::Maintenance
+            && !isHeld;
         using enum publisher::Publisher::PreviousRun;
         RETURN_IF_ERROR(components->documents.start(hasCrashed ? Crashed : Orderly));
         if (options.lifetime != EngineOptions::Lifetime::Maintenance)
-            components->alerts.start();
+            components->alerts.start(components->hold);
         components->certificates.startWatching();
         if (!SqlConnection::isAddress(database)) {
             components->diskMonitor.emplace(options.dataDir, *components->store,
@@ -656,13 +687,15 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
         components->lateFailures.start(components->repository, components->router);
         components->notifier.start();
         if (options.lifetime == EngineOptions::Lifetime::Session) {
-            components->pruner.start();
             components->storeMonitor.start(components->diskMonitor
                                                ? std::optional(DiskReserve(options.dataDir))
                                                : std::nullopt);
             components->volumeRecorder.start();
             components->attention.start(damaged);
-            components->as4Handler.msh().start();
+            if (!isHeld) {
+                components->pruner.start();
+                components->as4Handler.msh().start();
+            }
         }
     } else {
         components->recordEventsWhileReadOnly(database);

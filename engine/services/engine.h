@@ -58,6 +58,8 @@ struct EngineOptions
     /// With Isolation::Isolated, a new workspace uses simulated receivers, and opening an existing
     /// ordinary workspace fails with Invalid. An existing isolated workspace ignores this option.
     Isolation isolation = Isolation::Ordinary;
+    /// If the workspace is held, the port on which the embedded broker listens after the release.
+    std::optional<int> brokerPortAtRelease = {};
 };
 
 /// The composition root of the engine: opens a workspace and owns its store, channels and services.
@@ -79,6 +81,7 @@ public:
     static Result<void> awaitTakeover(const EngineOptions &options,
                                       const std::function<void()> &onWaiting);
     /// Creates the workspace that `options` describes from a backup, and blocks until it is done.
+    /// It is held until DeploymentService::release().
     /// Fails with Invalid unless its folder and database are empty, and with Corrupt, Newer or Io.
     static Result<BackupReport> restore(const QString &backup, const EngineOptions &options);
     /// Re-encrypts a workspace with a new key. Its engine must be stopped. Blocks, and fails like

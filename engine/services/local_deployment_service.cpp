@@ -9,6 +9,8 @@
 #include "engine/runtime/pending_changes.h"
 #include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
+#include "engine/store/backup/restore_hold.h"
+#include "engine/workspace/channel_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
 namespace millrace {
@@ -24,14 +26,25 @@ QFuture<Result<void>> postTask(ChannelDeployer &deployer, const ChannelId &id,
     return promise.future();
 }
 
+QFuture<std::vector<ChannelFailure>> refuseAll(const std::vector<ChannelId> &ids,
+                                               const Error &error)
+{
+    std::vector<ChannelFailure> failures;
+    for (const ChannelId &id : ids)
+        failures.push_back({id, error});
+    return readyFuture(std::move(failures));
+}
+
 } // namespace
 
 LocalDeploymentService::LocalDeploymentService(
     ChannelDeployer &deployer, ChannelOperations &operations, const WorkspaceRepository &workspace,
     const ChannelCompiler &compiler, const PendingChanges &changes, const DeploymentChecks &checks,
-    LocalFolderService &folder, RequestRunner &runner)
+    LocalFolderService &folder, RequestRunner &runner, const ChannelRepository &repository,
+    RestoreHold &hold, std::function<void()> onReleased)
     : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
-      m_changes(changes), m_checks(checks), m_folder(folder), m_runner(runner)
+      m_changes(changes), m_checks(checks), m_folder(folder), m_runner(runner),
+      m_repository(repository), m_hold(hold), m_onReleased(std::move(onReleased))
 {}
 
 QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
@@ -69,6 +82,8 @@ DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDiffe
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,
                                                     const QStringList &acceptedQueues)
 {
+    if (const Result<void> allowed = m_hold.check(); !allowed)
+        return readyFuture(allowed);
     return postTask(m_deployer, id, ChannelDeployer::taskFor(action), sourceMetaDataId,
                     {.acceptedQueues = acceptedQueues});
 }
@@ -76,6 +91,8 @@ QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const 
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::applyToSet(
     ChannelAction action, const std::vector<ChannelId> &ids, const QStringList &acceptedQueues)
 {
+    if (const Result<void> allowed = m_hold.check(); !allowed)
+        return refuseAll(ids, allowed.error());
     const SharedPromise<std::vector<ChannelFailure>> promise;
     m_operations.run(action, ids, acceptedQueues, promise);
     return promise.future();
@@ -113,6 +130,11 @@ QFuture<Result<void>> LocalDeploymentService::continueQueue(const ChannelId &id,
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
     const std::vector<std::vector<ChannelId>> &groups)
 {
+    if (const std::lock_guard lock(m_releaseMutex); m_hold.isHeld()) {
+        m_postponed = groups;
+        return readyFuture(std::vector<ChannelFailure>());
+    }
+
     const SharedPromise<std::vector<ChannelFailure>> promise;
     using enum ChannelOperations::Previous;
     const bool restores = m_alwaysRestores || m_workspace.settings().deployAtStart;
@@ -122,6 +144,8 @@ QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAtStartup(
 
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAll()
 {
+    if (const Result<void> allowed = m_hold.check(); !allowed)
+        return refuseAll(m_repository.enabledIds(), allowed.error());
     const SharedPromise<std::vector<ChannelFailure>> promise;
     m_operations.deployAll(promise);
     return promise.future();
@@ -130,6 +154,8 @@ QFuture<std::vector<ChannelFailure>> LocalDeploymentService::deployAll()
 QFuture<std::vector<ChannelFailure>> LocalDeploymentService::redeployAll(
     const QStringList &acceptedQueues)
 {
+    if (const Result<void> allowed = m_hold.check(); !allowed)
+        return refuseAll(m_repository.enabledIds(), allowed.error());
     using enum ChannelOperations::GlobalMap;
     const SharedPromise<std::vector<ChannelFailure>> promise;
     m_operations.redeployAll(m_workspace.settings().clearGlobalMapAtRedeploy ? Clear : Keep,
@@ -149,6 +175,29 @@ QFuture<Result<void>> LocalDeploymentService::undeployAll()
 void LocalDeploymentService::interruptAll()
 {
     m_deployer.interruptAll();
+}
+
+QFuture<Result<bool>> LocalDeploymentService::isHeld()
+{
+    return readyFuture(Result<bool>(m_hold.isHeld()));
+}
+
+QFuture<Result<std::vector<ChannelFailure>>> LocalDeploymentService::release()
+{
+    using Failures = std::vector<ChannelFailure>;
+    if (!m_hold.isHeld())
+        return readyFuture(Result<Failures>(Failures()));
+
+    return m_runner.runAudited({u"Release restored workspace"_s}, [this]() -> Result<Failures> {
+        std::unique_lock lock(m_releaseMutex);
+        if (!m_hold.isHeld())
+            return Failures();
+        RETURN_IF_ERROR(m_hold.release());
+        m_onReleased();
+        const auto groups = std::exchange(m_postponed, std::nullopt);
+        lock.unlock();
+        return groups ? deployAtStartup(*groups).result() : Failures();
+    });
 }
 
 } // namespace millrace

@@ -4,16 +4,20 @@
 #include "engine/api/deployment_service.h"
 
 #include <atomic>
+#include <functional>
+#include <mutex>
 
 namespace millrace {
 
 class ChannelCompiler;
 class ChannelDeployer;
 class ChannelOperations;
+class ChannelRepository;
 class DeploymentChecks;
 class LocalFolderService;
 class PendingChanges;
 class RequestRunner;
+class RestoreHold;
 class WorkspaceRepository;
 
 /// Implements DeploymentService for the engine in this process.
@@ -22,11 +26,13 @@ class WorkspaceRepository;
 class LocalDeploymentService final : public DeploymentService
 {
 public:
-    /// The arguments must outlive this object.
+    /// The arguments must outlive this object. `onReleased` starts the engine's background work.
     LocalDeploymentService(ChannelDeployer &deployer, ChannelOperations &operations,
                            const WorkspaceRepository &workspace, const ChannelCompiler &compiler,
                            const PendingChanges &changes, const DeploymentChecks &checks,
-                           LocalFolderService &folder, RequestRunner &runner);
+                           LocalFolderService &folder, RequestRunner &runner,
+                           const ChannelRepository &repository, RestoreHold &hold,
+                           std::function<void()> onReleased);
 
     QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override;
     QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override;
@@ -45,6 +51,8 @@ public:
     QFuture<std::vector<ChannelFailure>> redeployAll(const QStringList &acceptedQueues) override;
     QFuture<Result<void>> undeployAll() override;
     void interruptAll() override;
+    QFuture<Result<bool>> isHeld() override;
+    QFuture<Result<std::vector<ChannelFailure>>> release() override;
 
     /// Makes deployAtStartup() ignore the setting deployAtStart. Call it before that.
     void alwaysRestore() { m_alwaysRestores = true; }
@@ -61,7 +69,13 @@ private:
     const DeploymentChecks &m_checks;
     LocalFolderService &m_folder;
     RequestRunner &m_runner;
+    const ChannelRepository &m_repository;
+    RestoreHold &m_hold;
+    const std::function<void()> m_onReleased;
     std::atomic<bool> m_alwaysRestores = false;
+    std::mutex m_releaseMutex; ///< Held during a release, except for its deployments.
+    /// The argument of a deployAtStartup() that waits for the release. Guarded by m_releaseMutex.
+    std::optional<std::vector<std::vector<ChannelId>>> m_postponed;
 };
 
 } // namespace millrace

@@ -15,6 +15,7 @@ millrace_add_module(millrace_store
         backup/backup.cpp
         backup/compaction.cpp
         backup/database_check.cpp
+        backup/restore_hold.cpp
         batch_applier.cpp
         batch_handler.cpp
         channel_rows.cpp

@@ -76,8 +76,7 @@ void StoragePanel::restore(const QString &backup, const QString &folder)
 {
     const auto done = [this, folder](const BackupReport &) {
         m_bar->show(MessageBar::Kind::Good, tr("Restored to %1.").arg(folder),
-                    tr("Opening that workspace starts its channels and sends the messages that "
-                       "were queued at the time of the backup."));
+                    tr("Nothing runs in that workspace until you open and release it."));
     };
     watch(m_storage.restore(backup, folder), tr("Restoring…"), tr("The backup was not restored."),
           done);

@@ -21,6 +21,7 @@
 #include "ui/shell/channel_switcher.h"
 #include "ui/shell/edit_commands.h"
 #include "ui/shell/environment_label.h"
+#include "ui/shell/hold_banner.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
 #include "ui/shell/mask_command.h"
@@ -273,6 +274,7 @@ void MainWindow::makeCentralWidget()
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(new HoldBanner(m_services.deployment, m_undelivered, *m_question, right));
     layout->addWidget(m_rows, 1);
 
     m_notice = new MessageBar(right);

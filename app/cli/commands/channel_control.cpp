@@ -105,6 +105,12 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         json.insert(u"attention"_s, attentionJson(attention, services.channels.snapshots()));
         if (!problem.isEmpty())
             json.insert(u"storageProblem"_s, problem);
+        if (attention.isHeld) {
+            json.insert(u"held"_s, true);
+            if (printsText(line))
+                printOut("This workspace was restored from a backup. Nothing runs until: millrace "
+                         "release\n");
+        }
     }
 
     if (services.isolation == Isolation::Isolated) {

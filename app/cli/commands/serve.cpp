@@ -180,6 +180,8 @@ ExitCode serve(const CommandLine &line)
     options.onFenced = exitAsFenced;
     if (line.has(u"--deploy-all"_s)) // What ran before is the fallback; see deployChannels().
         options.restoring = EngineOptions::Restoring::Always;
+    if (line.has(u"--broker-port"_s))
+        options.brokerPortAtRelease = int(*brokerPort);
     auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
                                            : openEngine(options);
     if (!opened) {
@@ -213,7 +215,11 @@ ExitCode serve(const CommandLine &line)
             Log::warning("app", u"The channels that have not stopped yet are halted"_s);
         engine->deployment().interruptAll();
     });
-    if (line.has(u"--broker-port"_s)) {
+    if (const Result<bool> isHeld = engine->deployment().isHeld().result(); isHeld && *isHeld) {
+        printError(u"warning: this workspace was restored from a backup, and nothing runs until "
+                   "the command release"_s,
+                   LogLevel::Warning);
+    } else if (line.has(u"--broker-port"_s)) {
         if (const auto online = engine->services().broker.goOnline(int(*brokerPort)).result();
             !online)
             return failed(

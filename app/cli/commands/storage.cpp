@@ -42,6 +42,30 @@ Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
     return printBackupReport(line, report);
 }
 
+Result<ExitCode> releaseWorkspace(const CommandLine &, EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(Need::Write, rpc::Subscription::Status));
+    ASSIGN_OR_RETURN(const bool wasHeld, awaitResult(services.deployment.isHeld()));
+    ASSIGN_OR_RETURN(const auto failures,
+                     resultWithProgress("Releasing", services.deployment.release()));
+    for (const ChannelFailure &failure : failures)
+        printError(failure.error.message);
+    if (!failures.empty())
+        return failed({ErrorCode::Invalid,
+                       u"the workspace was released, but not all channels have started"_s});
+    printSuccess(wasHeld ? u"Released the workspace"_s : u"The workspace is not held"_s);
+    return ExitCode::Done;
+}
+
+Result<void> releaseRestored(const CommandLine &line)
+{
+    EngineAccess engine(line);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    RETURN_IF_ERROR(awaitResult(services.deployment.release()));
+    return {};
+}
+
 ExitCode restore(const CommandLine &line)
 {
     const Result<BackupReport> report = [&line] {
@@ -56,8 +80,17 @@ ExitCode restore(const CommandLine &line)
         return failed(engine.error());
     }
     printError(u"created a workspace in %1"_s.arg(line.dataDir), LogLevel::Info);
-    printError(u"warning: starting this workspace sends the messages that were queued at the time "
-               "of the backup, even if they have been delivered since"_s,
+    const bool releases = line.has(u"--release"_s);
+    if (const Result<void> released = releases ? releaseRestored(line) : Result<void>();
+        !released) {
+        printError(u"the backup was restored, but the workspace was not released"_s);
+        return failed(released.error());
+    }
+    const QString cause = releases
+        ? u"starting this workspace"_s
+        : u"nothing runs in this workspace until the command release. That"_s;
+    printError(u"warning: %1 sends the messages that were queued at the time of the backup, even "
+               "if they have been delivered since"_s.arg(cause),
                LogLevel::Warning);
     return printBackupReport(line, report);
 }
@@ -152,7 +185,10 @@ void addStorageCommands(CommandList &list)
     list.add(Topic::Storage, "restore", restore, "Create the workspace from a backup",
              {" FOLDER", 1, 1})
         .option("--database", "URL", "Restore into postgresql://user@host/name")
+        .flag("--release", "Let it run when it is started, without the command release")
         .example("restore --data-dir restored /backups/2026-11-30");
+    list.add(Topic::Storage, "release", releaseWorkspace, "Let a restored workspace run")
+        .example("release --data-dir restored");
     list.add(Topic::Storage, "compact", compact, "Shrink the database while no engine is running")
         .example("compact");
     list.add(Topic::Storage, "check", check, "Verify the database and every stored message")

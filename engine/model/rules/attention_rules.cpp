@@ -162,7 +162,7 @@ private:
                                                                        : QString();
         const bool shouldRun = channel.wanted == Started || channel.wanted == Paused;
         if (now.state == Undeployed || now.state == Stopped) {
-            if (now.enabled && (shouldRun || !now.problem.isEmpty()))
+            if (now.enabled && !m_seen.isHeld && (shouldRun || !now.problem.isEmpty()))
                 addRemembered(item, prefix);
         } else if (now.state == Deploying || now.state == Starting) {
             // It is too early to tell whether this attempt succeeds, but it may also never end.

@@ -95,6 +95,7 @@ struct Observation
     std::vector<CertificateInfo> certificates = {};
     std::vector<Alert> alerts = {};
     QStringList damaged = {}; ///< The names of the stored items that cannot be used.
+    bool isHeld = false; ///< See Attention::isHeld.
 };
 
 /// When those incidents began whose start no stored message shows, such as a source that cannot

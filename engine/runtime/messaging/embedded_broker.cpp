@@ -6,6 +6,7 @@
 #include "engine/broker/administration.h"
 #include "engine/db/writer_pool.h"
 #include "engine/settings/broker_settings.h"
+#include "engine/store/backup/restore_hold.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/certificate_store.h"
 
@@ -185,6 +186,7 @@ Result<void> EmbeddedBroker::listen(const broker::Settings &settings)
 
 Result<Socket> EmbeddedBroker::connectLocally()
 {
+    RETURN_IF_ERROR(m_hold.check());
     const std::lock_guard lock(m_mutex);
     if (m_state == broker::State::Stopped) {
         const Result<void> loaded = load();
@@ -211,6 +213,7 @@ void EmbeddedBroker::describe(broker::Status &status) const
 
 Result<void> EmbeddedBroker::goOnline(std::optional<int> port)
 {
+    RETURN_IF_ERROR(m_hold.check());
     const std::lock_guard lock(m_mutex);
     if (port && (*port < 0 || *port > 65535))
         return Error{ErrorCode::Invalid, u"port takes a number from 0 to 65535"_s};
@@ -228,6 +231,7 @@ Result<void> EmbeddedBroker::goOnline(std::optional<int> port)
 
 Result<void> EmbeddedBroker::goOffline()
 {
+    RETURN_IF_ERROR(m_hold.check()); // The release would undo it.
     const std::lock_guard lock(m_mutex);
     RETURN_IF_ERROR(load());
     m_server->goOffline();

@@ -9,6 +9,7 @@
 namespace millrace {
 
 class CertificateStore;
+class RestoreHold;
 class SqlMessageStore;
 
 /// The workspace's broker: its settings and users, and when it runs. It is loaded on first use.
@@ -23,9 +24,10 @@ public:
 
     /// The references must outlive this object.
     EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates,
-                   LateFailureSink onFailure, RequiredTopics requiredTopics)
-        : m_store(store), m_certificates(certificates), m_onFailure(std::move(onFailure)),
-          m_requiredTopics(std::move(requiredTopics))
+                   const RestoreHold &hold, LateFailureSink onFailure,
+                   RequiredTopics requiredTopics)
+        : m_store(store), m_certificates(certificates), m_hold(hold),
+          m_onFailure(std::move(onFailure)), m_requiredTopics(std::move(requiredTopics))
     {}
 
     /// Goes online if the broker was online when the engine last ran, and records its state from
@@ -61,6 +63,7 @@ private:
 
     SqlMessageStore &m_store;
     const CertificateStore &m_certificates;
+    const RestoreHold &m_hold;
     const LateFailureSink m_onFailure;
     const RequiredTopics m_requiredTopics;
     mutable std::mutex m_mutex; ///< Guards the members below.

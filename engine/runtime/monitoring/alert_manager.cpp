@@ -9,6 +9,7 @@
 #include "engine/model/rules/condition_alerts.h"
 #include "engine/runtime/message_router.h"
 #include "engine/runtime/monitoring/workspace_mailer.h"
+#include "engine/store/backup/restore_hold.h"
 #include "engine/store/separate_settings.h"
 #include "engine/text/java/java_regex.h"
 #include "engine/workspace/event_log.h"
@@ -161,14 +162,16 @@ Result<void> AlertManager::load()
     return {};
 }
 
-void AlertManager::start()
+void AlertManager::start(const RestoreHold &hold)
 {
     constexpr size_t maxSeparateAlerts = 10'000;
     // Matching waits for nothing, so only a script that raises errors in a loop can get this far
     // ahead.
     constexpr size_t maxUnmatchedErrors = 1'000'000;
     m_queue.emplace(std::bind_front(&AlertManager::dispatch, this), maxSeparateAlerts);
-    const auto handler = [this](const EventBus::Events &events) -> Result<void> {
+    const auto handler = [this, &hold](const EventBus::Events &events) -> Result<void> {
+        if (hold.isHeld())
+            return {};
         for (const auto &event : events)
             fireMatching(std::get<ErrorEvent>(*event));
         return {};

@@ -17,6 +17,7 @@
 namespace millrace {
 
 class MessageRouter;
+class RestoreHold;
 class WorkspaceMailer;
 struct ConditionNotice;
 
@@ -41,7 +42,8 @@ public:
     /// Loads the stored alerts. Unreadable ones are logged, skipped and left in the store.
     Result<void> load();
     /// Starts listening for errors.
-    void start();
+    /// Errors fire no alert while `hold` lasts. It must outlive this object.
+    void start(const RestoreHold &hold);
     /// Queues the notifications for a condition. Requires start().
     void fire(const ConditionNotice &notice);
     /// Blocks until the alerts that have fired are sent.

@@ -7,6 +7,7 @@
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/runtime/monitoring/undelivered_monitor.h"
 #include "engine/runtime/monitoring/volume_recorder.h"
+#include "engine/store/backup/restore_hold.h"
 #include "engine/workspace/certificate_store.h"
 
 #include <QJsonArray>
@@ -104,11 +105,12 @@ Attention AttentionMonitor::check()
     seen.channels = m_sources.status.observe(m_sources.record);
     seen.storageProblem = m_sources.status.storageProblem();
     seen.damaged = m_damaged;
+    seen.isHeld = m_sources.hold.isHeld();
     seen.now = QDateTime::currentMSecsSinceEpoch();
     const std::vector<AttentionItem> incidents = findIncidents(seen, m_state.starts);
 
     // While channels are being deployed, the one that receives the alert may be missing.
-    if (m_isStarted && !isEngineInTransition(incidents, seen.now)) {
+    if (m_isStarted && !seen.isHeld && !isEngineInTransition(incidents, seen.now)) {
         for (const ConditionNotice &notice : updateConditions(incidents, seen, m_state.conditions))
             m_alerts.fire(notice);
     }
@@ -116,7 +118,7 @@ Attention AttentionMonitor::check()
     if (m_isStarted)
         m_history.note(incidents, seen.now);
     m_changed.notify_all();
-    return {seen.work, needingAttention(incidents, seen)};
+    return {seen.work, needingAttention(incidents, seen), seen.isHeld};
 }
 
 void AttentionMonitor::run(const std::stop_token &stop, State saved)

@@ -15,6 +15,7 @@ class AlertManager;
 class CertificateStore;
 class ConfigurationStore;
 class DeploymentRecord;
+class RestoreHold;
 class StatusReporter;
 class UndeliveredMonitor;
 class VolumeRecorder;
@@ -35,6 +36,7 @@ public:
         UndeliveredMonitor &undelivered;
         const CertificateStore &certificates;
         std::function<Result<QStringList>()> findDamaged; ///< Reads all stored configuration.
+        const RestoreHold &hold;
     };
 
     /// The other arguments must outlive this object too.

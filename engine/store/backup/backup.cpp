@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "engine/db/sqlite_connection.h"
 #include "engine/store/backup/compaction.h"
+#include "engine/store/backup/restore_hold.h"
 #include "engine/store/keys/key_location.h"
 #include "engine/store/schema.h"
 #include "engine/store/spool/spool.h"
@@ -108,6 +109,8 @@ private:
             state = m_target.execute(
                 "UPDATE schema_version SET version = "
                 + QByteArray::number(std::max(version, lastVersionWithoutKey)));
+        if (state) // In a backup, the mark has no effect.
+            state = RestoreHold::mark(m_target);
         return state ? clearEngineRun(m_target) : state;
     }
 

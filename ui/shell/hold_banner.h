@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/widgets/message_bar.h"
+
+namespace millrace {
+class DeploymentService;
+}
+
+namespace millrace::ui {
+
+class UndeliveredFeed;
+
+/// The banner of a restored workspace, which says that nothing runs and offers the release. It is
+/// hidden in any other workspace, and reports a failed release itself. UI thread only.
+class HoldBanner : public MessageBar
+{
+    Q_OBJECT
+
+public:
+    /// The references must outlive this object. `question` asks before the release.
+    HoldBanner(DeploymentService &deployment, const UndeliveredFeed &feed, MessageBar &question,
+               QWidget *parent);
+
+private:
+    void showHold(const QString &text);
+    void askToRelease();
+    void release();
+
+    DeploymentService &m_deployment;
+    MessageBar &m_question;
+    bool m_isHeld = false; ///< As last reported by the feed.
+};
+
+} // namespace millrace::ui
