@@ -16,6 +16,7 @@ constexpr char destinationResources[] = "destinationConnectorProperties/resource
 constexpr char javaModeId[] = "millrace.javaMode";
 constexpr char jvmValue[] = "[Java: JVM]";
 constexpr char builtInValue[] = "[Java: Built-in]";
+constexpr char levelsEntryId[] = "millrace.warningLevels";
 
 LibraryResource defaultResource()
 {
@@ -39,6 +40,16 @@ QByteArray nameOfEntry(const PropertyTree &entry)
 bool isJavaModeEntry(const PropertyTree &entry)
 {
     return idOfEntry(entry) == QLatin1String(javaModeId);
+}
+
+bool isLevelsEntry(const PropertyTree &entry)
+{
+    return idOfEntry(entry) == QLatin1String(levelsEntryId);
+}
+
+bool namesNoResource(const PropertyTree &entry)
+{
+    return isJavaModeEntry(entry) || isLevelsEntry(entry);
 }
 
 void putEntry(PropertyTree &parent, const char *path, const QString &id, const QString &name)
@@ -88,7 +99,7 @@ std::vector<const PropertyTree *> resourceEntries(const ChannelConfig &channel)
         for (size_t i = 0; list && i < list->children.size(); ++i) {
             const PropertyTree &entry = list->children[i];
             const bool isEntry = entry.name == "entry" || entry.name == "string";
-            if (isEntry && !idOfEntry(entry).isEmpty() && !isJavaModeEntry(entry))
+            if (isEntry && !idOfEntry(entry).isEmpty() && !namesNoResource(entry))
                 entries.push_back(&entry);
         }
     };
@@ -133,7 +144,7 @@ const LibraryResource *findResource(const std::vector<LibraryResource> &resource
 Result<void> checkResources(const std::vector<LibraryResource> &resources)
 {
     const auto refuse = [](const QString &text) { return Error{ErrorCode::Invalid, text}; };
-    std::set<QString> ids{QLatin1String(javaModeId)};
+    std::set<QString> ids{QLatin1String(javaModeId), QLatin1String(levelsEntryId)};
     std::set<QString> names;
     for (const LibraryResource &resource : resources) {
         if (resource.name.trimmed().isEmpty())
@@ -185,6 +196,23 @@ std::optional<Diagnostic> javaModeProblem(const PropertyTree &entry, const QByte
                       {QLatin1String(jvmValue), QLatin1String(builtInValue)});
 }
 
+QString savedLevels(const PropertyTree &channel)
+{
+    const PropertyTree *list = channel.find(channelResources);
+    if (!list)
+        return {};
+    const auto entry = std::ranges::find_if(list->children, isLevelsEntry);
+    return entry == list->children.end() ? QString() : QString::fromUtf8(nameOfEntry(*entry));
+}
+
+void setSavedLevels(PropertyTree &channel, const QString &levels)
+{
+    if (levels.isEmpty())
+        removeEntry(channel, channelResources, QLatin1String(levelsEntryId));
+    else
+        putEntry(channel, channelResources, QLatin1String(levelsEntryId), levels);
+}
+
 std::vector<QString> readResourceIds(const ChannelConfig &channel)
 {
     std::vector<QString> ids;
@@ -225,7 +253,7 @@ void inheritResources(PropertyTree &connector, const PropertyTree &channel)
     if (!from || !to)
         return;
     to->children = from->children;
-    std::erase_if(to->children, isJavaModeEntry);
+    std::erase_if(to->children, namesNoResource);
 }
 
 QString JavaChoice::text() const

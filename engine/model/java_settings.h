@@ -43,6 +43,12 @@ void setJavaMode(PropertyTree &channel, JavaMode mode);
 /// Returns nothing if it is a valid one or names a resource.
 std::optional<Diagnostic> javaModeProblem(const PropertyTree &entry, const QByteArray &path);
 
+/// Returns the warning levels that are saved in a `<channel>` element, such as
+/// "empty-message=fail". They pose as a resource, like the Java setting. See effectiveLevels().
+QString savedLevels(const PropertyTree &channel);
+/// Replaces them. Without any, the element has no trace of them.
+void setSavedLevels(PropertyTree &channel, const QString &levels);
+
 /// Returns the value of ChannelConfig::resourceIds for the channel's document and connectors.
 std::vector<QString> readResourceIds(const ChannelConfig &channel);
 /// Returns the name that the channel's file gives the resource `id`, or `id` if it gives none.

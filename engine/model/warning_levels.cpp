@@ -51,6 +51,12 @@ Result<void> checkLevelEntry(const QString &entry)
             QLatin1String(type.code), names.join(u" or "_s), diagnosticLevelName(chosen->level))};
 }
 
+bool failsWith(const DiagnosticLevels &levels, const QByteArray &code)
+{
+    return findDiagnosticType(code)
+        && levels.levelOf(diagnosticNamed(code)) == DiagnosticLevel::Fail;
+}
+
 } // namespace
 
 QString diagnosticLevelName(DiagnosticLevel level)
@@ -130,6 +136,65 @@ Result<void> checkNewLevels(const QString &setting, const QString &before)
             RETURN_IF_ERROR(checkLevelEntry(entry));
     }
     return {};
+}
+
+DiagnosticLevels effectiveLevels(const WorkspaceSettings &settings, const ChannelId &channel,
+                                 const QString &saved)
+{
+    DiagnosticLevels levels = settings.levelsFor(channel);
+    for (const ChosenLevel &own : chosenLevels(saved)) {
+        const auto switchesOffOrWarn = [&](const ChosenLevel &each) {
+            return each.channelId == channel && each.code == own.code
+                && each.level != DiagnosticLevel::Fail;
+        };
+        if (own.level == DiagnosticLevel::Fail
+            || std::ranges::none_of(chosenLevels(settings.warningLevels), switchesOffOrWarn))
+            levels.chosen[own.code] = own.level;
+    }
+    return levels;
+}
+
+LevelPlaces withChannelLevel(const WorkspaceSettings &settings, const ChannelId &channel,
+                             const QString &saved, const QByteArray &code,
+                             std::optional<DiagnosticLevel> level)
+{
+    WorkspaceSettings inherited = settings;
+    inherited.warningLevels = withLevel(settings.warningLevels, channel, code, std::nullopt);
+    const QString withoutOwn = withLevel(saved, {}, code, std::nullopt);
+    if (!findDiagnosticType(code)) // Another version has made the entry.
+        return {inherited.warningLevels, withoutOwn};
+
+    const auto levelIn = [&](const WorkspaceSettings &each, const QString &own) {
+        return effectiveLevels(each, channel, own).levelOf(diagnosticNamed(code));
+    };
+    const bool workspaceFails = levelIn(settings, {}) == DiagnosticLevel::Fail;
+    const bool inheritsFail = levelIn(inherited, {}) == DiagnosticLevel::Fail;
+    if (!level && workspaceFails == inheritsFail)
+        return {inherited.warningLevels, withoutOwn};
+
+    const DiagnosticLevel wanted = level.value_or(levelIn(inherited, {}));
+    if (wanted == DiagnosticLevel::Fail || workspaceFails)
+        return {settings.warningLevels, withLevel(saved, {}, code, wanted)};
+
+    // Going back to the inherited level leaves no entry behind.
+    const QString own = levelIn(settings, saved) == DiagnosticLevel::Fail ? withoutOwn : saved;
+    if (!inheritsFail && levelIn(inherited, own) == wanted)
+        return {inherited.warningLevels, own};
+    return {withLevel(settings.warningLevels, channel, code, wanted), own};
+}
+
+QStringList codesChangingFail(const WorkspaceSettings &before, const QString &setting)
+{
+    WorkspaceSettings after = before;
+    after.warningLevels = setting;
+    QStringList codes;
+    for (const ChosenLevel &each : chosenLevels(before.warningLevels + u';' + setting)) {
+        if (failsWith(before.levelsFor(each.channelId), each.code)
+            != failsWith(after.levelsFor(each.channelId), each.code))
+            codes << QString::fromUtf8(each.code);
+    }
+    codes.removeDuplicates();
+    return codes;
 }
 
 } // namespace millrace

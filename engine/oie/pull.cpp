@@ -8,6 +8,7 @@
 #include "engine/message_jobs/message_import.h"
 #include "engine/model/error_text.h"
 #include "engine/model/imported_message.h"
+#include "engine/model/java_settings.h"
 #include "engine/oie/message_sample.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/server_state.h"
@@ -134,8 +135,11 @@ private:
                 continue;
             }
             m_selected.push_back(id);
-            if (isTaken)
-                taken.push_back(channel);
+            if (!isTaken)
+                continue;
+            taken.push_back(channel);
+            if (const Result<ChannelConfig> ours = workspace.channelConfig(id))
+                setSavedLevels(taken.back(), savedLevels(ours->document));
         }
 
         add("channels", std::move(taken));

@@ -2,6 +2,7 @@
 #include "engine/oie/push_review.h"
 
 #include "engine/authoring/documents.h"
+#include "engine/model/warning_levels.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
 
@@ -210,6 +211,15 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
     if (!workbench.configuration.workspaceSettings().portabilityWarnings)
         review.warnings +=
             u"Portability was not checked, because the workspace has turned these warnings off."_s;
+
+    const DiagnosticLevels levels = effectiveLevels(workbench.configuration.workspaceSettings(), id,
+                                                    savedLevels(channel.document));
+    for (const auto &[code, level] : levels.chosen) {
+        if (level == DiagnosticLevel::Fail) {
+            review.warnings += u"OIE ignores the level Fail of %1, and sends the messages that "
+                               "fail here for that reason."_s.arg(QString::fromUtf8(code));
+        }
+    }
 
     RETURN_IF_ERROR(runSavedTests(channel, workbench.tests, control, review));
     const ServerRecord present = withPresentVersions(record, server);

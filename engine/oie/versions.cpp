@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/versions.h"
 
+#include "engine/model/java_settings.h"
 #include "engine/model/script_text.h"
 
 #include <QCryptographicHash>
@@ -39,6 +40,7 @@ PropertyTree essenceOf(PropertyTree channel)
     removeChildren(channel, {"revision", "nextMetaDataId", "exportData"});
     if (kept)
         channel.children.push_back({"exportData", {}, {}, {{"metadata", {}, {}, {*kept}}}});
+    setSavedLevels(channel, {}); // OIE ignores them.
     removeVersionLabels(channel);
     return channel;
 }

@@ -13,6 +13,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/model/warning_levels.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/missing_secrets.h"
@@ -120,8 +121,9 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
     services.scriptLimits.access.limitScriptFiles(trusted ? scriptFilesOfChannel(*trusted)
                                                           : QStringList());
     services.warningPolicy = WarningPolicy([&workspace = m_workspace, id = config.id,
+                                            saved = savedLevels(config.document),
                                             asErrors = m_workspace.settings().warningsAsErrors] {
-        DiagnosticLevels levels = workspace.settings().levelsFor(id);
+        DiagnosticLevels levels = effectiveLevels(workspace.settings(), id, saved);
         levels.warningsAsErrors = asErrors; // This one waits for the next deployment.
         return levels;
     });
@@ -215,7 +217,7 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
                       std::back_inserter(problems));
     std::ranges::move(authoring::mapping::checkTables(config.document),
                       std::back_inserter(problems));
-    std::ranges::move(checkTableLevels(config, m_workspace.settings().levelsFor(config.id)),
+    std::ranges::move(checkTableLevels(config, services.warningPolicy.levels()),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {

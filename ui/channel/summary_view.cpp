@@ -4,6 +4,8 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/warning_levels.h"
 #include "ui/channel/attachment_settings.h"
 #include "ui/channel/chip_row.h"
 #include "ui/channel/data_types_dialog.h"
@@ -12,6 +14,7 @@
 #include "ui/channel/storage_table_model.h"
 #include "ui/channel/storage_view.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/diagnostic_menu.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
 #include "ui/forms/form_section.h"
@@ -266,6 +269,7 @@ QWidget *SummaryView::makeLeft()
     m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
+    addLevelsRow(*layout);
     addFoldedRows(*layout);
     layout->addSpacing(scaled(8, this));
     m_columns = new MetaDataColumnsTable(tr("Metadata columns"), left);
@@ -405,6 +409,46 @@ void SummaryView::addJavaRows(QBoxLayout &layout)
     });
 }
 
+void SummaryView::addLevelsRow(QBoxLayout &layout)
+{
+    m_levels = new ChipRow(u"warningLevels"_s, ChipRow::FreeText::No, this);
+    m_levels->setToolTip(tr("With Fail, a message that has this warning is not sent. A change "
+                            "applies when the channel is deployed."));
+    layout.addWidget(makeRow(tr("Warning levels"), m_levels));
+    connect(m_levels, &ChipRow::added, this, [this](const QString &code) {
+        chooseChannelLevel(m_document, m_configurationService, code.toUtf8(),
+                           DiagnosticLevel::Fail);
+    });
+    connect(m_levels, &ChipRow::removed, this, [this](const QString &code) {
+        const auto done = m_document.edit(
+            tr("Change warning level"), [&code](PropertyTree &channel) {
+                setSavedLevels(channel,
+                               withLevel(savedLevels(channel), {}, code.toUtf8(), std::nullopt));
+            });
+        MILLRACE_CHECK(done.ok());
+    });
+}
+
+void SummaryView::showLevels()
+{
+    const auto chipFor = [](const QByteArray &code, DiagnosticLevel level) {
+        const QString name = QString::fromUtf8(code);
+        return ChipRow::Chip{name, u"%1: %2"_s.arg(name, diagnosticLevelLabel(level))};
+    };
+    std::vector<ChipRow::Chip> on;
+    for (const ChosenLevel &each : chosenLevels(savedLevels(m_document.tree())))
+        on.push_back(chipFor(each.code, each.level));
+    std::vector<ChipRow::Chip> off;
+    for (const DiagnosticType &type : diagnosticTable()) {
+        const ChipRow::Chip chip = chipFor(type.code, DiagnosticLevel::Fail);
+        if (type.level != DiagnosticLevel::Fail && type.allows(DiagnosticLevel::Fail)
+            && std::ranges::count(on, chip) == 0)
+            off.push_back(chip);
+    }
+    m_levels->setChips(on, off);
+    m_levels->parentWidget()->setVisible(!on.empty());
+}
+
 void SummaryView::showResources()
 {
     const std::vector<LibraryResource> all = m_configurationService.resources();
@@ -440,6 +484,7 @@ void SummaryView::syncWithDocument()
     m_columns->setColumns(m_document.channel().metaDataColumns);
     showDependencies();
     showResources();
+    showLevels();
 }
 
 void SummaryView::showTags()
@@ -573,7 +618,8 @@ void SummaryView::goTo(const QString &item)
         {QLatin1String("libraries"), m_libraries},
         {QLatin1String("java"), m_java},
         {QLatin1String("metaDataColumns"), m_columns},
-        {QLatin1String("resources"), m_resources}};
+        {QLatin1String("resources"), m_resources},
+        {QLatin1String("warningLevels"), m_levels}};
     for (const auto &[name, widget] : others) {
         if (item != name)
             continue;

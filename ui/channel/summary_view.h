@@ -67,6 +67,8 @@ private:
     void showTags();
     void showDependencies();
     void showResources();
+    void addLevelsRow(QBoxLayout &layout);
+    void showLevels();
     void showVersion();
     void showLibraries();
     void setLibrary(const QString &id, bool on);
@@ -99,6 +101,7 @@ private:
     QWidget *m_java = nullptr;
     MoreLine *m_more = nullptr;
     ChipRow *m_resources = nullptr;
+    ChipRow *m_levels = nullptr;
     ChipRow *m_libraries = nullptr;
     QWidget *m_left = nullptr;
     QBoxLayout *m_halves = nullptr;

@@ -76,10 +76,13 @@ FoundChange changeOfSummary(const Versions &channel)
 
     const QByteArray path = channel.changedLeaf(child);
     const bool isJavaMode = readJavaMode(channel.before) != readJavaMode(channel.after);
+    QString resourcesItem = isJavaMode ? u"java"_s : u"resources"_s;
+    if (savedLevels(channel.before) != savedLevels(channel.after))
+        resourcesItem = u"warningLevels"_s;
     const std::pair<const char *, QString> items[] = {
         {"properties/attachmentProperties", u"attachments"_s},
         {"properties/metaDataColumns", u"metaDataColumns"_s},
-        {"properties/resourceIds", isJavaMode ? u"java"_s : u"resources"_s},
+        {"properties/resourceIds", resourcesItem},
         {"properties/messageStorageMode", u"storage"_s},
         {"properties/encryptData", u"storage"_s},
         {"properties/encryptAttachments", u"storage"_s},

@@ -43,6 +43,7 @@ public:
     ~Previews() override;
 
     const Services &services() const { return m_services; }
+    ChannelDocuments &documents() const { return m_documents; }
     const ProblemList &problems() const { return m_problems; }
     Breakpoints &breakpoints() { return m_breakpoints; }
 

@@ -122,7 +122,7 @@ void SampleList::showWarningMenu(const QPoint &position)
     Previews &previews = m_session.previews();
     addDiagnosticActions(menu, diagnosticNamed(m_rows[row]->result->verdict.front().code),
                          m_session.channelId(), previews.services().configuration,
-                         [this, &previews](const NavigationTarget &target) {
+                         previews.documents(), [this, &previews](const NavigationTarget &target) {
                              close();
                              Q_EMIT previews.navigationRequested(target);
                          });

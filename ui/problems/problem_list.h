@@ -59,6 +59,7 @@ public:
     /// Returns the causes that are listed under the channel.
     std::vector<ProblemGroup> groupsOf(const ChannelId &id) const;
     ConfigurationService &configuration() const { return m_configurationService; }
+    ChannelDocuments &documents() const { return m_documents; }
     /// Returns false between a change to the channel and the end of its validation.
     bool isCurrent(const ChannelId &id) const;
     bool isChecking() const { return m_isChecking; }

@@ -277,7 +277,7 @@ void ProblemsPanel::showMenu(const QPoint &position)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     addDiagnosticActions(
         menu, problem->diagnostic, owner == ProblemList::workspaceId ? ChannelId() : owner,
-        m_problems.configuration(),
+        m_problems.configuration(), m_problems.documents(),
         [this](const NavigationTarget &target) { Q_EMIT navigationRequested(target); });
     menu->popup(m_view->viewport()->mapToGlobal(position));
 }

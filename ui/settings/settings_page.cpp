@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/warning_levels.h"
+#include "ui/core/diagnostic_menu.h"
 #include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"
 #include "ui/core/write_file.h"
@@ -812,6 +813,14 @@ void SettingsPage::refresh()
 }
 
 void SettingsPage::save()
+{
+    const State stored = storedState();
+    const State merged = withEditedSettings(stored, m_base, m_state);
+    whenFailLevelsConfirmed(stored.workspace, merged.workspace.warningLevels, this,
+                            [this] { saveConfirmed(); });
+}
+
+void SettingsPage::saveConfirmed()
 {
     if (!m_saveTask.tryStart())
         return;

@@ -115,6 +115,7 @@ private:
     void reload();
     State storedState() const;
     void showConflict();
+    void saveConfirmed();
     void saved(const Result<void> &outcome, bool isPruner);
     void showScheduleProblem(const QString &problem);
     void sendTestEmail();

@@ -70,7 +70,8 @@ void WarningLevelsList::fill()
     m_reset->setVisible(count > 0);
     m_caption->setText(
         count > 0
-            ? tr("These warning levels have been changed:")
+            ? tr("These warning levels have been changed. A level in the Summary of a channel can "
+                 "override them:")
             : tr("No warning level has been changed. To change one, use the menu of a warning."));
 }
 

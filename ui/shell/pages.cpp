@@ -128,7 +128,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
 
     auto *page = new MessagesPage(context.services.channels, context.services.deployment,
                                   context.services.messages, context.services.configuration,
-                                  context.channels, location.subject, parent);
+                                  context.documents, context.channels, location.subject, parent);
     page->browser()->setSearchKey(context.services.recoveryKey);
     page->browser()->messageActions()->setUnsavedWork(
         {context.hasUnsavedEdits, context.saveAndDeploy});

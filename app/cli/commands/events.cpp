@@ -5,6 +5,7 @@
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/terminal.h"
+#include "app/cli/commands/warnings.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
@@ -87,7 +88,8 @@ QJsonObject serverEventJson(const ServerEvent &event)
             {u"serverId"_s, event.serverId}};
 }
 
-Result<void> changeSettings(ConfigurationService &configurationService, const QJsonObject &values)
+Result<void> changeSettings(const CommandLine &line, ConfigurationService &configurationService,
+                            const QJsonObject &values)
 {
     const WorkspaceSettings original = configurationService.workspaceSettings();
     WorkspaceSettings settings = original;
@@ -111,6 +113,7 @@ Result<void> changeSettings(ConfigurationService &configurationService, const QJ
             return Error{ErrorCode::Invalid, form.arg(it.key(), text)};
         }
     }
+    RETURN_IF_ERROR(checkFailLevelsConfirmed(line, original, settings));
     return awaitResult(configurationService.saveWorkspaceSettings(settings, original));
 }
 
@@ -247,7 +250,7 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
     if (!values.isEmpty()) {
         ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
         RETURN_IF_ERROR(
-            retryOnConflict([&] { return changeSettings(services.configuration, values); }));
+            retryOnConflict([&] { return changeSettings(line, services.configuration, values); }));
         printSuccess(u"Changed "_s + values.keys().join(u", "_s));
         return ExitCode::Done;
     }
@@ -272,6 +275,7 @@ void addEventCommands(CommandList &list)
 {
     list.add(Topic::Workspace, "settings", settings, "Print or change the workspace settings")
         .option("--set", "NAME=VALUE", "Change a setting (repeatable)")
+        .flag("--yes", "Confirm a change of warningLevels to or from fail")
         .flag("--send-test-email", "Send an email to smtpFrom with the saved settings")
         .example("settings")
         .example("settings --set smtpHost=mail.example.org");

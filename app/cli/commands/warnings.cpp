@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command that lists the codes of warnings, and changes their levels.
+#include "app/cli/commands/warnings.h"
+
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
+#include "engine/authoring/documents.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/warning_levels.h"
 
@@ -38,34 +41,77 @@ QJsonObject warningTypeJson(const DiagnosticType &type)
             {u"remedy"_s, QString::fromUtf8(type.remedy)}};
 }
 
-// Applies --reset and --set, and returns the codes that they name.
-Result<QByteArrayList> changeWarningLevels(const CommandLine &line, ConfigurationService &service,
-                                           const ChannelId &channel)
+using LevelChanges = std::vector<std::pair<QByteArray, std::optional<DiagnosticLevel>>>;
+
+// Reads --reset and --set. A code of another version can be reset if it is among `current`.
+Result<LevelChanges> requestedLevels(const CommandLine &line, const DiagnosticLevels &current)
 {
-    const WorkspaceSettings original = service.workspaceSettings();
-    WorkspaceSettings settings = original;
-    QByteArrayList codes;
+    LevelChanges changes;
     for (const QString &name : line.values(u"--reset"_s)) {
-        codes += name.toUtf8();
-        if (!original.levelsFor(channel).chosen.contains(codes.last()))
-            RETURN_IF_ERROR(checkDiagnosticCode(codes.last()));
-        settings.warningLevels = withLevel(settings.warningLevels, channel, codes.last(),
-                                           std::nullopt);
+        if (!current.chosen.contains(name.toUtf8()))
+            RETURN_IF_ERROR(checkDiagnosticCode(name.toUtf8()));
+        changes.emplace_back(name.toUtf8(), std::nullopt);
     }
 
     for (const QString &entry : line.values(u"--set"_s)) {
-        codes += entry.section(u'=', 0, 0).toUtf8();
-        RETURN_IF_ERROR(checkDiagnosticCode(codes.last()));
+        const QByteArray code = entry.section(u'=', 0, 0).toUtf8();
+        RETURN_IF_ERROR(checkDiagnosticCode(code));
         const auto level = diagnosticLevelFromName(entry.section(u'=', 1).toLower());
         if (!level)
             return Error{ErrorCode::Invalid,
                          u"--set takes CODE=off, CODE=warn or CODE=fail, not \"%1\""_s.arg(entry)};
-        settings.warningLevels = withLevel(settings.warningLevels, channel, codes.last(), level);
+        RETURN_IF_ERROR(checkNewLevels(withLevel({}, {}, code, level), {}));
+        changes.emplace_back(code, level);
+    }
+    return changes;
+}
+
+Result<void> changeWorkspaceLevels(const CommandLine &line, ConfigurationService &service,
+                                   const LevelChanges &changes)
+{
+    const WorkspaceSettings original = service.workspaceSettings();
+    WorkspaceSettings settings = original;
+    for (const auto &[code, level] : changes)
+        settings.warningLevels = withLevel(settings.warningLevels, {}, code, level);
+    RETURN_IF_ERROR(checkFailLevelsConfirmed(line, original, settings));
+    if (settings == original)
+        return {};
+    return awaitResult(service.saveWorkspaceSettings(settings, original));
+}
+
+Result<void> changeChannelLevels(const EngineServices &services, const ChannelId &id,
+                                 const LevelChanges &changes)
+{
+    const WorkspaceSettings original = services.configuration.workspaceSettings();
+    ASSIGN_OR_RETURN(const ChannelConfig channel, services.channels.channelConfig(id));
+    WorkspaceSettings settings = original;
+    QString saved = savedLevels(channel.document);
+    for (const auto &[code, level] : changes) {
+        const LevelPlaces places = withChannelLevel(settings, id, saved, code, level);
+        settings.warningLevels = places.setting;
+        saved = places.saved;
     }
 
-    if (settings != original)
-        RETURN_IF_ERROR(awaitResult(service.saveWorkspaceSettings(settings, original)));
-    return codes;
+    if (saved != savedLevels(channel.document)) {
+        PropertyTree document = channel.document;
+        setSavedLevels(document, saved);
+        ASSIGN_OR_RETURN(const ChannelConfig edited, authoring::readChannel(document));
+        RETURN_IF_ERROR(awaitResult(services.channels.saveChannel(edited, channel)));
+        printError(u"saved the level in channel \"%1\"; it applies from the next deployment"_s.arg(
+                       channel.name),
+                   LogLevel::Info);
+    }
+    if (settings == original)
+        return {};
+    return awaitResult(services.configuration.saveWorkspaceSettings(settings, original));
+}
+
+// Returns the levels of the saved version of a channel, or for an empty ID those of the workspace.
+DiagnosticLevels currentLevels(const EngineServices &services, const ChannelId &id)
+{
+    const Result<ChannelConfig> channel = services.channels.channelConfig(id);
+    return effectiveLevels(services.configuration.workspaceSettings(), id,
+                           channel ? savedLevels(channel->document) : QString());
 }
 
 Result<ExitCode> listWarningLevels(const CommandLine &line, EngineAccess &engine)
@@ -88,10 +134,16 @@ Result<ExitCode> listWarningLevels(const CommandLine &line, EngineAccess &engine
                          selectedChannels(line, services, DisabledMembers::Included));
         channel = ids.front();
     }
-    ASSIGN_OR_RETURN(const QByteArrayList named,
-                     changeWarningLevels(line, services.configuration, channel));
+    ASSIGN_OR_RETURN(const LevelChanges requested,
+                     requestedLevels(line, currentLevels(services, channel)));
+    RETURN_IF_ERROR(channel.isEmpty()
+                        ? changeWorkspaceLevels(line, services.configuration, requested)
+                        : changeChannelLevels(services, channel, requested));
+    QByteArrayList named;
+    for (const auto &change : requested)
+        named << change.first;
 
-    const DiagnosticLevels levels = services.configuration.workspaceSettings().levelsFor(channel);
+    const DiagnosticLevels levels = currentLevels(services, channel);
     Listing listing(line);
     for (const DiagnosticType &type : diagnosticTable()) {
         const bool isListed = changes ? named.contains(QByteArray(type.code))
@@ -107,6 +159,18 @@ Result<ExitCode> listWarningLevels(const CommandLine &line, EngineAccess &engine
 
 } // namespace
 
+Result<void> checkFailLevelsConfirmed(const CommandLine &line, const WorkspaceSettings &before,
+                                      const WorkspaceSettings &after)
+{
+    RETURN_IF_ERROR(checkNewLevels(after.warningLevels, before.warningLevels));
+    const QStringList codes = codesChangingFail(before, after.warningLevels);
+    if (codes.isEmpty() || line.has(u"--yes"_s))
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"changing %1 to or from fail changes at once which messages the running channels "
+                 "send; add --yes to do that"_s.arg(codes.join(u", "_s))};
+}
+
 void addWarningCommands(CommandList &list)
 {
     list.add(Topic::Workspace, "warnings", listWarningLevels,
@@ -114,6 +178,7 @@ void addWarningCommands(CommandList &list)
         .option("--channel", "NAME", "For this channel instead of the workspace")
         .option("--set", "CODE=LEVEL", "Set a code to off, warn or fail (repeatable)")
         .option("--reset", "CODE", "Remove the level that was set (repeatable)")
+        .flag("--yes", "Confirm a change to or from fail for the workspace")
         .flag("--all", "Describe all codes, without a workspace")
         .exclusive("--all", "--channel")
         .exclusive("--all", "--set")

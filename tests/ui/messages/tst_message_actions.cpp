@@ -13,6 +13,7 @@
 #include "tests/ui/browser_fixture.h"
 #include "tests/ui/screens.h"
 #include "ui/core/channel_list.h"
+#include "ui/document/channel_documents.h"
 #include "ui/messages/browser/error_groups_view.h"
 #include "ui/messages/browser/message_actions.h"
 #include "ui/messages/browser/message_browser.h"
@@ -760,8 +761,9 @@ void tst_MessageActions::setsTheLevelOfAWarning()
     sendWithWarning();
     ConfigurationService &configuration = m_engine->configuration();
     const ChannelList channels(m_engine->channels(), configuration);
+    ChannelDocuments documents(m_engine->channels(), m_engine->dataDir(), m_engine->recoveryKey());
     MessagesPage page(m_engine->channels(), m_engine->deployment(), m_engine->messages(),
-                      configuration, channels, m_channel);
+                      configuration, documents, channels, m_channel);
     page.show();
     page.browser()->showMessage(1);
     QVERIFY(waitForIdle());

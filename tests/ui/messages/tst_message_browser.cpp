@@ -9,6 +9,7 @@
 #include "tests/ui/browser_fixture.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/core/channel_list.h"
+#include "ui/document/channel_documents.h"
 #include "ui/messages/browser/job_scope.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_model.h"
@@ -422,8 +423,9 @@ void tst_MessageBrowser::errorLeadsToItsScript()
     QVERIFY(await(m_engine->configuration().saveCodeTemplateLibraries({library}, Unconditional()))
                 .ok());
     ChannelList channels(m_engine->channels(), m_engine->configuration());
+    ChannelDocuments documents(m_engine->channels(), m_engine->dataDir(), m_engine->recoveryKey());
     MessagesPage page(m_engine->channels(), m_engine->deployment(), m_engine->messages(),
-                      m_engine->configuration(), channels, m_channel);
+                      m_engine->configuration(), documents, channels, m_channel);
     QSignalSpy opened(&page, &Page::navigationRequested);
     const auto place = [&](const SourceLocation &error) {
         Q_EMIT page.browser()->scriptRequested(m_channel, sourceMetaDataId, error);

@@ -66,8 +66,8 @@ NavigationTarget withoutMessageFilter(NavigationTarget target)
 
 MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
                            MessageService &messageService,
-                           ConfigurationService &configurationService, const ChannelList &channels,
-                           const ChannelId &channel, QWidget *parent)
+                           ConfigurationService &configurationService, ChannelDocuments &documents,
+                           const ChannelList &channels, const ChannelId &channel, QWidget *parent)
     : Page(parent), m_channels(channels),
       m_browser(
           new MessageBrowser(channelService, deploymentService, messageService, channel, this)),
@@ -86,7 +86,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace()});
     });
 
-    connectEditors(channelService, configurationService);
+    connectEditors(channelService, configurationService, documents);
     connect(m_browser->messageActions(), &MessageActions::traceRequested, this, [this] {
         Q_EMIT navigationRequested({PageId::Trace, m_browser->channelId(),
                                     MessagesPlace{.message = m_browser->shownMessage()}});
@@ -115,7 +115,8 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
 }
 
 void MessagesPage::connectEditors(ChannelService &channelService,
-                                  ConfigurationService &configurationService)
+                                  ConfigurationService &configurationService,
+                                  ChannelDocuments &documents)
 {
     const auto targetOf = [&channelService, &configurationService](const QString &id,
                                                                    MetaDataId connector,
@@ -132,9 +133,9 @@ void MessagesPage::connectEditors(ChannelService &channelService,
         Q_EMIT navigationRequested(target);
     };
 
-    const auto showWarningMenu = [this, &configurationService](const QString &id,
-                                                               const Diagnostic &warning,
-                                                               const QPoint &position) {
+    const auto showWarningMenu = [this, &configurationService,
+                                  &documents](const QString &id, const Diagnostic &warning,
+                                              const QPoint &position) {
         auto *menu = new QMenu(this);
         menu->setObjectName(u"warningMenu"_s);
         menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -144,7 +145,7 @@ void MessagesPage::connectEditors(ChannelService &channelService,
         if (group && group->warning == warning)
             menu->addAction(m_browser->messageActions()->action(MessageActions::Command::Resolve));
         addDiagnosticActions(
-            menu, warning, id, configurationService,
+            menu, warning, id, configurationService, documents,
             [this](const NavigationTarget &target) { Q_EMIT navigationRequested(target); });
         menu->popup(position);
     };

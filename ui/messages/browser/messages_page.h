@@ -14,6 +14,7 @@
 
 namespace millrace::ui {
 
+class ChannelDocuments;
 class ChannelList;
 class MessageBrowser;
 class SearchScopeButton;
@@ -47,7 +48,8 @@ class MessagesPage : public Page
 public:
     MessagesPage(ChannelService &channelService, DeploymentService &deploymentService,
                  MessageService &messageService, ConfigurationService &configurationService,
-                 const ChannelList &channels, const ChannelId &channel, QWidget *parent = nullptr);
+                 ChannelDocuments &documents, const ChannelList &channels, const ChannelId &channel,
+                 QWidget *parent = nullptr);
 
     MessageBrowser *browser() const { return m_browser; }
 
@@ -62,7 +64,8 @@ Q_SIGNALS:
     void sampleChosen(const QString &channelId, millrace::MessageId message);
 
 private:
-    void connectEditors(ChannelService &channelService, ConfigurationService &configurationService);
+    void connectEditors(ChannelService &channelService, ConfigurationService &configurationService,
+                        ChannelDocuments &documents);
     void listChanged();
 
     const ChannelList &m_channels;
