@@ -32,6 +32,11 @@ public:
     /// Like review(), but does not read the linked folder.
     virtual QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) = 0;
 
+    /// Returns the other channels that the user may want to include in `action`, sorted by name;
+    /// see ChannelDependencies::leftBehind(). The dependencies are those of the saved versions.
+    virtual QFuture<Result<std::vector<ChannelSnapshot>>> relatedChannels(
+        ChannelAction action, const std::vector<ChannelId> &ids) = 0;
+
     /// Applies `action` to one channel, ignoring dependencies. Start also deploys an undeployed
     /// channel, unless it needs review, and resumes a paused one. Halt interrupts processing
     /// without waiting for its turn. If a thread cannot be woken, Halt succeeds with the channel

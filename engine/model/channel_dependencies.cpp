@@ -75,6 +75,35 @@ std::set<ChannelId> ChannelDependencies::dependentsOf(const ChannelId &id) const
     return all;
 }
 
+std::vector<ChannelSnapshot> ChannelDependencies::leftBehind(
+    ChannelAction action, const std::vector<ChannelId> &ids,
+    std::vector<ChannelSnapshot> channels) const
+{
+    const bool starts = action == ChannelAction::Deploy || action == ChannelAction::Start;
+    std::set<ChannelId> related;
+    for (const ChannelId &id : ids)
+        related.merge(starts ? dependenciesOf(id) : dependentsOf(id));
+    for (const ChannelId &id : ids)
+        related.erase(id);
+
+    const auto isAtOdds = [action](ChannelState state) {
+        const bool runs = state == ChannelState::Started || state == ChannelState::Starting;
+        switch (action) {
+        case ChannelAction::Deploy:
+        case ChannelAction::Start: return !runs;
+        case ChannelAction::Pause: return runs;
+        case ChannelAction::Stop:
+        case ChannelAction::Halt: return runs || state == ChannelState::Paused; // Its queues send.
+        case ChannelAction::Undeploy: return state != ChannelState::Undeployed;
+        }
+        return false;
+    };
+    std::erase_if(channels, [&](const ChannelSnapshot &channel) {
+        return !related.contains(channel.id) || !isAtOdds(channel.state);
+    });
+    return channels;
+}
+
 ChannelDependencies::Plan ChannelDependencies::plan(const std::vector<ChannelId> &ids,
                                                     Order order) const
 {

@@ -3,6 +3,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/model/channel_config.h"
+#include "engine/model/channel_state.h"
 
 #include <map>
 #include <memory>
@@ -32,6 +33,12 @@ public:
     std::set<ChannelId> dependenciesOf(const ChannelId &id) const;
     /// Returns the channels that depend on `id`, directly or indirectly.
     std::set<ChannelId> dependentsOf(const ChannelId &id) const;
+
+    /// Returns those of `channels`, other than `ids`, that are left at odds with a dependency by
+    /// `action` on `ids`: for Deploy and Start, what they depend on and is not started; otherwise,
+    /// what depends on them and would keep working.
+    std::vector<ChannelSnapshot> leftBehind(ChannelAction action, const std::vector<ChannelId> &ids,
+                                            std::vector<ChannelSnapshot> channels) const;
 
     enum class Order { DependenciesFirst, DependentsFirst };
     /// The order in which to process a set of channels.

@@ -211,6 +211,11 @@ public:
     {
         return call(__func__, ids);
     }
+    QFuture<Result<std::vector<ChannelSnapshot>>> relatedChannels(
+        ChannelAction action, const std::vector<ChannelId> &ids) override
+    {
+        return call(__func__, action, ids);
+    }
     QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
                                 const QStringList &acceptedQueues) override
     {

@@ -213,6 +213,7 @@ Methods serviceMethods(const EngineServices &services)
     const Table deployment{methods, services.deployment, u"deployment."_s};
     deployment.add("review", &DeploymentService::review, Everything);
     deployment.add("reviewSaved", &DeploymentService::reviewSaved);
+    deployment.add("relatedChannels", &DeploymentService::relatedChannels);
     deployment.addWithOptionalList("apply", &DeploymentService::apply, Status);
     deployment.addWithOptionalList("applyToSet", &DeploymentService::applyToSet, Status);
     deployment.add("startConnector", &DeploymentService::startConnector, Status);

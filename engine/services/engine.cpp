@@ -524,17 +524,10 @@ struct Engine::Components
                                        folderService,
                                        store->configuration(),
                                        options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{deployer,
-                                             operations,
-                                             workspace,
-                                             compiler,
-                                             pendingChanges,
-                                             deploymentChecks,
-                                             folderService,
-                                             runner,
-                                             repository,
-                                             hold,
-                                             [this] { startReleasedWork(); }};
+    LocalDeploymentService deploymentService{
+        deployer,       operations,       workspace,     compiler,
+        pendingChanges, deploymentChecks, folderService, runner,
+        repository,     status,           hold,          [this] { startReleasedWork(); }};
     LocalMessageService messageService{runner, reader,       audit,        repository, router,
                                        jobs,   reprocessing, messageFiles, pruner,     *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,

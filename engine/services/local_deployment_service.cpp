@@ -6,6 +6,7 @@
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_operations.h"
 #include "engine/runtime/deployment_checks.h"
+#include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/runtime/pending_changes.h"
 #include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
@@ -41,10 +42,10 @@ LocalDeploymentService::LocalDeploymentService(
     ChannelDeployer &deployer, ChannelOperations &operations, const WorkspaceRepository &workspace,
     const ChannelCompiler &compiler, const PendingChanges &changes, const DeploymentChecks &checks,
     LocalFolderService &folder, RequestRunner &runner, const ChannelRepository &repository,
-    RestoreHold &hold, std::function<void()> onReleased)
+    const StatusReporter &status, RestoreHold &hold, std::function<void()> onReleased)
     : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
       m_changes(changes), m_checks(checks), m_folder(folder), m_runner(runner),
-      m_repository(repository), m_hold(hold), m_onReleased(std::move(onReleased))
+      m_repository(repository), m_status(status), m_hold(hold), m_onReleased(std::move(onReleased))
 {}
 
 QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
@@ -77,6 +78,16 @@ DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDiffe
             m_changes.withoutDestination(enabled),
             m_checks.endangeredQueues(enabled),
             m_checks.stoppedDestinations(enabled)};
+}
+
+QFuture<Result<std::vector<ChannelSnapshot>>> LocalDeploymentService::relatedChannels(
+    ChannelAction action, const std::vector<ChannelId> &ids)
+{
+    return m_runner.run([this, action, ids]() -> Result<std::vector<ChannelSnapshot>> {
+        if (m_hold.isHeld()) // The action will be refused.
+            return std::vector<ChannelSnapshot>();
+        return m_repository.dependencies().leftBehind(action, ids, m_status.snapshots());
+    });
 }
 
 QFuture<Result<void>> LocalDeploymentService::apply(ChannelAction action, const ChannelId &id,

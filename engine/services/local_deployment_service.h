@@ -18,6 +18,7 @@ class LocalFolderService;
 class PendingChanges;
 class RequestRunner;
 class RestoreHold;
+class StatusReporter;
 class WorkspaceRepository;
 
 /// Implements DeploymentService for the engine in this process.
@@ -31,11 +32,13 @@ public:
                            const WorkspaceRepository &workspace, const ChannelCompiler &compiler,
                            const PendingChanges &changes, const DeploymentChecks &checks,
                            LocalFolderService &folder, RequestRunner &runner,
-                           const ChannelRepository &repository, RestoreHold &hold,
-                           std::function<void()> onReleased);
+                           const ChannelRepository &repository, const StatusReporter &status,
+                           RestoreHold &hold, std::function<void()> onReleased);
 
     QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override;
     QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override;
+    QFuture<Result<std::vector<ChannelSnapshot>>> relatedChannels(
+        ChannelAction action, const std::vector<ChannelId> &ids) override;
     QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
                                 const QStringList &acceptedQueues) override;
     QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
@@ -70,6 +73,7 @@ private:
     LocalFolderService &m_folder;
     RequestRunner &m_runner;
     const ChannelRepository &m_repository;
+    const StatusReporter &m_status;
     RestoreHold &m_hold;
     const std::function<void()> m_onReleased;
     std::atomic<bool> m_alwaysRestores = false;

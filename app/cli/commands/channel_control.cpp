@@ -202,12 +202,29 @@ std::vector<ChannelId> channelsDeployedBy(ChannelAction action, const ChannelSer
     return deployed;
 }
 
+void warnOfRelatedChannels(DeploymentService &deployment, ChannelAction action,
+                           const std::vector<ChannelId> &ids)
+{
+    const auto related = awaitResult(deployment.relatedChannels(action, ids));
+    if (!related) // The action itself reports an engine that cannot be reached.
+        return;
+
+    const bool starts = action == ChannelAction::Deploy || action == ChannelAction::Start;
+    const QString subject = ids.size() == 1 ? u"this channel"_s : u"one of these channels"_s;
+    const QString text = starts ? u"warning: %1 depends on \"%2\", which stays %3"_s
+                                : u"warning: \"%2\" depends on %1, and stays %3"_s;
+    for (const ChannelSnapshot &other : *related)
+        printError(text.arg(subject, other.name, channelStateName(other.state).toLower()),
+                   LogLevel::Warning);
+}
+
 Result<ExitCode> applyToChannels(const EngineAccess &engine, ChannelAction action,
                                  const std::vector<ChannelId> &ids,
                                  const QStringList &acceptedQueues = {})
 {
     const EngineServices &services = engine.services();
     const std::vector<ChannelId> deployed = channelsDeployedBy(action, services.channels, ids);
+    warnOfRelatedChannels(services.deployment, action, ids);
     std::vector<ChannelFailure> failures;
     {
         const ProgressLine progress("Working");
