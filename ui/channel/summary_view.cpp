@@ -266,7 +266,7 @@ QWidget *SummaryView::makeLeft()
     m_saveProblem->hide();
     layout->addWidget(m_saveProblem);
     m_dependencies = new ChipRow(u"needs"_s, ChipRow::FreeText::No, left);
-    m_dependencies->setToolTip(tr("Channels that must be running before this one is deployed"));
+    m_dependencies->setToolTip(tr("Channels that start before this one, and stop after it"));
     m_dependenciesRow = makeRow(tr("Dependencies"), m_dependencies);
     layout->addWidget(m_dependenciesRow);
     addLevelsRow(*layout);
