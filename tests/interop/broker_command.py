@@ -160,7 +160,7 @@ def administers_a_workspace_with_and_without_an_engine(box):
 
     expect(run(box, "backup", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
-    expect(run(box, "restore", box.folder / "backup")[0], 0)
+    expect(run(box, "restore", "--release", box.folder / "backup")[0], 0)
     expect(run(box, "rotate-key")[0], 0)
     expect(bodies(box, "queue://orders"), ["Müller, Anna", "Smith, John"])
 

@@ -205,7 +205,7 @@ def a_restored_workspace_knows_the_host_key(box, server):
     server.new_key("host")
     server.start()
     box.data = box.folder / "restored"
-    expect(millrace("restore", box.data).returncode, 0)
+    expect(millrace("restore", "--release", box.data).returncode, 0)
     box.serve(server.writer())
     box.send("writer", b"b=2")
     files.stays_queued(box, "has changed")

@@ -36,7 +36,7 @@ def a_restored_copy_still_simulates(box):
     start(box, sender(box, "http://127.0.0.1:1/"))
     box.run("backup", box.folder / "backup")
     with Sandbox(box.options) as copy:
-        copy.run("restore", box.folder / "backup")
+        copy.run("restore", "--release", box.folder / "backup")
         copy.serve(options=["--deploy-all"])
         copy.send("lab", b"x")
         assert '"simulated"' in stored(copy) and '"delivered"' not in stored(copy), stored(copy)

@@ -135,7 +135,7 @@ def every_command_prints_for_a_reader(w):
         engine.terminate()
     terminal.run(WITHOUT_ENGINE)
     w.data.rename(w.folder / "former")
-    terminal.run("restore backup")
+    terminal.run("restore backup; release")
 
     if os.environ.get("MILLRACE_SHOW_OUTPUT"):
         print(*(f"$ {line}\n{text}" for line, text in terminal.printed.items()), sep="")

@@ -185,6 +185,7 @@ def changing_branches_loses_no_message(w):
     assert not git(w.repo, "status", "--porcelain")
     git(w.repo, "switch", "main")
     w.run("redeploy")
+    w.run("start", *LAB, "--destination", "1")
     w.wait_until_sent("lab", 3)
     assert not git(w.repo, "status", "--porcelain")
 
@@ -221,11 +222,13 @@ def another_branch_does_not_take_over_a_queue(w):
     expect(w.states(), {"lab": "UNDEPLOYED"})
     git(w.repo, "switch", "main")
     w.run("deploy", *LAB)
+    w.run("start", *LAB, "--destination", "1")
     w.wait_until_sent("lab", 2)
 
     queue_messages(w, 1)
     git(w.repo, "switch", "insurer")
     w.run("deploy", *LAB, "--accept-queues")
+    w.run("start", *LAB, "--destination", "1")
     w.wait_until_sent("lab", 3)
     w.run("deploy", *LAB)
 
@@ -380,6 +383,7 @@ def without_a_folder_a_destination_with_queued_messages_can_be_renamed(w):
     w.send("lab", b">")
     w.imports(xml.replace("<name>none<", "<name>renamed<"), "--replace")
     w.run("deploy", *LAB)
+    w.run("start", *LAB, "--destination", "1")
     w.wait_until_sent("lab", 1)
 
 

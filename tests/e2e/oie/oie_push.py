@@ -167,6 +167,18 @@ def a_portability_warning_needs_no_message(box):
 
 
 @check
+def the_level_fail_survives_a_pull_and_is_named_at_a_push(box):
+    prepare(box, "good")
+    box.run("warnings", "--channel", box.name, "--set", "unset-variable=fail")
+    box.edit_there("description", "theirs")
+    box.do("pull")
+    exported = box.output("export", "--channel", box.name)
+    assert "theirs" in exported and "unset-variable=fail" in exported
+    box.edit_here("description", "ours")
+    assert "OIE ignores the level Fail of unset-variable" in box.do("push")
+
+
+@check
 def a_new_configuration_key_is_named(box):
     prepare(box, "good", "bad")
     box.edit_here(SCRIPT, "if (msg == 'bad') msg += $cfg('ward');")

@@ -519,7 +519,7 @@ def shows_progress(binary, folder):
         (folder / "copy", ("restore", folder / "backup"), "Restoring"),
     ):
         text = on_terminal(binary, top, *arguments, stream="stderr")
-        warnings = {"backup": "the backup contains its key", "restore": "starting this workspace"}
+        warnings = {"backup": "the backup contains its key", "restore": "nothing runs"}
         if arguments[0] in warnings:  # They must come after the progress has been erased.
             text, warning = text.split("millrace: warning: ")
             assert warning.startswith(warnings[arguments[0]]), warning

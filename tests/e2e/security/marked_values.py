@@ -402,6 +402,7 @@ def administer(w, message, url):
     w.do("delete-messages --channel lab --id 2")
     w.do("folder --unlink")
     w.engine.stop()
+    w.do("release")
     w.printed["serve"] = b""  # Its output is data/serve.log.
     w.do("redeploy", code=5)  # With an engine, it would deploy and so trust all channels.
     for line in "compact", "set-aside-damaged", "restore backup --data-dir restored", "rotate-key":

@@ -124,7 +124,7 @@ def columns_keep_their_values(w, encrypted=()):
     w.run("backup", w.folder / "backup")
     if not (w.data / "database").exists():  # On PostgreSQL, restoring would need a second database.
         w.data = w.folder / "restored"
-        w.run("restore", w.folder / "backup")
+        w.run("restore", "--release", w.folder / "backup")
     for index, (name, kind, value) in enumerate(variants):
         with deployed(name, kind):
             assert values() == [

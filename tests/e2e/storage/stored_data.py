@@ -364,7 +364,7 @@ def backup_under_load(w):
     assert b"not empty" in w.run("backup", "backup", code=1).stderr
     assert b"not empty" in w.run("restore", "backup", code=1).stderr
     w.data = w.folder / "restored"
-    w.run("restore", "backup")
+    w.run("restore", "--release", "backup")
     assert w.json("check")[0]["messages"] >= len(promised)
     delivered, errors = w.deliver()
     assert delivered >= promised and errors == 0

@@ -134,7 +134,7 @@ def a_table_that_cannot_obey_a_level_is_reported(w):
     apply_settings(root.find("sourceConnector"), {"transformer": table})
     w.imports(ET.tostring(root, encoding="unicode"))
     before = listed(w).count(("outdated-table", ["a"]))
-    w.run("warnings", "--set", "unconverted-value=fail")
+    w.run("warnings", "--set", "unconverted-value=fail", "--yes")
     expect(listed(w).count(("outdated-table", ["a"])), before + 1)
 
 

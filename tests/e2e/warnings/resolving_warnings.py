@@ -208,11 +208,10 @@ def a_channel_overrides_the_level_of_the_workspace(box):
     peer = Peer(box, Http, OK)
     box.serve(box.channel("out", destination=http_sender(peer, content="${mnr}")))
     xml = box.output("export", "--channel", "out")
-    box.run("warnings", "--set", "unset-variable=fail")
-    box.send_all("out", "a")
     box.run("warnings", "--channel", "out", "--set", "unset-variable=off")
-    box.send_all("out", "b")
-    expect((outcomes(box), found(box, "has:warning id:2")), (["failed", "delivered"], []))
+    box.run("warnings", "--set", "unset-variable=fail", "--yes")
+    box.send_all("out", "a")
+    expect((outcomes(box), found(box, "has:warning")), (["delivered"], []))
     expect(box.output("export", "--channel", "out"), xml)
     assert "level of unset-variable in channel out" in box.output("events")
 
@@ -225,6 +224,9 @@ def a_channel_overrides_the_level_of_the_workspace(box):
     ):
         assert reason in box.run(*arguments, code=1).stderr.decode(), arguments
     expect(level(box, "--channel", "out", "--reset", "unset-variable"), "fail")
+    box.run("deploy", "--channel", "out")
+    box.send_all("out", "b")
+    expect(outcomes(box), ["delivered", "failed"])
 
 
 @check
@@ -233,7 +235,7 @@ def levels_follow_their_channel_and_an_import_must_be_accepted(box):
     box.run("import", file)
     box.run("warnings", "--channel", "out", "--set", "unset-variable=off")
     (lax,) = box.files([box.output("export", "--all")])
-    box.run("warnings", "--channel", "out", "--set", "unset-variable=fail")
+    box.run("settings", "--set", "warningLevels=out/unset-variable=fail", "--yes")
     assert b"warningLevels" in box.run("import", "--replace", lax, code=None).stderr
     expect(level(box, "--channel", "out"), "fail")
     box.run("import", "--replace", "--accept", "all", lax)

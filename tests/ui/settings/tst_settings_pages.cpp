@@ -360,6 +360,9 @@ void tst_SettingsPages::warningLevelsAreClonedAndReset()
     QVERIFY(waitForIdle());
     page.save();
     QVERIFY(waitForIdle());
+    QCOMPARE(engine.configuration().workspaceSettings().warningLevels, elsewhere.warningLevels);
+    find<QPushButton>(page, "confirmFailLevel")->click();
+    QVERIFY(waitForIdle());
     QCOMPARE(engine.configuration().workspaceSettings().warningLevels, settings.warningLevels);
 }
 

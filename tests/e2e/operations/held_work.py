@@ -1,0 +1,218 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests what must not start by itself: a stopped destination, a restored workspace, a new level."""
+
+import http.client
+import pathlib
+import socket
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from driver import reserve_port
+from harness import FAST_POLLING, QUEUED, check, expect, main, until
+from scripted_peers import Http, Peer, http_sender, reply
+
+OUT = "--channel", "out"
+
+
+def sender(box, peer, content="${message.rawData}", **settings):
+    return box.channel("out", destination=http_sender(peer, content=content, **settings))
+
+
+def attention(box):
+    items = box.json("status")[0]["attention"]["items"]
+    return [(item["kind"], item.get("waiting", 0)) for item in items]
+
+
+@check
+def a_stopped_destination_sends_nothing_until_it_is_started(box):
+    peer = Peer(box, Http, reply(200))
+    file = sender(box, peer, **QUEUED, sendFirst=True)
+    box.serve(file)
+    box.run("stop", *OUT, "--destination", 1)
+    expect(attention(box), [("stopped", 0)])
+    (event,) = [each for each in box.json("events") if each["name"] == "Stop connector"]
+    expect(event["attributes"]["connector"], ET.parse(file).findtext(".//connector/name"))
+
+    ways = (
+        lambda: box.run("deploy", *OUT),
+        lambda: box.run("redeploy"),
+        lambda: (box.run("undeploy", *OUT), box.run("deploy", *OUT)),
+        lambda: (box.run("halt", *OUT), box.run("start", *OUT)),
+        box.serve,
+        lambda: box.serve(file),
+        lambda: (box.kill(), box.serve()),
+    )
+    for number, way in enumerate(ways):
+        way()
+        box.send_all("out", [str(number)])
+    until(lambda: attention(box) == [("stopped", len(ways))], "the row")
+    expect(peer.received, [])
+
+    box.run("start", *OUT, "--destination", 1)
+    box.wait_for("out", queued=0)
+    box.serve()
+    box.send_all("out", ["7"])
+    expect(b"".join(peer.received), b"01234567")
+    expect(attention(box), [])
+
+
+@check
+def what_a_script_stops_starts_with_its_channel(box):
+    peer = Peer(box, Http, reply(200))
+    stopper = box.channel("stopper", step="ChannelUtil.stopConnector('out', 1).get();")
+    box.serve(sender(box, peer, **QUEUED), stopper)
+    box.send_all("stopper", "x")
+    box.send_all("out", "a")
+    box.wait_for("out", queued=1)
+    box.run("deploy", *OUT)
+    until(lambda: peer.received == [b"a"], "the message")
+
+
+@check
+def removing_the_queue_of_a_stopped_destination_must_be_accepted(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(sender(box, peer, **QUEUED))
+    box.run("stop", *OUT, "--destination", 1)
+    box.run("import", "--replace", sender(box, peer))
+    assert b"is stopped" in box.run("deploy", *OUT, code=1).stderr
+    box.serve(options=["--deploy-all"])
+    box.send_all("out", "a")
+    expect(peer.received, [])
+
+    box.run("deploy", *OUT, "--accept-queues")
+    box.send_all("out", "b")
+    expect(peer.received, [b"b"])
+    assert "stopped" not in dict(attention(box))
+
+
+def back_up_with_work(box, peer):
+    """Leaves a backup with a queued message, and an input file. Returns that file."""
+    (box.folder / "in").mkdir()
+    reading = FAST_POLLING | {
+        "host": box.folder / "in",
+        "checkFileAge": False,
+        "afterProcessingAction": "DELETE",
+    }
+    box.serve(
+        sender(box, peer, **QUEUED), box.channel("in", ("File Reader", "FileReceiver", reading))
+    )
+    box.send_all("out", "a")
+    until(lambda: peer.received, "an attempt")
+    box.run("backup", box.folder / "backup")
+    box.engine.stop()
+    peer.answer, peer.received = reply(200), []
+    box.data = box.folder / "restored"
+    (box.folder / "in/live").write_text("live")
+    return box.folder / "in/live"
+
+
+@check
+def a_restored_workspace_runs_nothing_until_it_is_released(box):
+    peer, metrics, broker = Peer(box, Http, reply(503)), reserve_port(), reserve_port()
+    live = back_up_with_work(box, peer)
+
+    def health():
+        connection = http.client.HTTPConnection("127.0.0.1", metrics)
+        connection.request("GET", "/healthz")
+        return connection.getresponse().read()
+
+    def broker_listens():
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", broker)) == 0
+
+    box.run("restore", box.folder / "backup")
+    box.serve()
+    box.serve(options=["--deploy-all", "--metrics", str(metrics), "--broker-port", str(broker)])
+    for command in ("deploy", *OUT), ("start", *OUT), ("redeploy",), ("prune",):
+        assert b"released" in box.run(*command, code=1).stderr, command
+    status = box.json("status")[0]
+    expect({channel["state"] for channel in status["channels"]}, {"UNDEPLOYED"})
+    expect((status["held"], health()), (True, b"restored, not released\n"))
+    expect((peer.received, live.exists(), broker_listens()), ([], True, False))
+
+    box.run("release")
+    until(lambda: peer.received == [b"a"] and not live.exists(), "the work")
+    expect((health(), broker_listens()), (b"ok\n", True))
+    box.serve()
+    assert "held" not in box.json("status")[0]
+
+
+@check
+def a_restore_can_release(box):
+    peer = Peer(box, Http, reply(503))
+    back_up_with_work(box, peer)
+    box.run("restore", "--release", box.folder / "backup")
+    expect(peer.received, [])
+    box.serve()
+    until(lambda: peer.received == [b"a"], "the message")
+
+
+@check
+def commands_name_the_channels_that_they_leave_behind(box):
+    hub = box.channel("hub")
+    needs = b"<exportData><dependencyIds><string>lab</string></dependencyIds></exportData>"
+    tree = ET.parse(hub).getroot()
+    tree[:] = [each for each in tree if each.tag != "exportData"] + [ET.fromstring(needs)]
+    hub.write_bytes(ET.tostring(tree))
+    box.serve(box.channel("lab"), hub)
+    for command in "pause", "stop", "undeploy":
+        assert b'"hub" depends on' in box.run(command, "--channel", "lab").stderr, command
+    for command in "deploy", "start":
+        assert b'depends on "lab"' in box.run(command, "--channel", "hub").stderr, command
+    assert b"depends" not in box.run("deploy", "--channel", "hub", "--channel", "lab").stderr
+
+
+def is_sent(box, peer):
+    """Sends a message that gets the warning unset-variable."""
+    before = len(peer.received)
+    box.send_all("out", "a")
+    return len(peer.received) > before
+
+
+def changes_at_deployment(box, peer, *options):
+    was_sent = is_sent(box, peer)
+    box.run("warnings", *OUT, *options)
+    expect(is_sent(box, peer), was_sent)
+    box.serve()
+    expect(is_sent(box, peer), was_sent)
+    box.run("deploy", *OUT)
+    expect(is_sent(box, peer), not was_sent)
+
+
+@check
+def the_level_fail_is_deployed_and_exported(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(sender(box, peer, "${mnr}"))
+    changes_at_deployment(box, peer, "--set", "unset-variable=fail")
+    (strict,) = box.files([box.output("export", *OUT)])
+    changes_at_deployment(box, peer, "--set", "unset-variable=off")
+    assert "millrace.warningLevels" not in box.output("export", *OUT)
+
+    box.data = box.folder / "server"
+    box.data.mkdir(mode=0o700)
+    box.serve(strict)
+    assert not is_sent(box, peer)
+
+
+@check
+def a_channel_leaves_an_inherited_or_older_fail_at_its_deployment(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(sender(box, peer, "${mnr}"))
+    assert b"--yes" in box.run("warnings", "--set", "unset-variable=fail", code=1).stderr
+    assert is_sent(box, peer)
+    for setting in (
+        "unset-variable=fail",
+        "out/unset-variable=fail",
+    ):  # Version 1.4 wrote the second.
+        box.run("settings", "--set", "warningLevels=" + setting, "--yes")
+        assert not is_sent(box, peer)
+        changes_at_deployment(box, peer, "--set", "unset-variable=warn")
+        changes_at_deployment(box, peer, "--set", "unset-variable=fail")
+        box.serve(sender(box, peer, "${mnr}"))
+    changes_at_deployment(box, peer, "--reset", "unset-variable")
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
