@@ -221,6 +221,8 @@ void ChannelHeader::setPage(PageId page)
         m_sampleChooser->setVisible(!showsMessages);
     if (m_sampleStatus)
         m_sampleStatus->setVisible(!showsMessages && page != PageId::Tests);
+    m_showsMessages = showsMessages;
+    refresh();
 }
 
 void ChannelHeader::showEvent(QShowEvent *event)
@@ -252,8 +254,10 @@ void ChannelHeader::refresh()
     const QString why = isBusy ? channelStateLabel(snapshot->state)
                                : m_channel.problems().blockingReason;
     const bool pushes = m_origin == Origin::Server && snapshot->state == ChannelState::Undeployed;
+    // Above stored messages, this button is where the main Messages page has Reprocess.
+    const bool hasEdits = m_save->isEnabled() || snapshot->isChangedSinceDeployed();
     m_push->setVisible(pushes);
-    m_deploy->setVisible(!pushes);
+    m_deploy->setVisible(!pushes && (!m_showsMessages || hasEdits));
     m_deploy->setEnabled(why.isEmpty());
     m_deploy->setIcon(icon(u"deploy"_s, why.isEmpty() ? Token::OnAccent : Token::Disabled));
     m_deploy->setToolTip(why.isEmpty() ? tr("Save and deploy the channel") : why);

@@ -67,6 +67,7 @@ private:
     QWidget *m_sampleChooser = nullptr;
     QWidget *m_sampleStatus = nullptr;
     QPushButton *m_save;
+    bool m_showsMessages = false;
     CellTyping *m_typing = nullptr;
     QPushButton *m_deploy;
     QPushButton *m_push;

@@ -4,6 +4,7 @@ millrace_add_module(millrace_ui_commands AUTOMOC COLD
         millrace_base
         millrace_authoring
         millrace_api
+        millrace_search
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
@@ -14,5 +15,6 @@ millrace_add_module(millrace_ui_commands AUTOMOC COLD
         channel_maker.cpp
         channel_template.cpp
         importer.cpp
+        related_channels.cpp
         waiting_notice.cpp
 )

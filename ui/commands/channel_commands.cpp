@@ -3,6 +3,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 
+#include "engine/search/message_filter.h"
+#include "ui/commands/related_channels.h"
 #include "ui/document/channel_documents.h"
 #include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
@@ -35,7 +37,8 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
               tr("Save any changes and deploy all enabled channels"));
     addAction(RedeployAll, tr("Redeploy all…"), {}, {},
               tr("Undeploy all channels, then deploy the enabled ones"));
-    addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"), tr("Start receiving"));
+    addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"),
+              tr("Start the selected channels or connectors"));
     addAction(Pause, tr("&Pause"), u"pause"_s, {}, tr("Stop receiving; queues keep sending"));
     addAction(Stop, tr("S&top"), u"stop"_s, key("Ctrl+Shift+F9"),
               tr("Finish current messages, then stop"));
@@ -65,8 +68,10 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
               tr("Delete the channel and its messages"));
     connect(&channels, &ChannelList::channelsChanged, this, &ChannelCommands::updateActions);
     connect(&channels, &ChannelList::listChanged, this, [this] {
-        const auto removed = std::erase_if(
-            m_selection, [this](const ChannelId &id) { return !m_channels.find(id); });
+        const auto removed =
+            std::erase_if(m_selection, [this](const ChannelId &id) { return !m_channels.find(id); })
+            + std::erase_if(m_connectors,
+                            [this](const SelectedConnector &each) { return !find(each); });
         updateActions();
         if (removed > 0)
             Q_EMIT selectionChanged();
@@ -89,6 +94,18 @@ void ChannelCommands::addAction(Command command, const QString &text, const QStr
 void ChannelCommands::addTo(QMenu *menu)
 {
     using enum Command;
+    if (m_selection.empty() && !m_connectors.empty()) {
+        menu->addActions({action(Messages), action(Edit)});
+        menu->addSeparator();
+        menu->addActions({action(Start), action(Stop)});
+        const ConnectorSnapshot *first = find(m_connectors.front());
+        if (!action(Stop)->isEnabled() && first && first->state == ChannelState::Started
+            && first->metaDataId != sourceMetaDataId && !first->hasQueue)
+            menu->addAction(tr("Only a destination with a queue can be stopped"))
+                ->setEnabled(false);
+        return;
+    }
+
     for (const Command command :
          {Messages,        SendMessage,    Edit,    Rename,         Clone,  CopyId, Deploy,
           Undeploy,        Start,          Pause,   Stop,           Halt,   Enable, Disable,
@@ -101,11 +118,13 @@ void ChannelCommands::addTo(QMenu *menu)
     Q_EMIT menuFilled(menu);
 }
 
-void ChannelCommands::setSelection(std::vector<ChannelId> selection)
+void ChannelCommands::setSelection(std::vector<ChannelId> selection,
+                                   std::vector<SelectedConnector> connectors)
 {
-    if (selection == m_selection)
+    if (selection == m_selection && connectors == m_connectors)
         return;
     m_selection = std::move(selection);
+    m_connectors = std::move(connectors);
     updateActions();
     Q_EMIT selectionChanged();
 }
@@ -143,6 +162,63 @@ bool ChannelCommands::fits(Command command, const ChannelSnapshot &channel) cons
     return false;
 }
 
+const ConnectorSnapshot *ChannelCommands::find(const SelectedConnector &selected) const
+{
+    const ChannelSnapshot *channel = m_channels.find(selected.channel);
+    if (!channel)
+        return nullptr;
+    const auto found = std::ranges::find(channel->connectors, selected.connector,
+                                         &ConnectorSnapshot::metaDataId);
+    return found == channel->connectors.end() ? nullptr : &*found;
+}
+
+bool ChannelCommands::fits(Command command, const SelectedConnector &selected) const
+{
+    const bool opensPage = command == Command::Messages || command == Command::Edit;
+    if (!opensPage && command != Command::Start && command != Command::Stop)
+        return false;
+    const ConnectorSnapshot *connector = find(selected);
+    if (!connector)
+        return false;
+    const bool isCovered = std::ranges::find(m_selection, selected.channel) != m_selection.end();
+    if (opensPage)
+        return !isCovered;
+
+    const ChannelSnapshot &channel = *m_channels.find(selected.channel);
+    const bool isSource = selected.connector == sourceMetaDataId;
+    const bool channelRuns = channel.state == ChannelState::Started
+        || channel.state == ChannelState::Paused;
+    const bool isStarted = connector->state == ChannelState::Started;
+    if (!channelRuns || !connector->enabled)
+        return false;
+
+    // Stopping a channel stops all its connectors, and starting it starts its source.
+    if (command == Command::Start)
+        return !isStarted && !(isSource && isCovered);
+    return isStarted && !isCovered && (isSource || connector->hasQueue);
+}
+
+std::vector<SelectedConnector> ChannelCommands::connectorsFor(Command command) const
+{
+    std::vector<SelectedConnector> connectors = m_connectors;
+    std::erase_if(connectors, [&](const SelectedConnector &each) { return !fits(command, each); });
+    return connectors;
+}
+
+bool ChannelCommands::suitsSelectionSize(Command command) const
+{
+    const auto connectors = [this] { return connectorsFor(Command::Edit).size(); };
+    const auto isSingle = [&] { return m_selection.size() + connectors() == 1; };
+    switch (command) {
+    case Command::SendMessage:
+    case Command::Edit:
+    case Command::Rename:
+    case Command::Remove: return isSingle();
+    case Command::Messages: return isSingle() || connectors() == 0; // A search has one connector.
+    default: return true;
+    }
+}
+
 // Returns the channels that the command would act on.
 std::vector<ChannelId> ChannelCommands::targetsOf(Command command, size_t limit) const
 {
@@ -160,8 +236,11 @@ std::vector<ChannelId> ChannelCommands::targetsOf(Command command, size_t limit)
 
 void ChannelCommands::updateActions()
 {
-    for (int at = 0; at < commandCount; ++at)
-        m_actions[size_t(at)]->setEnabled(!targetsOf(Command(at), 1).empty());
+    for (int at = 0; at < commandCount; ++at) {
+        const auto command = Command(at);
+        const bool hasTarget = !targetsOf(command, 1).empty() || !connectorsFor(command).empty();
+        action(command)->setEnabled(hasTarget && suitsSelectionSize(command));
+    }
 }
 
 void ChannelCommands::trigger(Command command)
@@ -173,18 +252,15 @@ void ChannelCommands::trigger(Command command)
         return;
 
     const std::vector<ChannelId> fitting = targetsOf(command);
+    runOnConnectors(command, connectorsFor(command));
     if (fitting.empty())
         return;
 
     switch (command) {
-    // Commands that open a dialog apply only to the first eligible channel.
     case Command::SendMessage: Q_EMIT sendRequested(fitting.front()); return;
     case Command::Edit: Q_EMIT editRequested(fitting.front()); return;
     case Command::Rename: run(command, fitting.front()); return;
-    case Command::Remove:
-        Q_EMIT removeRequested(fitting.front());
-        return;
-        // The others apply to all.
+    case Command::Remove: Q_EMIT removeRequested(fitting.front()); return;
     case Command::Clone:
         for (const ChannelId &id : fitting)
             Q_EMIT cloneRequested(id);
@@ -211,31 +287,105 @@ void ChannelCommands::trigger(Command command)
     }
 }
 
+void ChannelCommands::runOnConnectors(Command command,
+                                      const std::vector<SelectedConnector> &connectors)
+{
+    const auto switching = command == Command::Start ? ConnectorCommand::Start
+                                                     : ConnectorCommand::Stop;
+    std::vector<ChannelId> sources;
+    for (const SelectedConnector &each : connectors) {
+        if (command == Command::Messages) {
+            const QString filter = connectorTerm(each.connector, find(each)->name);
+            Q_EMIT navigationRequested({PageId::Messages, each.channel, MessagesPlace{filter}});
+        } else if (command == Command::Edit) {
+            Q_EMIT navigationRequested(
+                {PageId::Channel, each.channel, ConnectorPlace{each.connector}});
+        } else if (each.connector == sourceMetaDataId) {
+            sources.push_back(each.channel);
+        } else {
+            run(switching, each.channel, each.connector);
+        }
+    }
+    if (sources.empty())
+        return;
+
+    // Without its source, a channel is paused, and refuses the messages of its dependents.
+    const ChannelAction action = command == Command::Start ? ChannelAction::Start
+                                                           : ChannelAction::Pause;
+    whenRelatedChosen(
+        m_deploymentService, action, sources, this,
+        [this, action, switching, sources](const std::vector<ChannelSnapshot> &related) {
+            if (!related.empty())
+                return applyWith(action, sources, related);
+            for (const ChannelId &id : sources)
+                run(switching, id, sourceMetaDataId);
+        });
+}
+
 void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &ids)
 {
-    const std::map<Command, ChannelAction> actionsByCommand{
-        {Command::Deploy, ChannelAction::Deploy},
-        {Command::Undeploy, ChannelAction::Undeploy},
-        {Command::Start, ChannelAction::Start},
-        {Command::Stop, ChannelAction::Stop},
-        {Command::Pause, ChannelAction::Pause}};
-    const auto channelAction = actionsByCommand.find(command);
-    if (ids.size() == 1 || channelAction == actionsByCommand.end()) {
+    const auto askAndApply = [&](ChannelAction action) {
+        whenRelatedChosen(m_deploymentService, action, ids, this,
+                          std::bind_front(&ChannelCommands::applyWith, this, action, ids));
+    };
+    switch (command) {
+    case Command::Deploy: // The edits may change the dependencies.
+        return whenSaved(ids, [this](const std::vector<ChannelId> &saved) {
+            whenRelatedChosen(m_deploymentService, ChannelAction::Deploy, saved, this,
+                              std::bind_front(&ChannelCommands::deployWith, this, saved));
+        });
+    case Command::Undeploy: return askAndApply(ChannelAction::Undeploy);
+    case Command::Start: return askAndApply(ChannelAction::Start);
+    case Command::Pause: return askAndApply(ChannelAction::Pause);
+    case Command::Stop: return askAndApply(ChannelAction::Stop);
+    default:
         for (const ChannelId &id : ids)
             run(command, id);
-        return;
     }
+}
 
-    const auto runAction = [this,
-                            action = channelAction->second](const std::vector<ChannelId> &fit,
-                                                            const QStringList &acceptedQueues) {
-        reportSet(m_deploymentService.applyToSet(action, fit, acceptedQueues), action, fit);
+// A related channel that is deployed is only started, so that it keeps its version.
+void ChannelCommands::deployWith(const std::vector<ChannelId> &ids,
+                                 const std::vector<ChannelSnapshot> &related)
+{
+    std::vector<ChannelId> deployed = ids;
+    std::vector<ChannelId> started;
+    for (const ChannelSnapshot &channel : related)
+        (channel.state == ChannelState::Undeployed ? deployed : started).push_back(channel.id);
+
+    whenDeployable(
+        deployed,
+        [this, started](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
+            if (saved.size() == 1 && started.empty())
+                return deployOne(saved.front(), acceptedQueues);
+            // Operations on sets run in the order of the calls.
+            if (!started.empty())
+                reportSet(m_deploymentService.applyToSet(ChannelAction::Start, started),
+                          ChannelAction::Start, started);
+            reportSet(m_deploymentService.applyToSet(ChannelAction::Deploy, saved, acceptedQueues),
+                      ChannelAction::Deploy, saved);
+        });
+}
+
+void ChannelCommands::applyWith(ChannelAction action, const std::vector<ChannelId> &ids,
+                                const std::vector<ChannelSnapshot> &related)
+{
+    if (ids.size() == 1 && related.empty())
+        return applyToOne(action, ids.front());
+
+    std::vector<ChannelId> all = ids;
+    std::vector<ChannelId> undeployed; // Starting these deploys them.
+    for (const ChannelSnapshot &channel : related)
+        (channel.state == ChannelState::Undeployed ? undeployed : all).push_back(channel.id);
+    const auto apply = [this, action, all](std::vector<ChannelId> saved,
+                                           const QStringList &acceptedQueues) {
+        saved.insert(saved.end(), all.begin(), all.end());
+        reportSet(m_deploymentService.applyToSet(action, saved, acceptedQueues), action, saved);
     };
-
-    if (command == Command::Deploy)
-        whenSaved(ids, runAction);
+    if (undeployed.empty())
+        apply({}, {});
     else
-        runAction(ids, {});
+        whenDeployable(undeployed, apply);
 }
 
 void ChannelCommands::deployAll(Command command)
@@ -245,12 +395,12 @@ void ChannelCommands::deployAll(Command command)
         runForAll(Command::Deploy, ids);
         return;
     }
-    whenSaved(ids,
-              [this, ids](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
-                  if (saved == ids) // Otherwise a failed save has been reported.
-                      reportSet(m_deploymentService.redeployAll(acceptedQueues),
-                                ChannelAction::Deploy, ids);
-              });
+    whenDeployable(
+        ids, [this, ids](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
+            if (saved == ids) // Otherwise a failed save has been reported.
+                reportSet(m_deploymentService.redeployAll(acceptedQueues), ChannelAction::Deploy,
+                          ids);
+        });
 }
 
 void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done,
@@ -294,9 +444,8 @@ void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done
     });
 }
 
-// Saves the channels in order, then has imported ones reviewed. One that fails to save is reported
-// and skipped.
-void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const Deployment &then)
+// Saves the channels in order. One that fails to save is reported and skipped.
+void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const WithChannels &then)
 {
     for (const auto &document :
          m_documents ? m_documents->all() : std::vector<std::shared_ptr<ChannelDocument>>()) {
@@ -324,35 +473,54 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const Deployment &th
         document->save();
         return;
     }
-
-    const ReviewedDeployment start = std::bind_front(then, ids);
-    if (m_deployGuard)
-        m_deployGuard(ids, start);
-    else
-        whenReviewed(m_deploymentService, ids, this, start);
+    then(ids);
 }
 
-void ChannelCommands::deploy(const ChannelId &id)
+// Saves the channels, then has them reviewed.
+void ChannelCommands::whenDeployable(const std::vector<ChannelId> &ids, const Deployment &then)
 {
-    whenSaved({id}, [this](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
-        for (const ChannelId &channel : saved) {
-            const ChannelSnapshot *snapshot = m_channels.find(channel);
-            const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
-            // The list may not have the name that has just been saved.
-            const auto stored = m_channelService.channelConfig(channel);
-            const QString name = stored ? stored->name : m_channels.name(channel);
-            whenReady(this,
-                      m_deploymentService.apply(ChannelAction::Deploy, channel, acceptedQueues),
-                      [this, channel, wasReported, name](const Result<void> &done) {
-                          if (!done)
-                              reportNotRunning(channel, tr("%1 could not be deployed.").arg(name),
-                                               done.error());
-                          else if (!wasReported)
-                              Q_EMIT deployed(tr("%1 is deployed.").arg(name));
-                          if (done)
-                              checkQueueAddresses({channel});
-                      });
-        }
+    whenSaved(ids, [this, then](const std::vector<ChannelId> &saved) {
+        const ReviewedDeployment start = std::bind_front(then, saved);
+        if (m_deployGuard)
+            m_deployGuard(saved, start);
+        else
+            whenReviewed(m_deploymentService, saved, this, start);
+    });
+}
+
+void ChannelCommands::deployOne(const ChannelId &id, const QStringList &acceptedQueues)
+{
+    const ChannelSnapshot *snapshot = m_channels.find(id);
+    const bool wasReported = snapshot && reportQueuedMessages(*snapshot);
+    // The list may not have the name that has just been saved.
+    const auto stored = m_channelService.channelConfig(id);
+    const QString name = stored ? stored->name : m_channels.name(id);
+    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
+              [this, id, wasReported, name](const Result<void> &done) {
+                  if (!done)
+                      reportNotRunning(id, tr("%1 could not be deployed.").arg(name), done.error());
+                  else if (!wasReported)
+                      Q_EMIT deployed(tr("%1 is deployed.").arg(name));
+                  if (done)
+                      checkQueueAddresses({id});
+              });
+}
+
+void ChannelCommands::applyToOne(ChannelAction action, const ChannelId &id)
+{
+    const QString name = m_channels.name(id);
+    const QFuture<Result<void>> done = m_deploymentService.apply(action, id);
+    switch (action) {
+    case ChannelAction::Undeploy: return report(done, tr("%1 could not be undeployed.").arg(name));
+    case ChannelAction::Pause: return report(done, tr("%1 could not be paused.").arg(name));
+    case ChannelAction::Stop: return report(done, tr("%1 could not be stopped.").arg(name));
+    case ChannelAction::Halt: return report(done, tr("%1 could not be halted.").arg(name));
+    case ChannelAction::Deploy:
+    case ChannelAction::Start: break;
+    }
+    whenReady(this, done, [this, id, name](const Result<void> &started) {
+        if (!started)
+            reportNotRunning(id, tr("%1 could not be started.").arg(name), started.error());
     });
 }
 
@@ -360,31 +528,12 @@ void ChannelCommands::run(Command command, const ChannelId &id)
 {
     const QString name = m_channels.name(id);
     switch (command) {
-    case Command::Deploy: deploy(id); break;
+    case Command::Deploy:
     case Command::Undeploy:
-        report(m_deploymentService.apply(ChannelAction::Undeploy, id),
-               tr("%1 could not be undeployed.").arg(name));
-        break;
     case Command::Start:
-        whenReady(this, m_deploymentService.apply(ChannelAction::Start, id),
-                  [this, id, name](const Result<void> &done) {
-                      if (!done)
-                          reportNotRunning(id, tr("%1 could not be started.").arg(name),
-                                           done.error());
-                  });
-        break;
     case Command::Pause:
-        report(m_deploymentService.apply(ChannelAction::Pause, id),
-               tr("%1 could not be paused.").arg(name));
-        break;
-    case Command::Stop:
-        report(m_deploymentService.apply(ChannelAction::Stop, id),
-               tr("%1 could not be stopped.").arg(name));
-        break;
-    case Command::Halt:
-        report(m_deploymentService.apply(ChannelAction::Halt, id),
-               tr("%1 could not be halted.").arg(name));
-        break;
+    case Command::Stop: runForAll(command, {id}); break;
+    case Command::Halt: applyToOne(ChannelAction::Halt, id); break; // No question may delay it.
     case Command::Enable:
         report(m_channelService.setChannelEnabled(id, true),
                tr("%1 could not be enabled.").arg(name));

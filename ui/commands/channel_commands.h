@@ -5,6 +5,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/navigation_target.h"
 #include "ui/review/deploy_review.h"
 
 #include <QAction>
@@ -20,8 +21,19 @@ class ChannelDocuments;
 /// A test of a channel. It has a name because moc misreads this type in a signal.
 using ChannelCondition = std::function<bool(const ChannelSnapshot &)>;
 
-/// The actions on the selected channels, shared by menus and toolbars. An action is enabled if it
-/// applies to at least one selected channel, and skips the others.
+/// A connector that is selected by itself.
+struct SelectedConnector
+{
+    ChannelId channel;
+    MetaDataId connector = 0;
+
+    bool operator==(const SelectedConnector &) const = default;
+};
+
+/// The actions on the selected channels and connectors, shared by menus and toolbars. An action is
+/// enabled if it applies to at least one of them, and skips the others. One that has a single
+/// target, such as Rename, needs a single selected item. Other channels are affected only after a
+/// question; see whenRelatedChosen().
 ///
 /// Commands run asynchronously and report errors through failed(). Those that need a dialog or a
 /// page only emit their ...Requested() signal. UI thread only.
@@ -74,8 +86,12 @@ public:
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
     /// Adds the actions for the selection to `menu`, as in a channel's context menu.
     void addTo(QMenu *menu);
+    /// Returns the channels that are selected as a whole.
     const std::vector<ChannelId> &selection() const { return m_selection; }
-    void setSelection(std::vector<ChannelId> selection);
+    const std::vector<SelectedConnector> &selectedConnectors() const { return m_connectors; }
+    bool hasSelection() const { return !m_selection.empty() || !m_connectors.empty(); }
+    void setSelection(std::vector<ChannelId> selection,
+                      std::vector<SelectedConnector> connectors = {});
     /// Runs a lifecycle command or Rename on one channel, regardless of the selection.
     void run(Command command, const ChannelId &id);
     /// Runs a lifecycle command on several channels in dependency order.
@@ -118,6 +134,8 @@ Q_SIGNALS:
     void sendRequested(const QString &channelId);
     void messagesRequested(const std::vector<millrace::ChannelId> &ids);
     void editRequested(const QString &channelId);
+    /// Asks for the messages or the editor of a connector.
+    void navigationRequested(const millrace::ui::NavigationTarget &target);
     void renameRequested(const QString &channelId);
     void cloneRequested(const QString &channelId);
     void exportRequested(const std::vector<QString> &channelIds);
@@ -127,12 +145,23 @@ private:
     void addAction(Command command, const QString &text, const QString &iconName,
                    const QKeySequence &key, const QString &what);
     std::vector<ChannelId> targetsOf(Command command, size_t limit = SIZE_MAX) const;
+    std::vector<SelectedConnector> connectorsFor(Command command) const;
+    const ConnectorSnapshot *find(const SelectedConnector &selected) const;
+    bool fits(Command command, const SelectedConnector &selected) const;
+    bool suitsSelectionSize(Command command) const;
+    void runOnConnectors(Command command, const std::vector<SelectedConnector> &connectors);
     void updateActions();
     void trigger(Command command);
+    using WithChannels = std::function<void(const std::vector<ChannelId> &ids)>;
+    void whenSaved(std::vector<ChannelId> ids, const WithChannels &then);
     using Deployment =
         std::function<void(const std::vector<ChannelId> &saved, const QStringList &acceptedQueues)>;
-    void whenSaved(std::vector<ChannelId> ids, const Deployment &then);
-    void deploy(const ChannelId &id);
+    void whenDeployable(const std::vector<ChannelId> &ids, const Deployment &then);
+    void deployWith(const std::vector<ChannelId> &ids, const std::vector<ChannelSnapshot> &related);
+    void deployOne(const ChannelId &id, const QStringList &acceptedQueues);
+    void applyWith(ChannelAction action, const std::vector<ChannelId> &ids,
+                   const std::vector<ChannelSnapshot> &related);
+    void applyToOne(ChannelAction action, const ChannelId &id);
     void reportSet(const QFuture<std::vector<ChannelFailure>> &done, ChannelAction action,
                    const std::vector<ChannelId> &ids);
     void checkQueueAddresses(const std::vector<ChannelId> &ids);
@@ -149,6 +178,7 @@ private:
     DeployGuard m_deployGuard;
     std::array<QAction *, commandCount> m_actions{};
     std::vector<ChannelId> m_selection;
+    std::vector<SelectedConnector> m_connectors;
 };
 
 } // namespace millrace::ui

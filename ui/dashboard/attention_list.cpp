@@ -15,6 +15,7 @@
 
 #include <QHeaderView>
 #include <QLabel>
+#include <QScopedValueRollback>
 #include <QShortcut>
 #include <QTimer>
 #include <QTreeWidget>
@@ -163,6 +164,11 @@ AttentionList::AttentionList(const ChannelList &channels, ChannelCommands &comma
 
     connect(m_table, &QTreeView::clicked, this,
             [this](const QModelIndex &index) { activate(index.row(), index.column()); });
+    connect(m_table, &QTreeWidget::itemSelectionChanged, this, [this] {
+        const QModelIndexList rows = m_table->selectionModel()->selectedRows();
+        if (!m_isUpdating && !rows.isEmpty())
+            Q_EMIT itemSelected(AttentionItem(m_items[size_t(rows.first().row())]));
+    });
     connect(m_table, &QTreeView::entered, this, [this](const QModelIndex &index) {
         const bool isLink = index.column() >= HowMany && !index.data().toString().isEmpty();
         m_table->viewport()->setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
@@ -192,11 +198,20 @@ void AttentionList::setItems(const std::vector<AttentionItem> &items)
     const auto current = row < 0
         ? items.end()
         : std::ranges::find(items, identity(m_items[size_t(row)]), identity);
+    const bool wasSelected = m_table->selectionModel()->hasSelection();
+    const QScopedValueRollback updating(m_isUpdating, true);
     m_items = items;
     refresh();
     if (const int moved = current == items.end() ? -1 : int(current - items.begin()); moved != row)
         m_table->setCurrentItem(m_table->topLevelItem(moved));
+    if (!wasSelected)
+        clearSelection();
     setHidden(items.empty());
+}
+
+void AttentionList::clearSelection()
+{
+    m_table->clearSelection();
 }
 
 QString AttentionList::whyText(const AttentionItem &item) const

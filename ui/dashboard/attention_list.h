@@ -29,9 +29,13 @@ public:
     AttentionList(const ChannelList &channels, ChannelCommands &commands, QWidget *parent);
 
     void setItems(const std::vector<AttentionItem> &items);
+    /// Removes the highlight, because something else has been selected.
+    void clearSelection();
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &target);
+    /// Emitted when the user selects a row.
+    void itemSelected(const millrace::AttentionItem &item);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -55,6 +59,7 @@ private:
     std::vector<AttentionItem> m_items;
     QLabel *m_count = nullptr;
     QTreeWidget *m_table;
+    bool m_isUpdating = false;
 };
 
 } // namespace millrace::ui

@@ -22,6 +22,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
+#include <QScopedValueRollback>
 #include <QSet>
 #include <QSettings>
 #include <QToolButton>
@@ -87,7 +88,6 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
     m_proxy->setSortRole(DashboardModel::SortRole);
     m_view->setModel(m_proxy);
     m_view->setUpColumns();
-    makeConnectorActions();
     makeChartPane();
     connectView();
 
@@ -120,6 +120,7 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
         m_proxy->setFilterText(text);
         expandGroups();
         showEmptyState();
+        selectionChanged(); // A selected group stands for the channels that are shown.
     });
     connect(m_attention, &AttentionList::navigationRequested, this, &Page::navigationRequested);
     connect(&channels, &ChannelList::groupsOrTagsChanged, m_view, &DashboardView::namesChanged);
@@ -127,12 +128,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
         m_view->namesChanged();
         showEmptyState();
     });
-    connect(&channels, &ChannelList::channelsChanged, this,
-            &DashboardPage::refreshConnectorActions);
-    connect(&commands, &ChannelCommands::selectionChanged, this, [this] {
-        if (!m_leading && m_commands.selection().size() == 1)
-            selectChannel(m_commands.selection().front());
-    });
+    connect(m_attention, &AttentionList::itemSelected, this, &DashboardPage::selectRowOf);
+    connect(&commands, &ChannelCommands::selectionChanged, this, &DashboardPage::followCommands);
     expandGroups();
     showEmptyState();
 }
@@ -302,23 +299,6 @@ void DashboardPage::openPeriod(const QModelIndex &row, Timestamp start, Timestam
     Q_EMIT navigationRequested({PageId::Messages, {}, MessagesPlace{filter, scope}});
 }
 
-void DashboardPage::makeConnectorActions()
-{
-    const auto make = [this](const QString &id, const QString &text, const QString &iconName,
-                             ChannelCommands::ConnectorCommand command) {
-        auto *action = new QAction(icon(iconName), text, this);
-        action->setObjectName(id);
-        connect(action, &QAction::triggered, this, [this, command] { runOnConnectors(command); });
-        addAction(action);
-        return action;
-    };
-    m_startConnector = make(u"dashboard.startConnector"_s, tr("Start connector"), u"start"_s,
-                            ChannelCommands::ConnectorCommand::Start);
-    m_stopConnector = make(u"dashboard.stopConnector"_s, tr("Stop connector"), u"stop"_s,
-                           ChannelCommands::ConnectorCommand::Stop);
-    refreshConnectorActions();
-}
-
 void DashboardPage::connectView()
 {
     connect(m_view, &DashboardView::cellActivated, this, &DashboardPage::openCell);
@@ -328,8 +308,10 @@ void DashboardPage::connectView()
     connect(m_view, &DashboardView::hovered, this,
             [this](bool isOver) { m_proxy->setFrozen(isOver); });
     connect(m_view, &QWidget::customContextMenuRequested, this, &DashboardPage::showMenu);
-    connect(m_view, &QTreeView::collapsed, this,
-            [this](const QModelIndex &index) { rememberFolded(index, true); });
+    connect(m_view, &QTreeView::collapsed, this, [this](const QModelIndex &index) {
+        rememberFolded(index, true);
+        deselectChildren(index);
+    });
     connect(m_view, &QTreeView::expanded, this, [this](const QModelIndex &index) {
         rememberFolded(index, false);
         if (dashboardRowKind(index) == DashboardModel::Kind::Channel)
@@ -352,11 +334,8 @@ void DashboardPage::showMenu(const QPoint &position)
     const QModelIndex index = m_view->indexAt(position);
     if (!index.isValid())
         return;
+    selectionChanged(); // Another page may have changed the selection of the commands.
     QMenu menu;
-    if (index.data(DashboardModel::MetaDataIdRole).toInt() >= 0) {
-        menu.addActions({m_startConnector, m_stopConnector});
-        menu.addSeparator();
-    }
     const bool isGroup = dashboardRowKind(index) == DashboardModel::Kind::Group;
     if (!isGroup || m_proxy->hasChildren(index.siblingAtColumn(0)))
         m_commands.addTo(&menu);
@@ -379,12 +358,13 @@ void DashboardPage::goTo(const NavigationTarget &location)
         m_commands.setSelection({channel});
         selectChannel(channel);
         expandChannel(channel);
-    } else if (m_commands.selection().empty() && !m_channels.all().empty()) {
+    } else if (!m_commands.hasSelection() && !m_channels.all().empty()) {
         // Select a channel so that the commands have a target.
         m_commands.setSelection({m_channels.all().front().id});
-    } else if (m_commands.selection().size() == 1) {
+    } else if (m_commands.selection().size() == 1 && !m_view->selectionModel()->hasSelection()) {
         selectChannel(m_commands.selection().front());
     }
+    selectionChanged(); // The filter may hide that channel.
     m_view->setFocus(Qt::OtherFocusReason);
 }
 
@@ -401,13 +381,61 @@ QString DashboardPage::iconName() const
 void DashboardPage::selectChannel(const ChannelId &id)
 {
     const QModelIndex index = m_proxy->mapFromSource(m_model->indexOf(id));
+    const QScopedValueRollback following(m_following, true);
     if (!index.isValid())
-        return;
-    m_following = true;
+        return m_view->clearSelection();
     m_view->selectionModel()->setCurrentIndex(
         index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    m_following = false;
     m_view->scrollTo(index);
+}
+
+// Highlights what has been selected elsewhere. A page without a channel selects nothing, and the
+// rows then stay selected for when the user comes back.
+void DashboardPage::followCommands()
+{
+    const std::vector<ChannelId> &ids = m_commands.selection();
+    if (m_leading || ids.empty())
+        return;
+
+    selectChannel(ids.front());
+    QItemSelection rows;
+    for (const ChannelId &id : ids) {
+        if (const QModelIndex index = m_proxy->mapFromSource(m_model->indexOf(id)); index.isValid())
+            rows.select(index, index);
+    }
+    const QScopedValueRollback following(m_following, true);
+    m_view->selectionModel()->select(
+        rows, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+// An item without a visible row, such as a certificate, leaves nothing selected.
+void DashboardPage::selectRowOf(const AttentionItem &item)
+{
+    QModelIndex index = m_proxy->mapFromSource(m_model->indexOf(item.channelId));
+    if (index.isValid() && item.metaDataId) {
+        index = m_proxy
+                    ->match(m_proxy->index(0, 0, index), DashboardModel::MetaDataIdRole,
+                            *item.metaDataId, 1, Qt::MatchExactly)
+                    .value(0);
+    }
+
+    const QScopedValueRollback following(m_followsAttention, true);
+    m_view->selectionModel()->setCurrentIndex(
+        index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_view->scrollTo(index); // This expands its parents.
+    selectionChanged();
+}
+
+// Commands must not act on rows that are folded away.
+void DashboardPage::deselectChildren(const QModelIndex &parent)
+{
+    QItemSelection hidden;
+    for (const QModelIndex &row : selectedRowsOf(m_view)) {
+        if (row.parent() == parent || row.parent().parent() == parent)
+            hidden.select(row, row);
+    }
+    m_view->selectionModel()->select(hidden,
+                                     QItemSelectionModel::Deselect | QItemSelectionModel::Rows);
 }
 
 void DashboardPage::expandChannel(const ChannelId &id)
@@ -431,7 +459,13 @@ void DashboardPage::hideEvent(QHideEvent *event)
 // Selecting a group selects its channels.
 void DashboardPage::selectionChanged()
 {
+    if (!m_followsAttention)
+        m_attention->clearSelection();
+    if (!isVisible() || m_following)
+        return;
+
     std::vector<ChannelId> selection;
+    std::vector<SelectedConnector> connectors;
     QSet<ChannelId> seen;
     const auto add = [&](const ChannelId &id) {
         if (!seen.contains(id))
@@ -440,53 +474,21 @@ void DashboardPage::selectionChanged()
     };
 
     for (const QModelIndex &index : selectedRowsOf(m_view)) {
-        if (dashboardRowKind(index) != DashboardModel::Kind::Group) {
-            add(index.data(DashboardModel::ChannelIdRole).toString());
-            continue;
+        const ChannelId id = index.data(DashboardModel::ChannelIdRole).toString();
+        switch (dashboardRowKind(index)) {
+        case DashboardModel::Kind::Channel: add(id); break;
+        case DashboardModel::Kind::Connector:
+            connectors.push_back({id, index.data(DashboardModel::MetaDataIdRole).toInt()});
+            break;
+        case DashboardModel::Kind::Group:
+            for (int row = 0; row < m_proxy->rowCount(index); ++row)
+                add(m_proxy->index(row, 0, index).data(DashboardModel::ChannelIdRole).toString());
+            break;
         }
-        for (int row = 0; row < m_proxy->rowCount(index); ++row)
-            add(m_proxy->index(row, 0, index).data(DashboardModel::ChannelIdRole).toString());
     }
 
-    if (isVisible() && !m_following && !selection.empty()) {
-        m_leading = true;
-        m_commands.setSelection(selection);
-        m_leading = false;
-    }
-    refreshConnectorActions();
-}
-
-void DashboardPage::refreshConnectorActions()
-{
-    bool canStart = false;
-    bool canStop = false;
-    for (const QModelIndex &index : selectedRowsOf(m_view)) {
-        const ChannelSnapshot *channel = m_channels.find(
-            index.data(DashboardModel::ChannelIdRole).toString());
-        const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
-        const bool channelRuns = channel
-            && (channel->state == ChannelState::Started || channel->state == ChannelState::Paused);
-        if (metaDataId < 0 || !channelRuns)
-            continue;
-        const auto connector = std::find_if(
-            channel->connectors.begin(), channel->connectors.end(),
-            [metaDataId](const ConnectorSnapshot &one) { return one.metaDataId == metaDataId; });
-        if (connector == channel->connectors.end() || !connector->enabled)
-            continue;
-        (connector->state == ChannelState::Started ? canStop : canStart) = true;
-    }
-    m_startConnector->setEnabled(canStart);
-    m_stopConnector->setEnabled(canStop);
-}
-
-void DashboardPage::runOnConnectors(ChannelCommands::ConnectorCommand command)
-{
-    for (const QModelIndex &index : selectedRowsOf(m_view)) {
-        if (const int metaDataId = index.data(DashboardModel::MetaDataIdRole).toInt();
-            metaDataId >= 0)
-            m_commands.run(command, index.data(DashboardModel::ChannelIdRole).toString(),
-                           metaDataId);
-    }
+    const QScopedValueRollback leading(m_leading, true);
+    m_commands.setSelection(selection, connectors);
 }
 
 void DashboardPage::showAttention(const Attention &attention)

@@ -75,12 +75,12 @@ private:
     void makeChartPane();
     void showChart();
     void openPeriod(const QModelIndex &row, Timestamp start, Timestamp end);
-    void makeConnectorActions();
     void connectView();
     void showMenu(const QPoint &position);
     void selectionChanged();
-    void refreshConnectorActions();
-    void runOnConnectors(ChannelCommands::ConnectorCommand command);
+    void followCommands();
+    void selectRowOf(const AttentionItem &item);
+    void deselectChildren(const QModelIndex &parent);
     void showEmptyState();
     void openCell(const QModelIndex &proxyIndex);
     void expandGroups();
@@ -101,10 +101,9 @@ private:
     QWidget *m_chartPane = nullptr; ///< Shows the current row of m_view.
     PaneHeader *m_chartHeader = nullptr;
     VolumeChart *m_chart = nullptr;
-    QAction *m_startConnector = nullptr;
-    QAction *m_stopConnector = nullptr;
     bool m_following = false; ///< True while applying a selection made elsewhere.
     bool m_leading = false; ///< True while publishing this page's selection.
+    bool m_followsAttention = false; ///< True while selecting the row of an AttentionItem.
 };
 
 } // namespace millrace::ui

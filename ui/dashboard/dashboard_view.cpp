@@ -371,7 +371,8 @@ void DashboardView::keyPressEvent(QKeyEvent *event)
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const QString channel = currentIndex().data(DashboardModel::ChannelIdRole).toString();
     // Groups are renamed in the workspace pane.
-    if (event->key() == Qt::Key_F2 && !channel.isEmpty()) {
+    if (event->key() == Qt::Key_F2 && !channel.isEmpty()
+        && dashboardRowKind(currentIndex()) == DashboardModel::Kind::Channel) {
         Q_EMIT renameRequested(channel);
         return;
     }

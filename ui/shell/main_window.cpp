@@ -710,7 +710,7 @@ void MainWindow::connectParts()
     connect(m_pages, &PageArea::currentTextChanged, this, &MainWindow::currentTextChanged);
     connect(m_pages, &PageArea::entered, this, &MainWindow::pageEntered);
     connect(&m_channels, &ChannelList::listChanged, this, [this] {
-        if (m_commands.selection().empty())
+        if (!m_commands.hasSelection())
             pageEntered(); // The page's channel may have just appeared.
     });
 
@@ -733,6 +733,7 @@ void MainWindow::connectParts()
             &ChannelDialogs::chooseGroupExport);
     connect(m_workspace, &WorkspacePane::newChannelRequested, this,
             [this] { m_registry->run(u"file.newChannel"_s); });
+    connect(&m_commands, &ChannelCommands::navigationRequested, this, &MainWindow::navigateTo);
     connect(&m_commands, &ChannelCommands::editRequested, this,
             [this](const QString &id) { navigateTo({PageId::Channel, id}); });
     connect(&m_commands, &ChannelCommands::silenceAlertRequested, this,
@@ -746,11 +747,6 @@ void MainWindow::connectParts()
     });
 
     connect(&m_commands, &ChannelCommands::cloneRequested, &m_maker, &ChannelMaker::clone);
-    connect(&m_commands, &ChannelCommands::selectionChanged, m_workspace, [this] {
-        if (m_commands.selection().size() == 1)
-            m_workspace->selectChannel(m_commands.selection().front());
-    });
-
     connect(&m_documents, &ChannelDocuments::opened, this, [this](ChannelDocument *document) {
         connect(document, &ChannelDocument::savingChanged, this, [this, document](bool isSaving) {
             m_status->setOngoing(document, isSaving ? tr("Saving…") : QString());

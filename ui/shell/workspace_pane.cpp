@@ -65,6 +65,14 @@ WorkspacePane::WorkspacePane(ChannelList &channels, ChannelCommands &commands, Q
     layout->addWidget(m_view, 1);
 
     connectTree();
+    // The list must not highlight what the commands no longer act on.
+    connect(&commands, &ChannelCommands::selectionChanged, this, [this] {
+        const std::vector<ChannelId> &selection = m_commands.selection();
+        if (selection != m_view->selectedChannels() || !m_commands.selectedConnectors().empty())
+            selectChannel(selection.size() == 1 && m_commands.selectedConnectors().empty()
+                              ? selection.front()
+                              : ChannelId());
+    });
     connect(&commands, &ChannelCommands::menuFilled, this, [this](QMenu *menu) {
         menu->addSeparator();
         addGroupMenu(menu);
@@ -376,9 +384,9 @@ void WorkspacePane::refreshEmptyState()
 
 void WorkspacePane::selectionChanged()
 {
-    const std::vector<ChannelId> selection = m_view->selectedChannels();
-    if (!selection.empty() && !m_following)
-        m_commands.setSelection(selection);
+    // An empty group is a selection too.
+    if (m_view->selectionModel()->hasSelection() && !m_following)
+        m_commands.setSelection(m_view->selectedChannels());
 }
 
 } // namespace millrace::ui

@@ -558,17 +558,22 @@ void tst_Dashboard::oneConnectorIsStoppedAndStarted()
     const ChannelId id = import(u"Connectors"_s, freePort());
     QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Deploy, id)).ok());
     waitFor(id, ChannelState::Started);
-    const auto action = [this](const char *name) {
-        return m_page->findChild<QAction *>(QLatin1String(name));
-    };
+    using enum ChannelCommands::Command;
     m_page->view()->expand(cell(u"Connectors"_s, 0));
     m_page->view()->setCurrentIndex(cell(u"Source"_s, 0));
-    QVERIFY(action("dashboard.stopConnector")->isEnabled());
-    QVERIFY(!action("dashboard.startConnector")->isEnabled());
-    action("dashboard.stopConnector")->trigger();
+    QVERIFY(m_commands->action(Stop)->isEnabled());
+    QVERIFY(!m_commands->action(Start)->isEnabled());
+    m_commands->action(Stop)->trigger();
     waitFor(id, ChannelState::Paused); // without its source it is
-    m_page->view()->setCurrentIndex(cell(u"Connectors"_s, 0));
-    QVERIFY(!action("dashboard.stopConnector")->isEnabled());
+    QVERIFY(!m_commands->action(Stop)->isEnabled());
+    m_commands->action(Start)->trigger();
+    waitFor(id, ChannelState::Started);
+
+    // A destination without a queue cannot be stopped.
+    m_page->view()->setCurrentIndex(cell(u"Source"_s, 0).siblingAtRow(1));
+    QVERIFY(!m_commands->action(Stop)->isEnabled());
+    m_page->view()->collapse(cell(u"Connectors"_s, 0));
+    QVERIFY(!m_commands->hasSelection());
 }
 
 void tst_Dashboard::disabledIsNotDeployed()
