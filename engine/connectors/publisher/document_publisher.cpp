@@ -52,6 +52,7 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
 
     type.summaryLabel = SpecText::tr("Document type");
     type.payloadKey = "template";
+    type.expectsPayload = true;
     type.createDestination = [publish](ConnectorContext &context) {
         return std::unique_ptr<DestinationConnector>(
             std::make_unique<DocumentPublisher>(context, publish));
