@@ -119,7 +119,11 @@ QStringList PendingChanges::withoutDestination(std::vector<ChannelId> ids) const
         if (!saved || m_compiler.applyLevels(checkEnabledDestinations(*saved), id).empty())
             continue;
         const auto deployed = m_record.versions().find(id);
-        if (!deployed || !*deployed || checkEnabledDestinations((*deployed)->channel).empty())
+        // A new channel may be tried out before it gets its first destination.
+        const bool isChange = deployed && *deployed
+            ? checkEnabledDestinations((*deployed)->channel).empty()
+            : !saved->destinations.empty();
+        if (isChange)
             names << saved->name;
     }
     return names;

@@ -609,10 +609,10 @@ std::vector<ChannelProblem> checkEnabledDestinations(const ChannelConfig &config
 {
     if (std::ranges::any_of(config.destinations, &ConnectorConfig::enabled))
         return {};
-    ProblemLocation location;
-    if (!config.destinations.empty())
-        location = {config.destinations.front().metaDataId, ProblemPart::Properties};
-    return {ChannelProblem{diagnostic("no-destination"_code), location, {}}};
+    if (config.destinations.empty())
+        return {ChannelProblem{diagnostic("no-destination/none"_code), {}, {}}};
+    const ProblemLocation first{config.destinations.front().metaDataId, ProblemPart::Properties};
+    return {ChannelProblem{diagnostic("no-destination"_code), first, {}}};
 }
 
 std::vector<ChannelProblem> checkPruning(const PruningSettings &channel,

@@ -423,7 +423,8 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "No destination is on, so messages are accepted, but no destination sends or "
                     "queues them. To keep messages for later, turn on a destination and its "
-                    "queue, and stop that destination."}}},
+                    "queue, and stop that destination."},
+                   {"none", "The channel has no destination to send its messages to. Add one."}}},
         {.code = "non-durable-topic",
          .meaning = "A JMS Listener misses what is published to its topic while it is not "
                     "connected.",

@@ -93,7 +93,8 @@ def examples_and_templates_have_no_problems(box):
         values = {"--port": reserve_port(), "--folder": box.folder / name}
         options = [f"{key}={value}" for key, value in values.items() if key in help]
         box.run("create-channel", name, "--name", name, *options)
-    expect(box.json("validate"), [])
+    found = [(each["channel"], each["code"]) for each in box.json("validate")]
+    expect(found, [("blank", "no-destination")])
     assert b"OIE has no AS4" in box.run("export", "--channel", "file-to-as4").stderr
 
 
