@@ -9,7 +9,7 @@ from xml.sax.saxutils import escape
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
 from driver import TESTS, Mllp, adt, reserve_port
-from harness import check, main
+from harness import check, expect, main
 from import_sandbox import ImportSandbox, channel, libraries
 
 
@@ -157,9 +157,10 @@ def every_version_2_connector_is_converted(w):
     channels.append(old_channel("all", old_connector("Channel Reader"), *destinations))
     report = w.imports(f"<list>{''.join(channels)}</list>")
     assert f"{len(channels)} items were migrated" in report, report
-    assert not any(
-        text in report for text in ("unknown", "missing", ": error: ", "no longer exist")
-    ), report
+    assert not any(text in report for text in ("unknown", "missing", "no longer exist")), report
+    # The old connectors name no folders or queues, and all have the default port.
+    errors = [line for line in report.splitlines() if ": error: " in line]
+    expect([line for line in errors if " empty" not in line and "[shared-port]" not in line], [])
     assert "migrated" not in w.imports(w.run("export", "--channel", "all").stdout, "--replace")
 
 
