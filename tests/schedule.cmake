@@ -25,7 +25,8 @@ set(MILLRACE_SLOW_TESTS
     tst_power_loss tst_power_loss_engine tst_recorded_calls tst_script_places tst_shared_objects
     tst_workspace_parts
     # UI
-    tst_channel_editor tst_destinations_page tst_editing_commands tst_frame_commands tst_frame_focus
+    tst_channel_editor tst_destinations_page tst_editing_commands tst_empty_settings
+    tst_frame_commands tst_frame_focus
     tst_frame_look tst_generated_filters tst_german tst_main_window tst_message_actions
     tst_message_workflows tst_messages_page tst_pane_contents tst_pdf_view tst_steps_page
     tst_workbench
@@ -36,7 +37,7 @@ set(MILLRACE_SLOW_TESTS
 set(MILLRACE_LONG_TESTS
     accounting as4_command attach bad_input bystander cases_prepost_metadata cases_resp_d2
     cases_resp_dest_completed
-    destination_faults send_results durability durability_on_postgres failover
+    tst_empty_settings destination_faults send_results durability durability_on_postgres failover
     interop_broker_proton interop_document interop_ftp interop_postgresql interop_sftp
     interop_tcp_tls interop_webdav key_rotation key_rotation_on_postgres large_backlog lifecycle
     queue_order stalled_file_servers stored_data tst_conformance tst_disk_trouble

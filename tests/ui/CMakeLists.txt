@@ -40,4 +40,4 @@ millrace_add_module_tests(ui_tests
         Qt6::Network
 )
 
-add_dependencies(ui_tests millrace-render)
+add_dependencies(ui_tests millrace-render millrace-server)
