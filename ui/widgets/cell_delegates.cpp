@@ -193,7 +193,8 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawEllipse(QRectF(glyph).center(), radius, radius);
     }
 
-    rect.setLeft(glyph.right() + scaled(6, itemOption.font));
+    if (channelState.isValid() || connection.isValid())
+        rect.setLeft(glyph.right() + scaled(6, itemOption.font));
     painter->setFont(itemOption.font);
     painter->setPen(inkOf(index, itemOption));
     painter->drawText(
