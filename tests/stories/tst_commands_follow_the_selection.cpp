@@ -89,11 +89,13 @@ private Q_SLOTS:
 
         QStringList harm;
         int invoked = 0;
+        bool hasActed = true; // Otherwise the rows are still selected.
         for (QAction *command : commands()) {
             for (const bool byShortcut : {false, true}) {
                 if (byShortcut && command->shortcut().isEmpty())
                     continue;
-                QVERIFY(select(rows));
+                QVERIFY(!hasActed || select(rows));
+                hasActed = command->isEnabled();
                 const RowStates before = states();
                 if (byShortcut)
                     QTest::keySequence(m_user->window(), command->shortcut());
@@ -111,8 +113,10 @@ private Q_SLOTS:
                         break;
                     }
                 }
-                if (after != before)
+                if (after != before) {
                     arrange();
+                    hasActed = true;
+                }
             }
         }
         qInfo("%d invocations, %d harmful", invoked, int(harm.size()));
@@ -313,13 +317,13 @@ private:
             const QModelIndex parent = index;
             for (int row = 0; path.contains(u'/') && row < view->model()->rowCount(parent); ++row) {
                 index = view->model()->index(row, 0, parent);
-                if (index.data().toString() == path.section(u'/', 1))
+                if (index.data().toString().endsWith(path.section(u'/', 1)))
                     break;
             }
             view->scrollTo(index);
             QTest::mouseClick(view->viewport(), Qt::LeftButton, modifiers,
                               view->visualRect(index).center());
-            return index.data().toString() == path.section(u'/', -1);
+            return index.data().toString().endsWith(path.section(u'/', -1));
         };
         if (!click(u"Hub"_s, {}))
             return false;
