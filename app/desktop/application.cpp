@@ -91,9 +91,44 @@ bool asksToSetAside(const QStringList &items)
     return box.clickedButton() == setAside;
 }
 
+// Returns true when the user has supplied the key, and false if they give up.
+bool asksForKey(const EngineOptions &options)
+{
+    QString problem = Application::tr("The key of the workspace %1 was not found.")
+                          .arg(QDir::toNativeSeparators(options.dataDir));
+    for (;;) {
+        QMessageBox box(QMessageBox::Warning, u"Millrace"_s, problem);
+        box.setTextFormat(Qt::PlainText);
+        box.setInformativeText(Application::tr(
+            "Its channels and settings are encrypted with that key. Where the workspace still "
+            "opens, choose Export key under Settings > Backup. Millrace keeps a copy of the key "
+            "that you choose in the desktop's keyring or, without one, in the workspace folder."));
+        const QPushButton *choose = box.addButton(Application::tr("Choose the key file…"),
+                                                  QMessageBox::AcceptRole);
+        box.addButton(QMessageBox::Cancel);
+        box.exec();
+        if (box.clickedButton() != choose)
+            return false;
+
+        const QString file = QFileDialog::getOpenFileName(nullptr,
+                                                          Application::tr("Choose the key file"));
+        if (file.isEmpty())
+            continue;
+        const Result<void> installed = installKey(options, file);
+        if (installed)
+            return true;
+        problem = installed.error().message;
+    }
+}
+
 Result<std::unique_ptr<Engine>> openOrOfferRepair(const EngineOptions &options)
 {
     auto opened = Engine::open(options);
+    // Whoever passes --key-file keeps the key elsewhere on purpose, and wants no copy of it.
+    const bool mayLackKey = !opened && opened.error().code == ErrorCode::Invalid
+        && options.keyFile.isEmpty();
+    if (mayLackKey && lacksKey(options) && asksForKey(options))
+        opened = Engine::open(options);
     if (opened || opened.error().code != ErrorCode::Corrupt)
         return opened;
     const Result<QStringList> damaged = findDamagedItems(options);

@@ -26,6 +26,9 @@ public:
     virtual QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) = 0;
     /// Verifies all stored data. Damage is listed in the report and is not a failure.
     virtual QFuture<Result<CheckReport>> check() = 0;
+    /// Returns the path of the file that has the workspace key, or an empty string if the key is in
+    /// the desktop's keyring.
+    virtual QFuture<Result<QString>> keyFile() = 0;
     /// Writes the workspace key to a private file. Fails with Invalid if the file exists, since it
     /// could be the only copy of another key.
     virtual QFuture<Result<void>> exportKey(const QString &path) = 0;

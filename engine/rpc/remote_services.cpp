@@ -630,6 +630,7 @@ public:
         return call(__func__, backup, folder);
     }
     QFuture<Result<CheckReport>> check() override { return call(__func__); }
+    QFuture<Result<QString>> keyFile() override { return call(__func__); }
     QFuture<Result<void>> exportKey(const QString &path) override { return call(__func__, path); }
 };
 

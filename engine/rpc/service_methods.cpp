@@ -327,6 +327,7 @@ Methods serviceMethods(const EngineServices &services)
     storage.add("backUp", &StorageService::backUp);
     storage.add("restore", &StorageService::restore);
     storage.add("check", &StorageService::check);
+    storage.add("keyFile", &StorageService::keyFile);
     storage.add("exportKey", &StorageService::exportKey);
 
     const Table preview{methods, services.preview, u"preview."_s};

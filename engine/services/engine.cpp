@@ -122,12 +122,24 @@ ScriptAccess workspaceAccess(const EngineOptions &options, const EndpointGate &g
     return access;
 }
 
+KeyLocation keyLocationOf(const EngineOptions &options)
+{
+    return {options.dataDir, options.keyFile, options.keyring.get()};
+}
+
+Result<QString> storedKeyIdOf(const EngineOptions &options)
+{
+    ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
+    ASSIGN_OR_RETURN(const auto connection,
+                     SqlConnection::open(database, DatabaseAccess::ReadOnly));
+    return Schema::storedKeyId(*connection);
+}
+
 Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions &options,
                                                             const QString &database)
 {
     const auto open = [&](DatabaseAccess access) {
-        return SqlMessageStore::open(
-            {database, access, {options.dataDir, options.keyFile, options.keyring.get()}});
+        return SqlMessageStore::open({database, access, keyLocationOf(options)});
     };
     if (options.access == EngineOptions::Access::Run)
         return open(DatabaseAccess::ReadWrite);
@@ -538,7 +550,8 @@ struct Engine::Components
         runner, reader, status,        deployer,    globalMap, connections, store->eventStore(),
         alerts, tracer, reservedFiles, undelivered, inFlight,  attention,   volumeRecorder,
         audit};
-    LocalStorageService storageService{runner, *store, options.dataDir};
+    LocalStorageService storageService{runner, *store, options.dataDir,
+                                       keyLocationOf(options).path()};
     LocalPreviewService previewService{runner, previews};
     LocalTestService testService{runner,         reader,   audit,  repository,
                                  testRepository, previews, *store, store->configuration()};
@@ -697,6 +710,24 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
     return std::unique_ptr<Engine>(new Engine(std::move(components)));
 }
 
+bool lacksKey(const EngineOptions &options)
+{
+    const Result<QString> id = storedKeyIdOf(options);
+    return id && !keyLocationOf(options).find(*id);
+}
+
+Result<void> installKey(const EngineOptions &options, const QString &keyFile)
+{
+    ASSIGN_OR_RETURN(const QString id, storedKeyIdOf(options));
+    const Result<SecretKey> key = KeyLocation{options.dataDir, keyFile}.find(id);
+    if (!key) {
+        return Error{ErrorCode::Invalid,
+                     u"%1 does not have the key of this workspace, whose fingerprint is %2."_s.arg(
+                         keyFile, id)};
+    }
+    return KeyLocation{options.dataDir, {}, options.keyring.get()}.install(*key);
+}
+
 Result<QStringList> findDamagedItems(EngineOptions options)
 {
     ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
@@ -747,7 +778,7 @@ Result<qint64> Engine::compact(EngineOptions options)
 Result<RotatedKey> Engine::rotateKey(const EngineOptions &options)
 {
     ASSIGN_OR_RETURN(const QString database, workspaceDatabase(options.dataDir, options.database));
-    return millrace::rotateKey(database, {options.dataDir, options.keyFile, options.keyring.get()});
+    return millrace::rotateKey(database, keyLocationOf(options));
 }
 
 std::shared_ptr<TestPeerService> Engine::createTestPeer()

@@ -3,6 +3,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
 #include "engine/base/target_file.h"
 #include "engine/services/request_runner.h"
 #include "engine/store/backup/backup.h"
@@ -57,6 +58,11 @@ QFuture<Result<CheckReport>> LocalStorageService::check()
             report->addProblem(u"Journal: "_s + applied.error().message);
         return report;
     });
+}
+
+QFuture<Result<QString>> LocalStorageService::keyFile()
+{
+    return readyFuture(Result<QString>(m_keyFile));
 }
 
 QFuture<Result<void>> LocalStorageService::exportKey(const QString &path)

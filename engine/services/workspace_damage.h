@@ -2,12 +2,18 @@
 #pragma once
 
 /// \file
-/// Handles channel definitions and settings whose checksum is wrong, in a workspace that is not
-/// running. The functions block, and fail like Engine::open().
+/// Handles what keeps a workspace from being opened: a missing key, and channel definitions and
+/// settings whose checksum is wrong. The functions block, and fail like Engine::open().
 
 #include "engine/services/engine.h"
 
 namespace millrace {
+
+/// Returns whether the workspace exists, but its key is missing or wrong.
+bool lacksKey(const EngineOptions &options);
+/// Copies the key from `keyFile` to where the workspace finds it without EngineOptions::keyFile.
+/// Fails with Invalid, and changes nothing, if the file does not have the key of this workspace.
+Result<void> installKey(const EngineOptions &options, const QString &keyFile);
 
 /// Returns the names of the damaged items.
 Result<QStringList> findDamagedItems(EngineOptions options);

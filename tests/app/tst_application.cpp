@@ -8,7 +8,10 @@
 
 #include <QAbstractButton>
 #include <QApplication>
+#include <QFileDialog>
+#include <QLineEdit>
 #include <QMessageBox>
+#include <QTimer>
 
 namespace tst_application {
 
@@ -42,6 +45,47 @@ private Q_SLOTS:
             auto *window = qobject_cast<ui::MainWindow *>(widget);
             return window && window->documents().recoveries().size() == 1;
         }));
+    }
+
+    void asksForAMissingKeyAndKeepsIt()
+    {
+        TestWorkspace workspace;
+        ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
+        workspace.save(sampleChannel("a", "A"));
+        workspace.close();
+        const QString folder = workspace.path(u"data"_s);
+        const QString exported = workspace.path(u"exported.key"_s);
+        const QString other = workspace.path(u"other.key"_s);
+        QVERIFY(QFile::rename(folder + u"/millrace.key"_s, exported));
+        putContent(other, SecretKey::generate().toText());
+
+        QStringList files{other, exported};
+        QStringList shown;
+        QTimer user;
+        connect(&user, &QTimer::timeout, [&] {
+            QWidget *dialog = QApplication::activeModalWidget();
+            if (auto *box = qobject_cast<QMessageBox *>(dialog)) {
+                shown << box->text();
+                if (files.isEmpty())
+                    return box->reject();
+                for (QAbstractButton *button : box->buttons()) {
+                    if (box->buttonRole(button) == QMessageBox::AcceptRole)
+                        button->click();
+                }
+            } else if (qobject_cast<QFileDialog *>(dialog)) {
+                dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(files.takeFirst());
+                static_cast<QDialog *>(dialog)->accept();
+            }
+        });
+        user.start(0);
+        QVERIFY(Application().openWorkspace(folder));
+        QCOMPARE(shown.size(), 2);
+        QVERIFY(shown[0].contains(u"was not found"_s)
+                && shown[1].contains(u"does not have the key"_s));
+
+        QVERIFY(QFile::remove(exported));
+        QVERIFY(Application().openWorkspace(folder));
+        QCOMPARE(shown.size(), 2);
     }
 
     void opensACloneWithAWorkspaceOutsideIt()

@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_core AUTOMOC COLD
         dock_table.cpp
         export_notice.cpp
         isolation.cpp
+        key_location_line.cpp
         message_text.cpp
         navigation_target.cpp
         page.cpp

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/key_location_line.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
@@ -11,13 +12,13 @@
 #include <QBoxLayout>
 #include <QDateTime>
 #include <QDir>
-#include <QFileDialog>
 #include <QPushButton>
 
 namespace millrace::ui {
 
 StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
-    : QWidget(parent), m_storage(storage), m_buttons(new QWidget(this)), m_bar(new MessageBar(this))
+    : QWidget(parent), m_storage(storage), m_buttons(new QWidget(this)),
+      m_bar(new MessageBar(this)), m_key(new KeyLocationLine(storage, this))
 {
     auto *row = new QHBoxLayout(m_buttons);
     row->setContentsMargins(0, 0, 0, 0);
@@ -32,13 +33,13 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     addButton(u"backUp"_s, tr("Back up…"), &StoragePanel::chooseBackup);
     addButton(u"restore"_s, tr("Restore…"), &StoragePanel::chooseRestore);
     addButton(u"checkWorkspace"_s, tr("Check for damage"), &StoragePanel::check);
-    addButton(u"exportKey"_s, tr("Export key…"), &StoragePanel::chooseKeyFile);
     row->addStretch();
 
     m_bar->setObjectName(u"storageResult"_s);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_buttons);
+    layout->addWidget(m_key);
 }
 
 template<typename Report, typename OnSuccess>
@@ -64,10 +65,18 @@ void StoragePanel::watch(QFuture<Result<Report>> job, const QString &activity,
 void StoragePanel::backUp(const QString &folder)
 {
     const auto done = [this, folder](const BackupReport &report) {
-        m_bar->show(MessageBar::Kind::Good, tr("Backed up to %1.").arg(folder),
-                    report.includesKey ? tr("The backup includes the key, so keep it private.")
-                                       : tr("The backup is unreadable without the key. Export the "
-                                            "key and keep it separately."));
+        const QString title = tr("Backed up to %1.").arg(folder);
+        if (report.includesKey) {
+            m_bar->show(MessageBar::Kind::Good, title,
+                        tr("Keep it private. It includes the key, so anyone who has it can read "
+                           "all patient data and passwords in it."));
+            return;
+        }
+        m_bar->show(MessageBar::Kind::Good, title,
+                    tr("Keep it private. Anyone who has it can read the patient data in it, unless "
+                       "a channel stored that encrypted. Restoring it needs the key, which it "
+                       "doesn't contain."),
+                    {{tr("Export key…"), [this] { m_key->chooseKeyFile(); }}});
     };
     watch(m_storage.backUp(folder), tr("Backing up…"), tr("The backup failed."), done);
 }
@@ -98,19 +107,6 @@ void StoragePanel::check()
     watch(m_storage.check(), tr("Checking…"), tr("The check could not be completed."), done);
 }
 
-void StoragePanel::exportKey(const QString &path)
-{
-    whenReady(this, m_storage.exportKey(path), [this, path](const Result<void> &written) {
-        if (written) {
-            m_bar->show(MessageBar::Kind::Good, tr("Exported the key to %1.").arg(path),
-                        tr("Anyone who has it can decrypt this workspace and its backups."));
-        } else {
-            m_bar->show(MessageBar::Kind::Error, tr("The key was not exported."),
-                        written.error().message);
-        }
-    });
-}
-
 void StoragePanel::chooseBackup()
 {
     const QString folder = askForEngineFolder(this, {tr("Choose where to put the backup")});
@@ -128,16 +124,6 @@ void StoragePanel::chooseRestore()
         this, {tr("Choose an empty folder for the restored workspace")});
     if (!folder.isEmpty())
         restore(backup, folder);
-}
-
-void StoragePanel::chooseKeyFile()
-{
-    const QString path = askForEnginePath(this, {tr("Export key")}, [&](const QString &title) {
-        return QFileDialog::getSaveFileName(this, title, u"millrace.key"_s, {}, nullptr,
-                                            QFileDialog::DontConfirmOverwrite);
-    });
-    if (!path.isEmpty())
-        exportKey(path);
 }
 
 } // namespace millrace::ui

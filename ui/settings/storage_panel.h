@@ -7,6 +7,7 @@
 
 namespace millrace::ui {
 
+class KeyLocationLine;
 class MessageBar;
 
 /// The buttons that back up, restore and check the workspace and export its key. One job runs at a
@@ -23,12 +24,10 @@ public:
     void backUp(const QString &folder);
     void restore(const QString &backup, const QString &folder);
     void check();
-    void exportKey(const QString &path);
 
 private:
     void chooseBackup();
     void chooseRestore();
-    void chooseKeyFile();
     template<typename Report, typename OnSuccess>
     void watch(QFuture<Result<Report>> job, const QString &activity, const QString &failure,
                OnSuccess onSuccess);
@@ -36,6 +35,7 @@ private:
     StorageService &m_storage;
     QWidget *m_buttons;
     MessageBar *m_bar;
+    KeyLocationLine *m_key;
 };
 
 } // namespace millrace::ui

@@ -76,7 +76,8 @@ Page *withPreview(EditorPage *page, const PageContext &context)
 
 Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    auto *page = new StartPage(context.channels, context.services.dataDir, parent);
+    auto *page = new StartPage(context.channels, context.services.storage, context.services.dataDir,
+                               parent);
     QObject::connect(page, &StartPage::exampleRequested, &context.maker,
                      &ChannelMaker::makeExample);
     QObject::connect(page, &StartPage::channelRequested, &context.maker,

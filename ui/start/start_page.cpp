@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
+#include "ui/core/key_location_line.h"
 #include "ui/start/start_choice.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -55,7 +56,8 @@ QString withHome(const QString &path)
 
 } // namespace
 
-StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder, QWidget *parent)
+StartPage::StartPage(const ChannelList &channels, StorageService &storage,
+                     const QString &workspaceFolder, QWidget *parent)
     : Page(parent), m_channels(channels), m_folder(workspaceFolder)
 {
     setObjectName(u"startPage"_s);
@@ -94,7 +96,7 @@ StartPage::StartPage(const ChannelList &channels, const QString &workspaceFolder
     layout->addSpacing(scaled(24, this));
     layout->addWidget(makeChoices());
     layout->addSpacing(scaled(16, this));
-    layout->addLayout(makeFacts());
+    layout->addLayout(makeFacts(storage));
     layout->addSpacing(scaled(16, this));
     layout->addWidget(makeLine(column));
     layout->addSpacing(scaled(12, this));
@@ -261,7 +263,7 @@ QWidget *StartPage::makeNameForm()
     return m_form;
 }
 
-QBoxLayout *StartPage::makeFacts()
+QBoxLayout *StartPage::makeFacts(StorageService &storage)
 {
     QWidget *parent = m_title->parentWidget();
     auto heading = [&](const QString &text) {
@@ -295,8 +297,10 @@ QBoxLayout *StartPage::makeFacts()
     facts->addWidget(secondary(tr("Listens on"), parent), 3, 0);
     facts->addWidget(m_ports = new QLabel(parent), 3, 1);
     m_ports->setWordWrap(true);
+    facts->addWidget(secondary(tr("Encryption key"), parent), 4, 0, Qt::AlignTop);
+    facts->addWidget(new KeyLocationLine(storage, parent), 4, 1);
     facts->setColumnStretch(1, 1);
-    facts->setRowStretch(4, 1);
+    facts->setRowStretch(5, 1);
 
     auto *keys = new QGridLayout;
     keys->setHorizontalSpacing(scaled(16, this));

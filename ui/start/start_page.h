@@ -10,6 +10,10 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 
+namespace millrace {
+class StorageService;
+}
+
 namespace millrace::ui {
 
 class ErrorLine;
@@ -23,8 +27,8 @@ class StartPage : public Page
     Q_OBJECT
 
 public:
-    /// `channels` must outlive this object.
-    StartPage(const ChannelList &channels, const QString &workspaceFolder,
+    /// `channels` and `storage` must outlive this object.
+    StartPage(const ChannelList &channels, StorageService &storage, const QString &workspaceFolder,
               QWidget *parent = nullptr);
 
     NavigationTarget location() const override;
@@ -55,7 +59,7 @@ private:
     QBoxLayout *makeExampleButtons();
     QString outputFolder() const;
     QWidget *makeNameForm();
-    QBoxLayout *makeFacts();
+    QBoxLayout *makeFacts(StorageService &storage);
     void refresh();
     void create();
     void setNameProblem(const QString &sentence);

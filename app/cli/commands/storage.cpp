@@ -34,11 +34,19 @@ Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     const Result<BackupReport> report = resultWithProgress(
         "Backing up", services.storage.backUp(QDir::cleanPath(*path)));
-    if (report && report->includesKey) {
-        printError(u"warning: the backup contains its key, so whoever has it can read the messages "
-                   "and passwords. Move millrace.key out of it and keep that separately."_s,
-                   LogLevel::Warning);
-    }
+    if (!report)
+        return failed(report.error());
+
+    printError(u"warning: anyone who has the backup can read the patient data in it, unless a "
+               "channel stored that encrypted"_s,
+               LogLevel::Warning);
+    printError(
+        report->includesKey
+            ? u"warning: the backup contains its key, which also reveals encrypted messages "
+              "and passwords. Move millrace.key out of it and keep that separately."_s
+            : u"warning: restoring the backup needs the workspace key, which it does not "
+              "contain. Write that with \"millrace export-key FILE\" and keep it separately."_s,
+        LogLevel::Warning);
     return printBackupReport(line, report);
 }
 

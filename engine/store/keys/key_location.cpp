@@ -113,6 +113,11 @@ Result<void> storeInKeyring(const KeyLocation &location, const SecretKey &key)
 
 } // namespace
 
+QString KeyLocation::path() const
+{
+    return isInKeyring(*this) ? QString() : keyFilePath(*this);
+}
+
 Result<SecretKey> KeyLocation::find(const QString &id) const
 {
     const QString path = keyFilePath(*this);
@@ -141,15 +146,24 @@ Result<SecretKey> KeyLocation::findOrCreate() const
     if (QFile::exists(path))
         return readKeyFile(path);
     const SecretKey key = SecretKey::generate();
+    RETURN_IF_ERROR(install(key));
+    return key;
+}
+
+Result<void> KeyLocation::install(const SecretKey &key) const
+{
+    const QString path = keyFilePath(*this);
+    if (QFile::exists(path))
+        return replaceKeyFile(path, key.toText());
+
     if (file.isEmpty() && keyring && keyring->acceptsNewKeys()) {
         const Result<void> stored = storeInKeyring(*this, key);
         if (stored)
-            return key;
+            return {};
         Log::warning("store", u"The keyring is not available, so the key is kept in a file"_s,
                      {{"file", path}, {"reason", stored.error().message}});
     }
-    RETURN_IF_ERROR(writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly));
-    return key;
+    return writeFileAtomically(path, key.toText(), FileAccess::OwnerOnly);
 }
 
 Result<void> KeyLocation::add(const SecretKey &current, const SecretKey &next) const

@@ -17,12 +17,17 @@ struct KeyLocation
     QString file = {}; ///< If set, the only place to look.
     Keyring *keyring = nullptr; ///< Optional.
 
+    /// Returns the path of the key file, which may not exist, or an empty string for the keyring.
+    QString path() const;
     /// Returns the key with the given SecretKey::id(). Fails with Invalid, and advice for the user,
     /// if it is missing or another one is found. Writes nothing.
     Result<SecretKey> find(const QString &id) const;
     /// Returns the key for a database that has none yet: that of an existing key file, or a new one
     /// that has been stored durably. Fails with Invalid or Io.
     Result<SecretKey> findOrCreate() const;
+    /// Stores a key that is missing where a new one would go, so that find() finds it. Another key
+    /// in the key file is moved to a file beside it. Fails with Io.
+    Result<void> install(const SecretKey &key) const;
 
     /// Stores `next` durably, so that find() finds both keys. Fails with Io.
     Result<void> add(const SecretKey &current, const SecretKey &next) const;

@@ -519,9 +519,9 @@ def shows_progress(binary, folder):
         (folder / "copy", ("restore", folder / "backup"), "Restoring"),
     ):
         text = on_terminal(binary, top, *arguments, stream="stderr")
-        warnings = {"backup": "the backup contains its key", "restore": "nothing runs"}
+        warnings = {"backup": "anyone who has the backup", "restore": "nothing runs"}
         if arguments[0] in warnings:  # They must come after the progress has been erased.
-            text, warning = text.split("millrace: warning: ")
+            text, warning = text.split("millrace: warning: ", 1)
             assert warning.startswith(warnings[arguments[0]]), warning
         if arguments[0] == "restore":
             text, created = text.split("millrace: created a workspace in ")

@@ -287,6 +287,15 @@ def each_option_encrypts_its_part(w):
 
 
 @check
+def a_backup_says_what_is_readable_without_the_key(w):
+    w.use_key_file(w.folder / "key")
+    w.queue(1, set())
+    said = w.run("backup", "backup").stderr
+    assert PATIENT in marks_in(w.folder / "backup")
+    assert b"can read the patient data" in said and b"needs the workspace key" in said, said
+
+
+@check
 def nothing_is_readable_with_encryption(w):
     w.use_key_file(w.folder / "key")
     with w.running(w.queue_channel(ENCRYPTION)):
@@ -336,7 +345,7 @@ def exposed_key_is_reported(w):
     w.queue(1, ENCRYPTION)
     assert b"contains its key" in w.run("backup", "with").stderr
     key = (w.data / "millrace.key").rename(w.folder / "key")
-    assert w.run("backup", "without", "--key-file", key).stderr == b""
+    assert b"contains its key" not in w.run("backup", "without", "--key-file", key).stderr
     key.chmod(0o644)
     assert b"readable by all users" in w.run("check", "--key-file", key).stderr
 

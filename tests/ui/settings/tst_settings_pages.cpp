@@ -9,6 +9,7 @@
 #include "ui/commands/channel_maker.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
+#include "ui/core/key_location_line.h"
 #include "ui/forms/metadata_columns.h"
 #include "ui/settings/certificates_page.h"
 #include "ui/settings/configuration_model.h"
@@ -512,9 +513,10 @@ void tst_SettingsPages::backsUpRestoresAndChecks()
     const QString restored = folder.filePath(u"restored"_s);
     const QString key = folder.filePath(u"key"_s);
     StoragePanel panel(m_workspace->engine().storage());
-    const auto reports = [bar = panel.findChild<MessageBar *>()](const QString &text) {
-        return waitForIdle() && bar->text().contains(text);
-    };
+    const auto reports =
+        [bar = panel.findChild<MessageBar *>(u"storageResult"_s)](const QString &text) {
+            return waitForIdle() && bar->text().contains(text);
+        };
     panel.findChild<QPushButton *>(u"checkWorkspace"_s)->click();
     QVERIFY(reports(u"No damage"_s));
     panel.backUp(backup);
@@ -523,8 +525,10 @@ void tst_SettingsPages::backsUpRestoresAndChecks()
     QVERIFY(reports(u"is not empty"_s));
     panel.restore(backup, restored);
     QVERIFY(reports(u"Restored"_s));
-    panel.exportKey(key);
-    QVERIFY(reports(u"Exported"_s));
+    QVERIFY(panel.findChild<QLabel *>(u"keyLocation"_s)->text().contains(u"millrace.key"_s));
+    panel.findChild<KeyLocationLine *>()->exportKey(key);
+    QVERIFY(waitForIdle());
+    QVERIFY(panel.findChild<MessageBar *>(u"keyExportResult"_s)->text().contains(u"Exported"_s));
     QVERIFY(Engine::open(
                 {.dataDir = restored, .access = EngineOptions::Access::ReadOnly, .keyFile = key})
                 .ok());
