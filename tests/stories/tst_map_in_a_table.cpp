@@ -13,6 +13,7 @@
 #include "ui/search/searched_fields.h"
 #include "ui/shell/channel_dialogs.h"
 #include "ui/steps/step_delegate.h"
+#include "ui/steps/step_list_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -282,6 +283,34 @@ private Q_SLOTS:
         }));
         VERIFY_CONTAINS(QString::fromUtf8(output("mrn,last_name,dob\n9,Loe,\n")),
                         u"PID|||9||Loe"_s);
+    }
+
+    void eachDraggedFieldGetsItsOwnVariable()
+    {
+        const QByteArray input = admitHeader
+            + "PID|||1||Doe^Jane\rNK1|1|Kin\rNK1|2|Kith\rPV1||I|||||7^House\r";
+        PropertyTree script = newStep(StepKind::JavaScript, StepPart::Transformer);
+        script.set("script", "$c('patientNameGivenName', 'kept');");
+        start(u"HL7V2"_s, input, {script});
+        QTreeView *tree = m_user->inbound();
+        for (const char *path : {"['PID.5.1']", "['PID.5.2']", "[0]['NK1.2']['NK1.2.1']",
+                                 "[1]['NK1.2']['NK1.2.1']", "['PV1.7.2']"}) {
+            const QModelIndex index = m_user->field(tree, QString::fromLatin1(path));
+            QVERIFY2(index.isValid(), path);
+            const std::unique_ptr<QMimeData> data(tree->model()->mimeData({index}));
+            m_user->page()->findChild<StepListPane *>()->addForField(*draggedField(*data));
+            QVERIFY(waitForIdle());
+        }
+
+        const ValueMap map =
+            preview(input).outputs.at(0).messages.at(0).connectorMessages.at(0).channelMap;
+        QStringList values;
+        for (const QString &key : map.keys())
+            values << map.value(key).toText();
+        values.sort();
+        QCOMPARE(values.join(u' '), u"Doe House Jane Kin Kith kept"_s);
+        QCOMPARE(map.value(u"patientNameFamilyName"_s).toText(), u"Doe"_s);
+        QCOMPARE(map.value(u"attendingDoctorFamilyName"_s).toText(), u"House"_s);
     }
 
     void editsTheMatchingItemInPlace()

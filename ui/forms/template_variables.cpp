@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
 #include <numeric>
 #include <set>
 
@@ -55,12 +56,28 @@ VariableSources variableSources(const ChannelConfig &channel)
     for (const ConnectorConfig &destination : channel.destinations)
         connectors.push_back(&destination);
     for (const ConnectorConfig *connector : connectors) {
+        found.scripts << connector->properties.value("script");
         collectFromElements(connector->filter.rules, found);
         collectFromElements(connector->transformer.steps, found);
         if (connector->responseTransformer)
             collectFromElements(connector->responseTransformer->steps, found);
     }
     return found;
+}
+
+bool isVariableInUse(const VariableSources &sources, const QString &name)
+{
+    // A map variable would hide these, and "message" would break ${message.encodedData}.
+    static const QStringList builtIn{u"message"_s,   u"date"_s,        u"maps"_s,
+                                     u"channelId"_s, u"channelName"_s, u"originalFilename"_s};
+    const QByteArray text = name.toUtf8();
+    const auto isSame = [&text](const QByteArray &variable) { return variable.trimmed() == text; };
+    const auto assigns = [&](const QByteArray &script) {
+        return script.contains(text)
+            && authoring::scriptSymbols(script).assignedMapKeys.contains(name);
+    };
+    return builtIn.contains(name) || std::ranges::any_of(sources.variables, isSame)
+        || std::ranges::any_of(sources.scripts, assigns);
 }
 
 std::vector<TemplateVariable> templateVariables(const VariableSources &texts)

@@ -33,6 +33,9 @@ struct VariableSources
 /// Collects the scripts and Mapper variables of `channel`.
 VariableSources variableSources(const ChannelConfig &channel);
 
+/// Returns whether the channel sets a variable called `name`, or templates have one built in.
+bool isVariableInUse(const VariableSources &sources, const QString &name);
+
 /// Returns the channel's map variables sorted by name, followed by the keys of the configuration
 /// map and the built-in variables.
 std::vector<TemplateVariable> templateVariables(const VariableSources &texts);

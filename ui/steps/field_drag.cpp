@@ -13,6 +13,36 @@
 
 namespace millrace::ui {
 
+namespace {
+
+QString nameFromLabels(const FieldDrag &field)
+{
+    QString source = field.label.isEmpty() ? expressionText(field.path) : field.label;
+    // Many fields have a Family Name, so that alone does not say whose it is.
+    if (!field.label.isEmpty() && !field.fieldLabel.isEmpty() && field.fieldLabel != field.label)
+        source.prepend(field.fieldLabel + u' ');
+    source.remove(QRegularExpression(uR"(\[[^\]]*\]|['’]s\b)"_s));
+
+    QString name;
+    for (const QString &word :
+         source.split(QRegularExpression(u"[^\\p{L}\\p{N}]+"_s,
+                                         QRegularExpression::UseUnicodePropertiesOption),
+                      Qt::SkipEmptyParts)) {
+        if (name.isEmpty())
+            name = field.label.isEmpty() ? word : word.toLower();
+        else if (word.front().isDigit())
+            name += (name.back().isDigit() ? u"_"_s : QString()) + word;
+        else
+            name += word.front().toUpper()
+                + (field.label.isEmpty() ? word.mid(1) : word.mid(1).toLower());
+    }
+    if (field.label.isEmpty() && name == name.toUpper())
+        name = name.toLower();
+    return name.isEmpty() ? u"value"_s : name;
+}
+
+} // namespace
+
 QString stepsMimeType()
 {
     return u"application/x-millrace-steps"_s;
@@ -92,7 +122,8 @@ std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field)
                              {u"parts"_s, field.hasParts},
                              {u"list"_s, field.isList},
                              {u"absent"_s, field.isAbsent},
-                             {u"repeated"_s, field.isRepeated}};
+                             {u"repeated"_s, field.isRepeated},
+                             {u"fieldLabel"_s, field.fieldLabel}};
     auto data = std::make_unique<QMimeData>();
     data->setData(fieldMimeType(), QJsonDocument(object).toJson(QJsonDocument::Compact));
     data->setText(field.isText ? field.expression() : field.path);
@@ -123,7 +154,8 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
                      object.value(u"parts"_s).toBool(),
                      object.value(u"list"_s).toBool(),
                      object.value(u"absent"_s).toBool(),
-                     object.value(u"repeated"_s).toBool()};
+                     object.value(u"repeated"_s).toBool(),
+                     object.value(u"fieldLabel"_s).toString()};
 }
 
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators)
@@ -143,7 +175,8 @@ QString ruleExpressionIn(FieldDrag field, const std::vector<const PropertyTree *
 }
 
 PropertyTree stepForField(const FieldDrag &field, StepPart part,
-                          const std::vector<const PropertyTree *> &iterators)
+                          const std::vector<const PropertyTree *> &iterators,
+                          const VariableSources &used)
 {
     const QString expression = expressionIn(field, iterators);
     if (part == StepPart::Filter) {
@@ -159,33 +192,21 @@ PropertyTree stepForField(const FieldDrag &field, StepPart part,
         return step;
     }
     PropertyTree step = newStep(StepKind::Mapper, part);
-    const QByteArray name = variableName(field).toUtf8();
+    const QByteArray name = variableName(field, used).toUtf8();
     step.set("name", name);
     step.set("variable", name);
     step.set("mapping", expression.toUtf8());
     return step;
 }
 
-QString variableName(const FieldDrag &field)
+QString variableName(const FieldDrag &field, const VariableSources &used)
 {
-    QString source = field.label.isEmpty() ? expressionText(field.path) : field.label;
-    source.replace(QRegularExpression(QStringLiteral(R"re(\[[^\]]*\])re")), QString());
-    QString name;
-    for (const QString &word :
-         source.split(QRegularExpression(u"[^\\p{L}\\p{N}]+"_s,
-                                         QRegularExpression::UseUnicodePropertiesOption),
-                      Qt::SkipEmptyParts)) {
-        if (name.isEmpty())
-            name = field.label.isEmpty() ? word : word.toLower();
-        else if (word.front().isDigit())
-            name += (name.back().isDigit() ? u"_"_s : QString()) + word;
-        else
-            name += word.front().toUpper()
-                + (field.label.isEmpty() ? word.mid(1) : word.mid(1).toLower());
-    }
-    if (field.label.isEmpty() && name == name.toUpper())
-        name = name.toLower();
-    return name.isEmpty() ? u"value"_s : name;
+    const QString plain = nameFromLabels(field);
+    const QString separator = plain.back().isDigit() ? u"_"_s : QString();
+    QString name = plain;
+    for (int number = 2; isVariableInUse(used, name); ++number)
+        name = plain + separator + QString::number(number);
+    return name;
 }
 
 } // namespace millrace::ui

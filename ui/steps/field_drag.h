@@ -7,6 +7,7 @@
 /// only.
 
 #include "ui/document/table_edits.h"
+#include "ui/forms/template_variables.h"
 
 #include <memory>
 
@@ -42,6 +43,7 @@ struct FieldDrag
     bool isList = false; ///< Whether it is a list, or could be an item of one.
     bool isAbsent = false; ///< Whether only the format has it, and not the message.
     bool isRepeated = false; ///< Whether the message has several of it, or of what contains it.
+    QString fieldLabel = {}; ///< For a part of an HL7 v2 field, that field's label.
     QString shownValue = {}; ///< Set only by SamplePane::fieldAt().
 
     /// Returns the expression that reads an inbound field or names an outbound one for assignment.
@@ -62,10 +64,12 @@ QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTre
 QString ruleExpressionIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators);
 
 /// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
-/// for an inbound field or a Message Builder for an outbound one.
+/// for an inbound field or a Message Builder for an outbound one. `used` is as for variableName().
 PropertyTree stepForField(const FieldDrag &field, StepPart part,
-                          const std::vector<const PropertyTree *> &iterators);
-/// Suggests a variable name: "familyName" from the label, or "pid5_1" if there is none.
-QString variableName(const FieldDrag &field);
+                          const std::vector<const PropertyTree *> &iterators,
+                          const VariableSources &used = {});
+/// Suggests a variable name: "patientNameFamilyName" from the labels, or "pid5_1" if there are
+/// none. If `used` has that name already, a number is added, as in "patientNameFamilyName2".
+QString variableName(const FieldDrag &field, const VariableSources &used = {});
 
 } // namespace millrace::ui

@@ -403,8 +403,11 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
         && (facts.field.back().index >= 0 || m_kind == mapping::Format::Kind::Xml
             || (drag.hasParts && !m_isXml && m_facts[size_t(own.children.front())].item.isSet()));
     drag.isAbsent = facts.isAbsent;
-    for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent))
+    for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent)) {
         drag.isRepeated |= m_facts[outer].item.size > 1;
+        if (outer != at && m_facts[size_t(nodes()[outer].parent)].isSegment)
+            drag.fieldLabel = labelWithoutIndex(nodes()[outer]);
+    }
     return drag;
 }
 

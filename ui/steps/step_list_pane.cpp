@@ -909,7 +909,8 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
         return;
     }
     PropertyTree step = stepForField(field, m_list.part,
-                                     enclosingIterators(m_document.tree(), m_list, to));
+                                     enclosingIterators(m_document.tree(), m_list, to),
+                                     variableSources(m_document.channel()));
     if (stepKind(step.name) == StepKind::Mapper)
         step.set("mapping", expressionAt(field, to).toUtf8());
     else if (const QString target = expressionAt(field, to);

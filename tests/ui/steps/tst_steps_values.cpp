@@ -318,6 +318,8 @@ private Q_SLOTS:
                  u"pid5_1"_s);
         QCOMPARE(variableName({TemplateSide::Inbound, u"msg['order']['id']"_s, true, true, {}}),
                  u"orderId"_s);
+        QCOMPARE(variableName({TemplateSide::Inbound, u"msg['message']"_s, true, false, {}}),
+                 u"message2"_s);
     }
 };
 
