@@ -27,6 +27,7 @@ millrace_add_module(millrace_authoring
         connector_element.cpp
         connector_forms.cpp
         connector_types.cpp
+        content/attachment_file.cpp
         content/common_subsequence.cpp
         content/content_alignment.cpp
         content/content_structure.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/viewer/attachments_page.h"
 
+#include "engine/authoring/content/attachment_file.h"
 #include "engine/authoring/content/dicom_view.h"
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
@@ -40,20 +41,6 @@ namespace {
 constexpr qsizetype maxTextSize = 1 << 20; // bytes shown as text
 constexpr qint64 maxStreamedPreviewBytes = 16 << 20;
 const QString dicomMimeType = u"application/dicom"_s;
-
-// A script can attach a picture or a PDF document as Base64 text. Other content is not changed.
-QByteArray withoutBase64(const Attachment &attachment)
-{
-    const QByteArray &text = attachment.content;
-    const bool isLikely = attachment.type.startsWith(u"image/") || text.startsWith("JVBERi0")
-        || text.startsWith("iVBORw0KGgo") || text.startsWith("/9j/");
-    if (!isLikely || !isReadableText(startOfText(text, maxTextSize)))
-        return text;
-    const auto decoded = QByteArray::fromBase64Encoding(
-        QByteArray(text).replace('\r', "").replace('\n', ""),
-        QByteArray::AbortOnBase64DecodingErrors);
-    return decoded && (isPdf(*decoded) || isImage(*decoded)) ? *decoded : text;
-}
 
 } // namespace
 
@@ -287,7 +274,7 @@ void AttachmentsPage::showFullSize()
 
 void AttachmentsPage::showChosen()
 {
-    const QByteArray bytes = withoutBase64(*m_shown);
+    const QByteArray bytes = authoring::decodedAttachment(*m_shown).value_or(m_shown->content);
     m_latest.discard();
     const auto showNoPreview = [this](qint64 size) {
         showNotice(tr("%1, %2: no preview available. Save it to open it elsewhere.")
@@ -369,18 +356,32 @@ void AttachmentsPage::save(const QString &fileName)
 {
     if (!m_shown)
         return;
-    const QString suffix = QMimeDatabase().mimeTypeForName(m_shown->type).preferredSuffix();
-    const QString proposed = suffix.isEmpty() ? m_shown->id
-                                              : m_shown->id + QLatin1Char('.') + suffix;
+
+    // The selection can change while the dialog is open.
+    const Attachment attachment = *m_shown;
+    const std::optional<QByteArray> decoded = authoring::decodedAttachment(attachment);
+    const QMimeDatabase types;
+    QString suffix = types.mimeTypeForName(attachment.type).preferredSuffix();
+    if (decoded && (suffix.isEmpty() || suffix == u"txt" || suffix == u"bin"))
+        suffix = types.mimeTypeForData(*decoded).preferredSuffix();
+    const QString proposed = suffix.isEmpty() ? attachment.id : attachment.id + u'.' + suffix;
+
+    const QString storedText = tr("Base64 text, as stored (*.txt)");
+    const QString filters = decoded ? tr("Document (*)") + u";;"_s + storedText : QString();
+    QString chosenFilter;
     const QString path = fileName.isEmpty()
-        ? QFileDialog::getSaveFileName(this, tr("Save the attachment as"), proposed)
+        ? QFileDialog::getSaveFileName(this, tr("Save the attachment as"), proposed, filters,
+                                       &chosenFilter)
         : fileName;
-    if (path.isEmpty() || !m_shown)
+    if (path.isEmpty())
         return;
-    if (m_shown->streamed)
-        saveContent(*m_shown->streamed, path, *m_bar);
+
+    if (attachment.streamed)
+        saveContent(*attachment.streamed, path, *m_bar);
+    else if (decoded && chosenFilter != storedText)
+        saveContent(*decoded, path, *m_bar);
     else
-        saveContent(m_shown->content, path, *m_bar);
+        saveContent(attachment.content, path, *m_bar);
 }
 
 } // namespace millrace::ui

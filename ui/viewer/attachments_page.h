@@ -45,7 +45,8 @@ public:
     void showContent(MessageId message, const QString &id, const Result<Attachment> &attachment);
     /// Masks patient data in text previews and withholds images and PDFs. Null turns masking off.
     void setMask(std::shared_ptr<const PatientMask> mask);
-    /// Saves the selected attachment to `fileName`, or asks for a file name if that is empty.
+    /// Saves the selected attachment to `fileName`, or asks for a file name if that is empty. A
+    /// document that is stored as Base64 is decoded, unless the user chooses otherwise.
     void save(const QString &fileName = {});
     QTreeWidget *list() const { return m_list; }
     ContentText *text() const { return m_text; }

@@ -9,6 +9,7 @@
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
 #include "engine/api/message_search.h"
+#include "engine/authoring/content/attachment_file.h"
 #include "engine/authoring/sent_request.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
@@ -322,9 +323,15 @@ Result<ExitCode> attachment(const CommandLine &line, EngineAccess &engine)
     if (!read)
         return failed(read.error());
     engine.flushEvents();
+
+    const std::optional<QByteArray> decoded = authoring::decodedAttachment(*read);
+    const bool decodes = decoded && line.has(u"--decode"_s);
+    if (decoded && !decodes)
+        printError(u"warning: the attachment is Base64 text; pass --decode for the document"_s,
+                   LogLevel::Warning);
     const auto written = read->streamed
         ? read->streamed->copyTo([](QByteArrayView bytes) { return writeOut(bytes.toByteArray()); })
-        : writeOut(read->content);
+        : writeOut(decodes ? *decoded : read->content);
     return written ? ExitCode::Done : failed(written.error());
 }
 
@@ -355,7 +362,8 @@ void addWorkspaceCommands(CommandList &list)
         .channel()
         .option("--id", "N", "The message ID (required)")
         .option("--attachment", "ID", "The ID that \"messages\" prints (required)")
-        .example("attachment --channel Reports --id 42 --attachment 3f2a9c > report.pdf");
+        .flag("--decode", "Decode a document that is stored as Base64")
+        .example("attachment --channel Lab --id 42 --attachment 3f2a9c --decode > a.pdf");
 }
 
 } // namespace millrace::commands

@@ -337,6 +337,22 @@ void tst_MessageDetails::attachments()
     QFile saved(folder.filePath(u"a1.xml"_s));
     QVERIFY(saved.open(QIODevice::ReadOnly));
     QCOMPARE(saved.readAll(), QByteArray("<a><b>x</b></a>"));
+    const auto savedFrom = [&](const QString &type, const QByteArray &stored) {
+        page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, type, stored});
+        page->save(folder.filePath(u"document"_s));
+        QFile file(folder.filePath(u"document"_s));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    const QByteArray pdf = "%PDF-1.4\n%\xe2\xe3\xcf\xd3\n1 0 obj\n<<>>\nendobj\n";
+    const QByteArray word("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0\0\0\0\0\0\0", 16);
+    QCOMPARE(savedFrom(u"application/pdf"_s, pdf.toBase64()), pdf);
+    QCOMPARE(savedFrom(u"text/plain"_s, pdf.toBase64().insert(20, "\\.br\\")), pdf);
+    QCOMPARE(savedFrom(u"application/msword"_s, word.toBase64() + "\r\n"), word);
+    QCOMPARE(savedFrom(u"text/plain"_s, QByteArray("No growth in 48 h").toBase64()),
+             "No growth in 48 h");
+    QCOMPARE(savedFrom(u"application/pdf"_s, pdf), pdf);
+    for (const char *text : {"NONE", "ACGTTGCAACGTTGCAACGTTGCA", "4711\n4712\n4713\n4714\n4715\n"})
+        QCOMPARE(savedFrom(u"text/plain"_s, text), text);
     page->showContent(12040, u"a1"_s, Attachment{u"a1"_s, {}, {}, Blob(QByteArray("streamed"))});
     QCOMPARE(page->text()->toPlainText(), u"streamed"_s);
     const Blob large(QByteArray((16 << 20) + 1, 'x'));
