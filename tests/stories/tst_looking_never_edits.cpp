@@ -18,6 +18,7 @@
 #include <QLineEdit>
 #include <QRandomGenerator>
 #include <QTabBar>
+#include <QWheelEvent>
 
 namespace tst_looking_never_edits {
 
@@ -239,6 +240,77 @@ private Q_SLOTS:
             QVERIFY2(file() == original && (*m_window)->pages()->modifiedPages().isEmpty(),
                      history());
         }
+        QCOMPARE(m_document->undoStack()->count(), 0);
+    }
+
+    void walkingEachPageChangesNothing_data() { addSeeds(3); }
+    void walkingEachPageChangesNothing()
+    {
+        start();
+        const QByteArray original = file();
+        auto *outline = (*m_window)->findChild<PageOutline *>();
+        const auto press = [this](Qt::Key key) {
+            m_log << u"press "_s + QKeySequence(key).toString();
+            QTest::keyClick(QApplication::focusWidget(), key);
+            return waitForIdle();
+        };
+        const auto click = [&](const NavigationTarget &section) {
+            (*m_window)->navigateTo({PageId::Channel, m_id, SummaryPlace()}); // Shows the outline.
+            if (const QTreeWidgetItem *item = waitForIdle() ? outline->itemFor(section) : nullptr) {
+                outline->scrollToItem(item);
+                m_log << u"click "_s + section.toString();
+                QTest::mouseClick(outline->viewport(), Qt::LeftButton, {},
+                                  outline->visualItemRect(item).center());
+            }
+            return waitForIdle();
+        };
+        const auto scrollEverywhere = [this] {
+            for (const QPointer<QWidget> widget : m_window->page()->findChildren<QWidget *>()) {
+                if (!widget->isVisible() || widget->focusPolicy() == Qt::NoFocus
+                    || qobject_cast<QTabBar *>(widget))
+                    continue;
+                widget->setFocus();
+                for (const int delta : {-120, 120, 120}) {
+                    QWheelEvent wheel({2, 2}, widget->mapToGlobal(QPointF(2, 2)), {}, {0, delta},
+                                      Qt::NoButton, {}, Qt::NoScrollPhase, false);
+                    QApplication::sendEvent(widget, &wheel);
+                }
+            }
+            return waitForIdle();
+        };
+
+        QList<NavigationTarget> sections{{PageId::Channel, m_id, SummaryPlace()},
+                                         {PageId::Channel, m_id, ScriptPlace()}};
+        for (const MetaDataId id :
+             {sourceMetaDataId, m_document->channel().destinations.front().metaDataId}) {
+            sections += targetForConnector(m_id, id);
+            for (const StepPart part : {StepPart::Filter, StepPart::Transformer})
+                sections += {PageId::Steps, m_id, StepPlace{id, part}};
+        }
+        for (const NavigationTarget &target : std::as_const(sections)) {
+            QVERIFY(click(target) && scrollEverywhere());
+            QVERIFY2(file() == original, history());
+            for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Up, Qt::Key_Right, Qt::Key_Left}) {
+                QVERIFY(click(target) && press(key));
+                QVERIFY2(file() == original, history());
+            }
+        }
+
+        // The arrow keys reach the sections in their order, in both directions.
+        const NavigationTarget source = targetForConnector(m_id, sourceMetaDataId);
+        QVERIFY(click(source) && press(Qt::Key_Down));
+        QCOMPARE(m_window->page()->location().at<StepPlace>()->part, StepPart::Filter);
+        QVERIFY(press(Qt::Key_Down) && press(Qt::Key_Down));
+        QCOMPARE(m_window->page()->location().at<ConnectorPlace>()->connector,
+                 m_document->channel().destinations.front().metaDataId);
+        QVERIFY(press(Qt::Key_Up));
+        QCOMPARE(m_window->page()->location().at<StepPlace>()->part, StepPart::Transformer);
+
+        // Enter moves the focus to the connector's type.
+        QVERIFY(click(source) && press(Qt::Key_Return));
+        m_window->page()->findChild<QWidget *>(u"connectorType"_s)->setFocus();
+        QVERIFY(press(Qt::Key_Down) && press(Qt::Key_Escape));
+        QVERIFY2(file() == original, history());
         QCOMPARE(m_document->undoStack()->count(), 0);
     }
 

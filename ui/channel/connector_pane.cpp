@@ -30,6 +30,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -523,9 +524,20 @@ QString ConnectorPane::statusText() const
     return field ? tr("%1 · %2").arg(title, specText(field->spec().label)) : title;
 }
 
-// Scrolling the form with the wheel must not change the type.
+// The type has the focus when the page opens. A key that was meant to move or to scroll must not
+// replace the connector, so it opens the list instead. Neither must the wheel.
 bool ConnectorPane::eventFilter(QObject *, QEvent *event)
 {
+    if (event->type() == QEvent::KeyPress) {
+        static const QList<int> movingKeys{Qt::Key_Up,       Qt::Key_Down, Qt::Key_PageUp,
+                                           Qt::Key_PageDown, Qt::Key_Home, Qt::Key_End};
+        const auto *press = static_cast<QKeyEvent *>(event);
+        const bool isLetter = !press->text().isEmpty() && press->text().front().isLetterOrNumber();
+        if (!isLetter && !movingKeys.contains(press->key()))
+            return false;
+        m_type->showPopup();
+        return true;
+    }
     if (event->type() != QEvent::Wheel)
         return false;
     event->ignore();

@@ -106,8 +106,14 @@ PageOutline::PageOutline(const EditedChannel::Sources &sources, QWidget *parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new OutlineDelegate(this));
     keepSelectionHighlighted(this);
-    connect(this, &QTreeWidget::itemClicked, this,
-            [this](const QTreeWidgetItem *item) { Q_EMIT navigationRequested(targetOf(item)); });
+    connect(this, &QTreeWidget::itemClicked, this, &PageOutline::openKeepingFocus);
+}
+
+void PageOutline::openKeepingFocus(const QTreeWidgetItem *item)
+{
+    Q_EMIT navigationRequested(targetOf(item));
+    if (isVisible()) // A wide page takes the place of the outline.
+        setFocus(Qt::OtherFocusReason);
 }
 
 NavigationTarget PageOutline::targetOf(const QTreeWidgetItem *item) const
@@ -227,10 +233,22 @@ void PageOutline::fillMenu(QMenu *menu)
 
 void PageOutline::keyPressEvent(QKeyEvent *event)
 {
-    if (currentItem() && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
-        Q_EMIT navigationRequested(targetOf(currentItem()));
-    else
-        QTreeWidget::keyPressEvent(event);
+    const QTreeWidgetItem *before = currentItem();
+    if (before && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
+        return Q_EMIT navigationRequested(targetOf(before));
+
+    QTreeWidget::keyPressEvent(event);
+    const QTreeWidgetItem *item = currentItem();
+    if (!item || item == before)
+        return;
+
+    // Opening Destinations marks one of the rows below it, so Up could never get past it.
+    const NavigationTarget target = targetOf(item);
+    const bool isHeading = target.at<ConnectorPlace>() && !target.at<ConnectorPlace>()->connector
+        && item->childCount() > 0;
+    if (isHeading)
+        item = event->key() == Qt::Key_Up ? itemAbove(item) : item->child(0);
+    openKeepingFocus(item);
 }
 
 void PageOutline::contextMenuEvent(QContextMenuEvent *event)

@@ -12,7 +12,8 @@ class QMenu;
 namespace millrace::ui {
 
 /// Lists the sections of a channel with their problems, or the pages behind a button of the rail,
-/// and marks the one that is open. A click or Enter asks to open another. UI thread only.
+/// and marks the one that is open. A click or an arrow key opens another and leaves the focus here,
+/// so that the next key cannot edit the page. Enter moves the focus into the page. UI thread only.
 class PageOutline : public QTreeWidget
 {
     Q_OBJECT
@@ -47,6 +48,7 @@ private:
     void refresh();
     void rebuild(const std::vector<OutlineRow> &rows);
     void markLocation();
+    void openKeepingFocus(const QTreeWidgetItem *item);
     NavigationTarget targetOf(const QTreeWidgetItem *item) const;
 
     const EditedChannel::Sources m_sources;

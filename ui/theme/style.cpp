@@ -111,8 +111,8 @@ bool Style::eventFilter(QObject *watched, QEvent *event)
             box->selectAll();
     }
 
-    // Scrolling a page must not change the controls that pass under the pointer.
-    if (event->type() != QEvent::Wheel || static_cast<QWidget *>(watched)->hasFocus())
+    // Scrolling a page must not change a control under the pointer, not even the one just edited.
+    if (event->type() != QEvent::Wheel)
         return QProxyStyle::eventFilter(watched, event);
     event->ignore();
     return true;
