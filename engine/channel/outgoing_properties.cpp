@@ -381,6 +381,12 @@ void OutgoingProperties::addSql(const PropertySpec &spec, const QByteArray &text
     m_outputKeys.emplace_back(SqlTemplate::parametersKey);
 }
 
+bool OutgoingProperties::hasXmlPayload() const
+{
+    const auto spec = std::ranges::find(m_type.properties, m_type.payloadKey, &PropertySpec::key);
+    return spec != m_type.properties.end() && spec->syntax == PropertySyntax::Xml;
+}
+
 // Channel files also carry the passwords of plugins and protocols that are not in use.
 void OutgoingProperties::addUndeclaredPasswords(const PropertyTree &parent,
                                                 const QByteArray &prefix)

@@ -35,6 +35,8 @@ public:
     /// Returns the keys of the content, and of the other settings in use that have variables.
     const std::vector<QByteArray> &outputKeys() const { return m_outputKeys; }
     const QByteArray &payloadKey() const { return m_type.payloadKey; }
+    /// Returns whether the connector accepts only XML as its payload.
+    bool hasXmlPayload() const;
 
     /// Serializes `properties` with credentials masked and the properties class as root element.
     QByteArray toSent(PropertyTree properties) const;

@@ -103,8 +103,10 @@ Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingConte
         }
 
         // The token of a streamed attachment stands for content that is not here.
-        if (key == destination.properties().payloadKey() && !hasAttachmentTokens(setting->text))
-            found += check.checkSyntax(setting->text);
+        if (key != destination.properties().payloadKey() || hasAttachmentTokens(setting->text))
+            continue;
+        found += destination.properties().hasXmlPayload() ? OutputCheck::checkMarkup(setting->text)
+                                                          : check.checkSyntax(setting->text);
     }
     return found;
 }

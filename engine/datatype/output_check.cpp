@@ -16,6 +16,8 @@ namespace millrace {
 
 namespace {
 
+constexpr qsizetype maxParsedBytes = 1 << 20;
+
 // Every message passes here, so each check first looks for a few bytes, and only then uses a
 // pattern. For short texts, memmem() is several times faster than indexOf().
 qsizetype findBytes(QByteArrayView text, QByteArrayView wanted, qsizetype from = 0)
@@ -347,11 +349,10 @@ Diagnostics OutputCheck::checkValues(const QByteArray &output) const
 
 Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const
 {
-    constexpr qsizetype maxBytes = 1 << 20;
     const auto isNew = [&](bool (*isMalformed)(const QByteArray &)) {
         const auto hasDefect = [isMalformed](const QByteArray &text) {
             const Budget::Suspension suspension; // A mere check must not make a message fail.
-            return text.size() <= maxBytes && isMalformed(text);
+            return text.size() <= maxParsedBytes && isMalformed(text);
         };
         return hasDefect(content) && std::ranges::none_of(sources().received, hasDefect);
     };
@@ -360,6 +361,25 @@ Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const
         return {diagnostic("malformed-json"_code)};
     if (isNew(isMalformedXml))
         return {diagnostic("malformed-xml"_code)};
+    return {};
+}
+
+Diagnostics OutputCheck::checkMarkup(const QByteArray &content)
+{
+    // A sender's entities must never be expanded.
+    if (content.size() > maxParsedBytes || hasBytes(content, "<!ENTITY"))
+        return {};
+
+    // The Document Writer supplies the elements that a fragment lacks.
+    const bool isWhole = hasBytes(content, "<html") || hasBytes(content, "<?xml");
+    const Budget::Suspension suspension;
+    const QByteArray document = isWhole ? content : "<body>" + content + "</body>";
+    XmlReader reader(document);
+    for (auto token = reader.next(); token != XmlReader::Token::EndOfDocument;
+         token = reader.next()) {
+        if (token == XmlReader::Token::Bad)
+            return {diagnostic("malformed-xml"_code)};
+    }
     return {};
 }
 

@@ -34,6 +34,8 @@ struct OutputCheck
     /// Looks for malformed JSON or XML, up to 1 MiB. Use it only for the final content, because a
     /// template may complete what a transformer has written.
     Diagnostics checkSyntax(const QByteArray &content) const;
+    /// Like checkSyntax(), for a connector that accepts only XML or XHTML, however it begins.
+    static Diagnostics checkMarkup(const QByteArray &content);
 };
 
 } // namespace millrace

@@ -135,6 +135,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
         m_currentKey = spec.key.startsWith(propertiesPrefix) ? spec.key.mid(propertiesPrefix.size())
                                                              : spec.key;
         m_help->setField(spec);
+        listVariablesInHelp();
         Q_EMIT statusTextChanged();
     });
     connect(m_form->tabs(), &FormTabs::currentChanged, this, [this] {
@@ -147,6 +148,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
             m_form->insertVariable(text);
     });
     connect(&document, &ChannelDocument::changed, this, &ConnectorPane::syncWithDocument);
+    connect(&document, &ChannelDocument::changed, this, &ConnectorPane::listVariablesInHelp);
 }
 
 const ConnectorConfig *ConnectorPane::config() const
@@ -448,7 +450,7 @@ void ConnectorPane::markFields()
 // Rescans only when scripts or steps have changed.
 void ConnectorPane::updateVariables()
 {
-    VariableSources texts = variableSources(m_document.channel());
+    VariableSources texts = variableSources(m_document.channel(), m_id);
     if (m_configuration) {
         for (const ConfigurationEntry &entry : m_configuration->configurationMap())
             texts.configurationKeys << entry.key;
@@ -460,9 +462,16 @@ void ConnectorPane::updateVariables()
         this, texts.bytes(), [texts] { return templateVariables(texts); },
         m_variablesRequest.start().guard([this](const std::vector<TemplateVariable> &variables) {
             m_variables = variables;
-            m_help->setVariables(variables);
             offerVariables();
         }));
+}
+
+void ConnectorPane::listVariablesInHelp()
+{
+    const PropertyField *field = m_form->currentField();
+    const std::vector<TemplateVariable> offered = field ? field->variables()
+                                                        : std::vector<TemplateVariable>();
+    m_help->setVariables(offered.empty() ? m_variables : offered);
 }
 
 // The settings of a source, and those that are read at the start, have no message.
@@ -483,6 +492,7 @@ void ConnectorPane::offerVariables()
         if (PropertyField *field = m_form->field(propertiesPrefix + spec.key))
             field->setVariables(hasMessage ? m_variables : withoutMessage);
     }
+    listVariablesInHelp();
 }
 
 bool ConnectorPane::goTo(const QByteArray &key)

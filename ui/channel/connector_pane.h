@@ -92,6 +92,7 @@ private:
     void addCsvHeaderBox();
     void updateVariables();
     void offerVariables();
+    void listVariablesInHelp();
     void offerItemNames();
     void changeType(int row);
     void markFields();

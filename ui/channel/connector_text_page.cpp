@@ -140,6 +140,8 @@ void ConnectorTextPage::makeField(const PropertySpec &spec)
     m_field->show();
     connect(m_field, &PropertyField::edited, this, &ConnectorTextPage::commitEdit);
     connect(m_field, &PropertyField::left, m_document.get(), &ChannelDocument::endMerging);
+    connect(m_field, &PropertyField::edited, m_help,
+            [this] { m_help->setVariables(m_field->variables()); });
     connect(m_help, &FieldHelp::variableChosen, m_field, [this](const QString &text) {
         if (mayInsertAtCaret(m_field, m_help))
             m_field->insertVariable(text);
@@ -159,12 +161,12 @@ void ConnectorTextPage::makeField(const PropertySpec &spec)
             functionsOf(codeTemplatesOf(m_document->id(), m_previews.libraries()), context));
         return;
     }
-    const VariableSources sources = variableSources(m_document->channel());
+    const VariableSources sources = variableSources(m_document->channel(), m_connector);
     runInlineOrAsync(
         m_field, sources.bytes(), [sources] { return templateVariables(sources); },
         [this](const std::vector<TemplateVariable> &variables) {
-            m_help->setVariables(variables);
             m_field->setVariables(variables);
+            m_help->setVariables(m_field->variables());
         });
 }
 

@@ -15,6 +15,7 @@
 #include <QFocusEvent>
 
 #include <QLayout>
+#include <QPlainTextEdit>
 #include <algorithm>
 
 namespace millrace::ui {
@@ -40,7 +41,15 @@ void PropertyField::adopt(QWidget *editor, const QString &part, const QString &a
 void PropertyField::offerVariables(QWidget *editor)
 {
     if (m_spec.use == PropertyUse::Template)
-        completeVariablesIn(editor, [this] { return m_variables; });
+        completeVariablesIn(editor, [this] { return variables(); });
+}
+
+std::vector<TemplateVariable> PropertyField::variables() const
+{
+    const auto *editor = qobject_cast<const QPlainTextEdit *>(m_editor);
+    if (!editor)
+        return m_variables;
+    return withEscapedForms(m_variables, formatOfTemplate(m_spec, editor->toPlainText()));
 }
 
 bool PropertyField::isChanged(const PropertyTree &properties) const

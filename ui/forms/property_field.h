@@ -44,6 +44,8 @@ public:
     {
         m_variables = std::move(variables);
     }
+    /// Returns those variables in the forms that suit the template as it is now.
+    std::vector<TemplateVariable> variables() const;
     /// Sets the names that a setting with a PropertySpec::namedItem offers.
     virtual void setItemNames(const QStringList & /*names*/) {}
     /// Returns the widget that receives the focus.

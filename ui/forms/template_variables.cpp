@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <numeric>
@@ -39,6 +40,30 @@ void collectFromElements(const std::vector<ScriptElement> &elements, VariableSou
         collectFromStep(element.properties, found);
 }
 
+// In "${api.url}", the dot would select a property of the variable "api".
+TemplateVariable mapVariable(const QString &key, const QString &what)
+{
+    static const QRegularExpression plainName(uR"(\A[A-Za-z_]\w*\z)"_s);
+    const QString reference = key.contains(plainName)
+        ? key
+        : u"maps.get('%1')"_s.arg(QString(key).replace(u'\'', u"''"_s));
+    return {key, u"${%1}"_s.arg(reference), what, TemplateFormat::Text};
+}
+
+TemplateFormat formatOfDataType(const QString &name)
+{
+    if (name == u"XML" || name == u"HL7V3")
+        return TemplateFormat::Xml;
+    return name == u"JSON" ? TemplateFormat::Json : TemplateFormat::Text;
+}
+
+// Scripts see all other data types as XML.
+TemplateFormat transformedFormatOf(const QString &dataType)
+{
+    return dataType == u"JSON" || dataType == u"RAW" ? formatOfDataType(dataType)
+                                                     : TemplateFormat::Xml;
+}
+
 } // namespace
 
 qsizetype VariableSources::bytes() const
@@ -48,9 +73,14 @@ qsizetype VariableSources::bytes() const
         [](qsizetype sum, const QByteArray &script) { return sum + script.size(); });
 }
 
-VariableSources variableSources(const ChannelConfig &channel)
+VariableSources variableSources(const ChannelConfig &channel, MetaDataId edited)
 {
     VariableSources found;
+    if (const ConnectorConfig *connector = channel.connector(edited)) {
+        found.inboundType = connector->transformer.inbound.name;
+        found.outboundType = connector->transformer.outbound.name;
+    }
+
     found.scripts << channel.scripts.preprocessing.toUtf8() << channel.scripts.deploy.toUtf8();
     std::vector<const ConnectorConfig *> connectors{&channel.source};
     for (const ConnectorConfig &destination : channel.destinations)
@@ -91,27 +121,70 @@ std::vector<TemplateVariable> templateVariables(const VariableSources &texts)
 
     std::vector<TemplateVariable> variables;
     for (const QString &name : names)
-        variables.push_back({u"${%1}"_s.arg(name), TemplateVariablesTr::tr("Set by this channel")});
+        variables.push_back(mapVariable(name, TemplateVariablesTr::tr("Set by this channel")));
     for (const QString &key : texts.configurationKeys) {
         if (!names.contains(key))
-            variables.push_back(
-                {u"${%1}"_s.arg(key), TemplateVariablesTr::tr("Configuration map")});
+            variables.push_back(mapVariable(key, TemplateVariablesTr::tr("Configuration map")));
     }
-    const TemplateVariable always[] = {
-        {u"${message.encodedData}"_s, TemplateVariablesTr::tr("Encoded data")},
-        {u"${message.transformedData}"_s, TemplateVariablesTr::tr("Transformed data")},
-        {u"${message.rawData}"_s, TemplateVariablesTr::tr("Raw data of this connector")},
-        {u"${message.messageId}"_s, TemplateVariablesTr::tr("Message ID")},
-        {u"${originalFilename}"_s, TemplateVariablesTr::tr("Original file name")},
-        {u"${channelName}"_s, TemplateVariablesTr::tr("Channel name")},
-        {u"${channelId}"_s, TemplateVariablesTr::tr("Channel ID")},
-        {u"${date.get('yyyyMMddHHmmss')}"_s, TemplateVariablesTr::tr("Formatted current time")},
-        {u"${SYSTIME}"_s, TemplateVariablesTr::tr("Current time in milliseconds")},
-        {u"${UUID}"_s, TemplateVariablesTr::tr("Unique ID")},
-        {u"${COUNT}"_s, TemplateVariablesTr::tr("Incrementing counter")},
+
+    const auto add = [&variables](const QString &name, const QString &what,
+                                  std::optional<TemplateFormat> format = {}) {
+        variables.push_back({name, u"${%1}"_s.arg(name), what, format});
     };
-    variables.insert(variables.end(), std::begin(always), std::end(always));
+    add(u"message.encodedData"_s, TemplateVariablesTr::tr("Encoded data"),
+        formatOfDataType(texts.outboundType));
+    add(u"message.transformedData"_s, TemplateVariablesTr::tr("Transformed data"),
+        transformedFormatOf(texts.outboundType));
+    add(u"message.rawData"_s, TemplateVariablesTr::tr("Raw data of this connector"),
+        formatOfDataType(texts.inboundType));
+    add(u"message.messageId"_s, TemplateVariablesTr::tr("Message ID"));
+    add(u"originalFilename"_s, TemplateVariablesTr::tr("Original file name"), TemplateFormat::Text);
+    add(u"channelName"_s, TemplateVariablesTr::tr("Channel name"), TemplateFormat::Text);
+    add(u"channelId"_s, TemplateVariablesTr::tr("Channel ID"));
+    add(u"date.get('yyyyMMddHHmmss')"_s, TemplateVariablesTr::tr("Formatted current time"));
+    add(u"SYSTIME"_s, TemplateVariablesTr::tr("Current time in milliseconds"));
+    add(u"UUID"_s, TemplateVariablesTr::tr("Unique ID"));
+    add(u"COUNT"_s, TemplateVariablesTr::tr("Incrementing counter"));
     return variables;
+}
+
+TemplateFormat formatOfTemplate(const PropertySpec &spec, const QString &text)
+{
+    static const QRegularExpression singleReference(uR"(\A\s*\$\{[^}\s]*\}?\s*\z)"_s);
+    static const QRegularExpression xml(uR"(\A\s*<[?!A-Za-z])"_s);
+    static const QRegularExpression json(uR"(\A\s*(\[\s*\{?|\{)\s*")"_s);
+    if (targetOf(spec) != TemplateTarget::Content || text.contains(singleReference))
+        return TemplateFormat::Text;
+    if (spec.syntax == PropertySyntax::Xml || text.contains(xml))
+        return TemplateFormat::Xml;
+    return text.contains(json) ? TemplateFormat::Json : TemplateFormat::Text;
+}
+
+std::vector<TemplateVariable> withEscapedForms(const std::vector<TemplateVariable> &variables,
+                                               TemplateFormat format)
+{
+    if (format == TemplateFormat::Text)
+        return variables;
+
+    const bool isXml = format == TemplateFormat::Xml;
+    const QString call = isXml ? u"${XmlUtil.encode($%1)}"_s : u"${JsonUtil.escape($%1)}"_s;
+    const QString what = isXml ? TemplateVariablesTr::tr("%1, escaped for XML")
+                               : TemplateVariablesTr::tr("%1, escaped for a JSON string");
+    std::vector<TemplateVariable> first;
+    std::vector<TemplateVariable> last;
+    for (const TemplateVariable &plain : variables) {
+        if (!plain.format) {
+            first.push_back(plain);
+            continue;
+        }
+        const TemplateVariable escaped{plain.name, call.arg(plain.text.mid(2).chopped(1)),
+                                       what.arg(plain.what)};
+        const bool fits = plain.format == format;
+        first.push_back(fits ? plain : escaped);
+        last.push_back(fits ? escaped : plain);
+    }
+    first.insert(first.end(), last.begin(), last.end());
+    return first;
 }
 
 } // namespace millrace::ui

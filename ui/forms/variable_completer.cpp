@@ -108,7 +108,7 @@ private:
         }
 
         std::ranges::stable_partition(matches, [&reference](const TemplateVariable &variable) {
-            return variable.text.startsWith(reference, Qt::CaseInsensitive);
+            return variable.name.startsWith(reference.mid(2), Qt::CaseInsensitive);
         });
 
         if (!m_completer)

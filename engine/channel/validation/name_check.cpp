@@ -545,6 +545,8 @@ private:
                             {use.name}));
             break;
         case In::ConfigurationMap:
+            if (warnOfDottedKey(site, use.name, piece))
+                break;
             warnOfMissingData(site, diagnostic("missing-configuration-key"_code, {use.name}));
             break;
         case In::LookupTables:
@@ -554,6 +556,8 @@ private:
             warn(site, diagnostic("unsupported-lookup-method"_code, {use.name}));
             break;
         case In::AllMaps: {
+            if (warnOfDottedKey(site, use.name, piece))
+                break;
             ChannelProblem &warning = warn(
                 site, diagnostic("undefined-map-variable/any-map"_code, {use.name}));
             // What the settings of several channels lack is a key of the configuration map.
@@ -568,6 +572,21 @@ private:
             break;
         }
         return true;
+    }
+
+    // In a template, ${api.url} reads the variable "api". Warns and returns true if `name` is such
+    // a beginning of a key of the configuration map.
+    bool warnOfDottedKey(const UseSite &site, const QString &name, const Piece &piece)
+    {
+        if (piece.context != CodeContext::None)
+            return false;
+        for (const QString &key : m_services.configurationMap.current()->keys()) {
+            if (key.startsWith(name + u'.')) {
+                warn(site, diagnostic("undefined-map-variable/dotted-key"_code, {name, key}));
+                return true;
+            }
+        }
+        return false;
     }
 
     // Warns and returns true if only a code template that the script does not get defines `name`.

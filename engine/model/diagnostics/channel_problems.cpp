@@ -767,6 +767,9 @@ std::vector<DiagnosticType> scriptWarningRows()
          .texts = {{"any-map",
                     "nothing in this channel sets the variable \"%1\". Map it first, add it "
                     "to the configuration map, or correct the name."},
+                   {"dotted-key",
+                    "there is no variable \"%1\", and a dot ends a name. Read a key that has one "
+                    "as in ${maps.get('%2')}."},
                    {"script",
                     "no step or script sets the variable \"%1\". Map it first, or correct the "
                     "name."}}},

@@ -409,14 +409,18 @@ std::vector<DiagnosticType> outputWarningRows()
          .meaning = "Content that begins like JSON is not well formed, as when a value in a "
                     "template has a quote.",
          .remedy = "Build the content with `JSON.stringify()` in a transformer.",
-         .texts = {{"", "The output is not well-formed JSON."}}},
+         .texts = {{"",
+                    "The output is not well-formed JSON. In a template, insert text with "
+                    "${JsonUtil.escape($name)}."}}},
         {.code = "malformed-xml",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
          .meaning = "Content that begins and ends like XML is not well formed, as when a value "
-                    "in a template has `&`. HTML is exempt.",
+                    "in a template has `&`. HTML is exempt, except in a Document Writer.",
          .remedy = "Escape each value with `XmlUtil.encode()`.",
-         .texts = {{"", "The output is not well-formed XML."}}},
+         .texts = {{"",
+                    "The output is not well-formed XML. In a template, insert text with "
+                    "${XmlUtil.encode($name)}."}}},
         {.code = "hl7-escape",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

@@ -13,6 +13,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import Mllp
 from harness import DESTINATION, QUEUED, SOURCE, TESTS, check, expect, main
 from scripted_peers import Http, Peer, http_sender, reply
+from session import Session
 from warning_checks import HTTP, OK, RETRIES, Frames, codes_of, listener, tcp_sender
 
 MSH = "MSH|^~\\&|A||B||||ADT^A01|1|P|2.5\r"
@@ -499,6 +500,34 @@ def a_level_applies_at_once_and_warnings_as_errors_covers_no_new_code(box):
         set_level(box, case.code, "fail", "--channel", name)
         (plan,) = box.json("reprocess", "--channel", name, "--id", 2, "--dry-run")
         expect(plan["way"], "process-again")
+
+
+@check
+def the_preview_of_a_document_names_the_form_that_works(box):
+    def preview(name, template):
+        settings = {"host": box.folder, "outputPattern": "a.pdf", "template": template}
+        file = box.channel(name, None, ("Document Writer", "DocumentDispatcher", settings))
+        return box.run("preview", "--channel-file", file, *box.files(["A & B"])).stderr.decode()
+
+    for index, text in enumerate(("<html><p>%s</p></html>", "Result: %s")):
+        said = preview(f"plain{index}", text % "${message.encodedData}")
+        assert "${XmlUtil.encode($name)}" in said, said
+        said = preview(f"escaped{index}", text % "${XmlUtil.encode($message.encodedData)}")
+        assert "warning" not in said, said
+
+
+@check
+def a_key_with_a_dot_is_read_as_the_warning_advises(box):
+    box.serve()
+    with Session(box.data) as session:
+        entries = [{"key": "api.url", "value": "a&b"}]
+        session.call("configuration.saveConfigurationMap", entries, None)
+    said = box.run("validate", Case(None, template="${api.url}").file(box, "bad"), code=None).stdout
+    assert b"${maps.get('api.url')}" in said, said
+    template = "${maps.get('api.url')} ${XmlUtil.encode($maps.get('api.url'))}"
+    box.serve(Case(None, template=template).file(box, "c"))
+    box.send("c", b"a")
+    expect(written(box, "c"), "a&b a&amp;b")
 
 
 @check
