@@ -369,6 +369,19 @@ def generates_valid_envelopes(box):
 
 
 @check
+def choosing_an_operation_replaces_only_a_sample(box):
+    service = Service(box)
+    box.serve()
+    box.run("import", sender(box, "out", service.url + "/wsdl", service="", port="", envelope=""))
+    for operation, element in (("place", "{urn:t}place"), ("cancel", "{urn:rpc}cancel")):
+        text = action(box, "out", "get-operations", "S/P/" + operation).findtext("envelope")
+        assert etree.fromstring(text).find(".//" + element) is not None, text
+
+    box.run("import", sender(box, "own", service.url + "/wsdl", envelope="<mine/>"))
+    expect(action(box, "own", "get-operations", "S/P/cancel").findtext("envelope"), "<mine/>")
+
+
+@check
 def mutual_tls(box):
     authority = Authority(box.folder)
     for certificate in authority, authority.issue("peer"):

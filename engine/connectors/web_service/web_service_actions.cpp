@@ -77,6 +77,41 @@ std::vector<PropertyTree> definitionMap(const Wsdl &wsdl)
     return entries;
 }
 
+bool hasEnvelope(const PropertyTree &properties)
+{
+    return !properties.trimmed("envelope").isEmpty();
+}
+
+// Fills an envelope that is empty, or is still the sample of the operation that was selected
+// before. The operation can be selected without its schemas, so their absence is only mentioned.
+void proposeEnvelope(const WsdlSession &session, const WsdlPort &port, const QByteArray &operation,
+                     ActionOutcome &outcome)
+{
+    const PropertyTree &properties = session.request.properties;
+    const QByteArray previous = properties.value("operation").trimmed();
+    if (hasEnvelope(properties) && previous == operation)
+        return;
+
+    const Result<Wsdl> wsdl = session.client.loadWsdl(Wsdl::Schemas::Load);
+    const auto sampleFor = [&](const QByteArray &name) {
+        return wsdl ? sampleEnvelope(*wsdl, port, name, OptionalParts::Include) : wsdl.error();
+    };
+    const Result<QByteArray> previousSample = sampleFor(previous);
+    const bool isSample = previousSample && *previousSample == properties.value("envelope");
+    if (hasEnvelope(properties) && !isSample) {
+        outcome.message += u" The envelope was kept, so check that it fits."_s;
+        return;
+    }
+
+    const Result<QByteArray> envelope = sampleFor(operation);
+    if (!envelope) {
+        outcome.message += u" No envelope was generated: "_s + envelope.error().message;
+        return;
+    }
+    outcome.changes.push_back({"envelope", *envelope});
+    outcome.message += u" Replace each \"?\" in the envelope with a value."_s;
+}
+
 Result<ActionOutcome> selectOperation(const WsdlSession &session, const WsdlPort &port,
                                       const WsdlOperation &operation)
 {
@@ -95,6 +130,7 @@ Result<ActionOutcome> selectOperation(const WsdlSession &session, const WsdlPort
     outcome.changes.push_back({"wsdlDefinitionMap/map", {}, definitionMap(session.wsdl)});
     if (session.client.addressOf(port) != port.address)
         outcome.message += u" The Location URI still overrides the address of its port."_s;
+    proposeEnvelope(session, port, operation.name, outcome);
     return outcome;
 }
 
@@ -135,7 +171,10 @@ Result<ActionOutcome> generateEnvelope(const WsdlSession &session)
 {
     ASSIGN_OR_RETURN(const WsdlPort port, session.client.selectedPort(session.wsdl));
     if (session.request.answers.empty()) {
-        ActionQuestion question{.text = SpecText::tr("Replace the SOAP envelope with a new one?")};
+        ActionQuestion question{
+            .text = hasEnvelope(session.request.properties)
+                ? SpecText::tr("Replace the SOAP envelope with a new one?")
+                : SpecText::tr("Choose what the SOAP envelope should contain.")};
         question.options.push_back({u"all"_s, SpecText::tr("With optional elements")});
         question.options.push_back({u"required"_s, SpecText::tr("With required elements only")});
         return ActionOutcome{.question = question};
@@ -163,11 +202,11 @@ Result<ActionOutcome> testServiceConnection(const WsdlSession &session)
 
 void addWebServiceActions(ConnectorType &type)
 {
-    type.addAction(
-        {"get-operations", SpecText::tr("Get operations"),
-         SpecText::tr("Reads the WSDL and fills in the service, port, operation and SOAP action."),
-         "wsdlUrl"},
-        withWsdl(Wsdl::Schemas::Skip, getOperations));
+    type.addAction({"get-operations", SpecText::tr("Get operations"),
+                    SpecText::tr("Reads the WSDL and fills in the service, port, operation and "
+                                 "SOAP action, and an empty envelope."),
+                    "wsdlUrl"},
+                   withWsdl(Wsdl::Schemas::Skip, getOperations));
     type.addAction(testConnectionAction("locationURI"),
                    withWsdl(Wsdl::Schemas::Skip, testServiceConnection));
     type.addAction({"generate-envelope", SpecText::tr("Generate envelope"),
