@@ -269,10 +269,11 @@ void WeekDaysField::read(const PropertyTree &properties)
 {
     const PropertyTree *list = properties.find(spec().key);
     m_isReading = true;
-    for (size_t day = 0; day < 7; ++day)
-        m_days->setOn(int(day),
-                      list && day + 1 < list->children.size()
-                          && list->children[day + 1].text.trimmed() == "true");
+    for (size_t day = 0; day < 7; ++day) {
+        const bool isExcluded = list && day + 1 < list->children.size()
+            && list->children[day + 1].text.trimmed() == "true";
+        m_days->setOn(int(day), !isExcluded);
+    }
     m_isReading = false;
 }
 
@@ -281,7 +282,7 @@ void WeekDaysField::write(PropertyTree &properties) const
     setPropertyValue(spec(), properties, {});
     PropertyTree &list = *properties.find(spec().key);
     for (size_t day = 0; day < 7; ++day) {
-        if (m_days->isOn(int(day)))
+        if (!m_days->isOn(int(day)))
             list.children[day + 1].text = "true";
     }
 }

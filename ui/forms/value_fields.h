@@ -112,7 +112,8 @@ private:
     const ChannelList &m_channels;
 };
 
-/// One toggle per day of the week, for polling schedules.
+/// One toggle per day of the week, for polling schedules. The active days are on, although the
+/// setting lists the inactive ones.
 class WeekDaysField : public PropertyField
 {
     Q_OBJECT

@@ -534,7 +534,7 @@ private Q_SLOTS:
         QCOMPARE(days->children[7].text, QByteArray("true"));
         QCOMPARE(days->children[1].text, QByteArray("false"));
         m_document->undoStack()->undo();
-        QVERIFY(!editor<QAbstractButton>("days", u"6"_s)->isChecked());
+        QVERIFY(editor<QAbstractButton>("days", u"6"_s)->isChecked());
     }
 
     void theQueueIsTwoFlags()
