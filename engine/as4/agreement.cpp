@@ -18,6 +18,19 @@ std::optional<Agreement> withPolicy(const Configuration &configuration, const Pr
     return agreement;
 }
 
+bool hasSameId(const Party &a, const Party &b)
+{
+    return a.id == b.id && a.type == b.type;
+}
+
+// Returns the party by its agreed ID if it has that, and otherwise by its first.
+const Party &byAgreedId(const Party &first, const std::vector<Party> &aliases, const Party &agreed)
+{
+    const auto alias = std::ranges::find_if(
+        aliases, [&agreed](const Party &each) { return hasSameId(each, agreed); });
+    return alias == aliases.end() ? first : *alias;
+}
+
 } // namespace
 
 Result<Agreement> Agreement::named(const MshOptions &options, const QString &name,
@@ -60,8 +73,17 @@ bool Agreement::matches(const UserMessage &message) const
 
 bool Agreement::hasPartiesOf(const UserMessage &message) const
 {
-    return message.from.id == profile.partner.id && message.from.type == profile.partner.type
-        && message.to.id == profile.own.id && message.to.type == profile.own.type;
+    return hasSameId(byAgreedId(message.from, message.fromAliases, profile.partner),
+                     profile.partner)
+        && hasSameId(byAgreedId(message.to, message.toAliases, profile.own), profile.own);
+}
+
+void Agreement::selectAgreedIds(UserMessage &message) const
+{
+    message.from = byAgreedId(message.from, message.fromAliases, profile.partner);
+    message.to = byAgreedId(message.to, message.toAliases, profile.own);
+    message.fromAliases.clear();
+    message.toAliases.clear();
 }
 
 QStringList Agreement::differences(const UserMessage &message) const
@@ -78,12 +100,14 @@ QStringList Agreement::differences(const UserMessage &message) const
             require(name, given, agreed);
     };
 
-    require(u"partner.id"_s, message.from.id, profile.partner.id);
-    require(u"partner.type"_s, message.from.type, profile.partner.type);
-    requireIfSet(u"partner.role"_s, message.from.role, profile.partner.role);
-    require(u"own.id"_s, message.to.id, profile.own.id);
-    require(u"own.type"_s, message.to.type, profile.own.type);
-    requireIfSet(u"own.role"_s, message.to.role, profile.own.role);
+    const Party &from = byAgreedId(message.from, message.fromAliases, profile.partner);
+    const Party &to = byAgreedId(message.to, message.toAliases, profile.own);
+    require(u"partner.id"_s, from.id, profile.partner.id);
+    require(u"partner.type"_s, from.type, profile.partner.type);
+    requireIfSet(u"partner.role"_s, from.role, profile.partner.role);
+    require(u"own.id"_s, to.id, profile.own.id);
+    require(u"own.type"_s, to.type, profile.own.type);
+    requireIfSet(u"own.role"_s, to.role, profile.own.role);
     require(u"service"_s, message.service, profile.service);
     require(u"serviceType"_s, message.serviceType, profile.serviceType);
     require(u"action"_s, message.action, profile.action);

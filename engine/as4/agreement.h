@@ -21,6 +21,9 @@ struct Agreement
     bool matches(const UserMessage &message) const;
     /// Returns whether an inbound message is from this partner and for us, in any roles.
     bool hasPartiesOf(const UserMessage &message) const;
+    /// Where a party of an inbound message has several IDs, keeps only that of this profile. The
+    /// others are mere claims, which the partner's credentials do not cover.
+    void selectAgreedIds(UserMessage &message) const;
     /// Returns the names of the settings that an inbound message does not agree with.
     QStringList differences(const UserMessage &message) const;
     /// Fails with NotFound for a certificate that is not in the store.

@@ -69,9 +69,11 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
     if (!protection)
         return Fault(protection.error());
     const Result<Incoming::Verified, Fault> verified = incoming.verify(*protection);
-    const Result<Message, Fault> message = verified
+    Result<Message, Fault> message = verified
         ? incoming.unpack(agreement.policy.fileSize.maxMessageSize)
         : verified.error();
+    if (message)
+        agreement.selectAgreedIds(*message->user);
 
     const Result<QString> identity = message && message->fragment
         ? fragmentIdentity(*message->user, verified->references)

@@ -115,18 +115,21 @@ Result<Joiner::Joined, Fault> Joiner::unpackSource(const Record &record, const A
     ASSIGN_OR_RETURN(const auto parsed,
                      Incoming::parse({contentTypeOf(*header.mime), body}, resources));
     Incoming &source = *parsed;
-    const Message &unverified = source.header();
+    Message unverified = source.header();
+    if (unverified.user)
+        agreement.selectAgreedIds(*unverified.user);
     if (!unverified.user || unverified.fragment
         || !hasSameRouting(*unverified.user, *record.group->user))
         return Fault(EbmsCode::HeaderMismatch,
                      u"The joined message does not have the header of its fragments"_s);
 
     const Result<Incoming::Verified, Fault> verified = source.verify(*protection);
-    const Result<Message, Fault> message = verified
+    Result<Message, Fault> message = verified
         ? source.unpack(agreement.policy.fileSize.maxMessageSize)
         : verified.error();
     if (!message)
         return message.error();
+    agreement.selectAgreedIds(*message->user);
 
     const Result<SourceDigests> digests = SourceDigests::of(message->user->id, body, source.parts(),
                                                             verified->references, stop);

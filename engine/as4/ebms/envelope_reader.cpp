@@ -100,6 +100,16 @@ Party readParty(FieldReader &fields, Element party)
     return {id.text(), id.attribute("type"), fields.optional(party, "Role").text()};
 }
 
+// A party may have an ID in each of several schemes (ebMS 3.0 Core, section 5.2.2.3).
+std::vector<Party> readAliases(Element party, const QString &role)
+{
+    const std::vector<Element> ids = party.children(ns::eb, "PartyId");
+    std::vector<Party> aliases;
+    for (size_t i = 1; i < ids.size(); ++i)
+        aliases.push_back({ids[i].text(), ids[i].attribute("type"), role});
+    return aliases;
+}
+
 std::vector<Property> readProperties(Element list)
 {
     std::vector<Property> properties;
@@ -137,6 +147,8 @@ UserMessage readUserMessage(FieldReader &fields, Element element,
     const Element parties = fields.required(element, "PartyInfo");
     user.from = readParty(fields, fields.required(parties, "From"));
     user.to = readParty(fields, fields.required(parties, "To"));
+    user.fromAliases = readAliases(parties.child(ns::eb, "From"), user.from.role);
+    user.toAliases = readAliases(parties.child(ns::eb, "To"), user.to.role);
     const Element collaboration = fields.required(element, "CollaborationInfo");
     const Element agreement = fields.optional(collaboration, "AgreementRef");
     user.agreement = agreement.text();

@@ -95,7 +95,7 @@ struct UserMessage
     Timestamp timestamp = 0;
     QString refToMessageId = {};
     QString mpc = {}; ///< Empty for the default, also if the message spells that out.
-    Party from = {}; ///< Of several IDs, the first.
+    Party from = {}; ///< Of several IDs, the first, or the agreed one once it is accepted.
     Party to = {};
     QString agreement = {};
     QString pmodeId = {};
@@ -106,6 +106,9 @@ struct UserMessage
     std::vector<Property> properties = {};
     std::vector<Payload> payloads = {};
     QString agreementType = {};
+    /// The further IDs of the same two parties in a received message. They are never written.
+    std::vector<Party> fromAliases = {};
+    std::vector<Party> toAliases = {};
 };
 
 /// The element mf:MessageFragment. It refers to the user message's only payload.

@@ -67,6 +67,23 @@ private Q_SLOTS:
         QCOMPARE(p.sender.transferCount() + p.receiver.transferCount(), 0u);
     }
 
+    void acceptsAnyOfSeveralPartyIds()
+    {
+        Partners p;
+        p.dropSecurity();
+        p.sender.post = [&p](const Package &package) {
+            QByteArray body = required(package.body.read(1 << 20));
+            body.replace("<eb:PartyId",
+                         "<eb:PartyId type=\"urn:other\">bank</eb:PartyId><eb:PartyId");
+            return p.receiver.handle({package.contentType, Blob(body)});
+        };
+        p.submit("order");
+        p.settle();
+        QCOMPARE(p.receiver.delivered, QByteArrayList{"order"});
+        QCOMPARE(p.receiver.lastDelivered.from.id, u"supplier"_s);
+        QCOMPARE(p.receiver.lastDelivered.to.id, u"buyer"_s);
+    }
+
     void splitsOnlyWhatExceedsTheFragmentSize()
     {
         Partners p;
