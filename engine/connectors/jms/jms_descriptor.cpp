@@ -200,6 +200,11 @@ ConnectorType jmsDescriptor(ConnectorMode mode, const std::vector<PropertySpec> 
         } else if (properties.flag("topic", false) && !properties.flag("durableTopic", false)) {
             problems.push_back({"durableTopic", diagnostic("non-durable-topic"_code)});
         }
+        if (const Result<JmsProvider> provider = JmsProvider::from(properties)) {
+            for (const auto &[key, name] : provider->ignoredOptions())
+                problems.push_back(
+                    {key.toUtf8(), diagnostic("ineffective-setting/option"_code, {name})});
+        }
         return problems;
     };
 

@@ -34,6 +34,19 @@ Error misplacedCredentials(const QString &key)
                         u"must not contain credentials. Enter them as Username and Password."_s);
 }
 
+// These options of Qpid JMS affect only its speed and use of resources. Any other one may concern
+// security, or which messages arrive.
+bool isTuningOption(const QString &name)
+{
+    static const QRegularExpression tuning(
+        uR"(\A(jms\.(prefetchPolicy\.\w+|(connect|close|send|request)Timeout|forceAsyncSend)"
+        uR"(|forceSyncSend|forceAsyncAcks|clientIDPrefix|connectionIDPrefix|useDaemonThread))"
+        uR"(|transport\.((send|receive)BufferSize|trafficClass|connectTimeout|soTimeout|soLinger)"
+        uR"(|tcpKeepAlive|tcpNoDelay|useEpoll|useKQueue|sharedEventLoopThreads|traceBytes))"
+        uR"(|amqp\.(maxFrameSize|drainTimeout|traceFrames))\z)"_s);
+    return name.contains(tuning);
+}
+
 bool hasCredentials(const QString &urls)
 {
     static const QRegularExpression betweenUrls(uR"([(,](?=\s*\w+://)|\)(?=\?))"_s);
@@ -151,7 +164,7 @@ Result<void> JmsProvider::readConnectionProperties(const PropertyTree &propertie
             RETURN_IF_ERROR(readUrl(key, value));
         } else if (isCredentialName(name.toUtf8())) {
             return misplacedCredentials(key);
-        } else if (!setOption("jms."_L1 + name, value)) {
+        } else if (!setOption(key, "jms."_L1 + name, value)) {
             return settingError(key,
                                 u"has the property \"%1\", which is not supported."_s.arg(name));
         }
@@ -176,14 +189,14 @@ Result<void> JmsProvider::readUrl(const QString &key, const QString &url)
         m_plainListKey = key;
 
     for (const auto &[name, value] : list->options) {
-        if (!setOption(name, value))
+        if (!setOption(key, name, value))
             return settingError(key,
                                 u"has the URL option \"%1\", which is not supported."_s.arg(name));
     }
     return {};
 }
 
-bool JmsProvider::setOption(const QString &name, const QString &value)
+bool JmsProvider::setOption(const QString &key, const QString &name, const QString &value)
 {
     if (name == "jms.username"_L1)
         m_options.user = value;
@@ -193,6 +206,8 @@ bool JmsProvider::setOption(const QString &name, const QString &value)
         m_options.virtualHost = value;
     else if (name == "amqp.idleTimeout"_L1 && value.toInt() > 0)
         m_options.timeout = std::chrono::milliseconds(value.toInt());
+    else if (isTuningOption(name))
+        m_ignoredOptions.push_back({key, name});
     else
         return false;
     return true;

@@ -23,15 +23,24 @@ public:
     /// Returns the key of a setting that lists addresses without "failover:", or an empty string.
     const QString &plainListKey() const { return m_plainListKey; }
 
+    /// An option that only tunes Qpid JMS, and has no effect here.
+    struct IgnoredOption
+    {
+        QString key; ///< Of the setting that has it.
+        QString name;
+    };
+    const std::vector<IgnoredOption> &ignoredOptions() const { return m_ignoredOptions; }
+
 private:
     Result<void> readJndi(const PropertyTree &properties);
     Result<void> readConnectionProperties(const PropertyTree &properties);
     Result<void> readUrl(const QString &key, const QString &url);
-    bool setOption(const QString &name, const QString &value);
+    bool setOption(const QString &key, const QString &name, const QString &value);
 
     amqp::ClientOptions m_options;
     QString m_urlKey;
     QString m_plainListKey;
+    std::vector<IgnoredOption> m_ignoredOptions;
     bool m_usesJndi = false;
     bool m_isTopic = false;
 };

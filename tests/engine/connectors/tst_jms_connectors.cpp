@@ -120,7 +120,10 @@ private Q_SLOTS:
             "jndiProviderUrl must not");
         row(qpid + "+remoteURI=amqp://a?transport.trustAll=true",
             "connectionProperties has the URL option");
-        row(qpid + "+remoteURI=amqp://a;+forceAsyncSend=true",
+        row(qpid + "+remoteURI=amqp://a?jms.prefetchPolicy.all=1&transport.tcpNoDelay=true",
+            "orders on a:5672");
+        row(qpid + "+remoteURI=amqp://a;+forceAsyncSend=true", "orders on a:5672");
+        row(qpid + "+remoteURI=amqp://a;+localMessagePriority=true",
             "connectionProperties has the property");
         row(qpid + "+remoteURI=amqp://a;+password=s3cret", "connectionProperties must not");
         row(qpid + "+remoteURI=amqp://a?jms.password=s3cret", "connectionProperties must not");
