@@ -10,6 +10,8 @@
 
 #include <QByteArray>
 
+#include <optional>
+
 namespace millrace {
 
 /// The delimiters of an EDI message.
@@ -25,7 +27,12 @@ struct EdiDelimiters
     EdiDelimiters inferredFrom(QByteArrayView message) const;
 };
 
-/// Converts EDI to XML. Fails with Invalid if the message has fewer than three characters.
+/// Returns an X12 interchange without its line breaks if it was wrapped at a fixed width, as
+/// mainframes do, and otherwise nothing. Its ISA header must show that they are no delimiters.
+std::optional<QByteArray> unwrappedX12(QByteArrayView message);
+
+/// Converts EDI to XML. Fails with Invalid if the message has fewer than three characters, or a
+/// line break within the ID of a segment.
 Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &delimiters);
 
 /// Converts XML to EDI, using the delimiters in the root element's attributes. Fails with Invalid,

@@ -76,15 +76,17 @@ EdiDelimiters EdiDataType::delimitersOf(const QByteArray &content) const
                                          : m_delimiters;
 }
 
-Result<QByteArray> EdiDataType::serialize(const QByteArray &content) const
+Result<QByteArray> EdiDataType::serialize(const QByteArray &original) const
 {
+    const QByteArray content = unwrappedX12(withoutByteOrderMark(original)).value_or(original);
     return ediToXml(content, delimitersOf(content));
 }
 
 // The source is the interchange sender, or else the functional group's sender. The version comes
 // from the group and the type from the first transaction.
-MessageMetaData EdiDataType::metaData(const QByteArray &content) const
+MessageMetaData EdiDataType::metaData(const QByteArray &original) const
 {
+    const QByteArray content = unwrappedX12(withoutByteOrderMark(original)).value_or(original);
     MessageMetaData meta;
     const EdiDelimiters delimiters = delimitersOf(content);
     QByteArrayView rest = QByteArrayView(content).sliced(byteOrderMarkSize(content));
@@ -106,7 +108,17 @@ MessageMetaData EdiDataType::metaData(const QByteArray &content) const
 
 Outline EdiDataType::outline(const QByteArray &content, ContentDirection, size_t maxNodes) const
 {
-    return ediOutline(content, delimitersOf(content), maxNodes);
+    const std::optional<QByteArray> unwrapped = unwrappedX12(withoutByteOrderMark(content));
+    Outline outline = ediOutline(content, delimitersOf(unwrapped.value_or(content)), maxNodes);
+    if (!unwrapped)
+        return outline;
+
+    // The offsets stay those of the wrapped text.
+    for (auto &node : outline.nodes) {
+        node.name.remove(u'\r').remove(u'\n');
+        node.value.remove(u'\r').remove(u'\n');
+    }
+    return outline;
 }
 
 } // namespace millrace

@@ -6,11 +6,15 @@
 #include "engine/datatype/outline_builder.h"
 #include "engine/datatype/xml_text_writer.h"
 
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
 
 constexpr qsizetype minEdiLength = 3;
+// The length of an ISA segment, including its delimiter, in UTF-16 code units.
+constexpr qsizetype isaLength = 106;
 
 class EdiReader
 {
@@ -19,7 +23,7 @@ public:
         : m_message(message), m_delimiters(delimiters), m_xml(message.size() * 5 + 256)
     {}
 
-    QByteArray read();
+    Result<QByteArray> read();
 
 private:
     void openRoot(QByteArrayView name);
@@ -33,15 +37,23 @@ private:
     ElementPath m_path;
 };
 
-QByteArray EdiReader::read()
+Result<QByteArray> EdiReader::read()
 {
     m_xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
     QByteArrayView root;
     SegmentReader segments(m_message, m_delimiters.segment);
+    qsizetype number = 0;
     for (QByteArrayView segment; segments.next(segment);) {
+        QByteArrayView id;
+        PieceReader(segment, m_delimiters.element).next(id);
+        ++number;
+        if (trimmed(id).contains('\n')) {
+            return Error{
+                ErrorCode::Invalid,
+                u"Segment %1 has a line break in its ID, and line breaks are not among the segment delimiters."_s
+                    .arg(number)};
+        }
         if (root.isEmpty()) {
-            QByteArrayView id;
-            PieceReader(segment, m_delimiters.element).next(id);
             root = trimmed(id) == "ISA" ? "X12Transaction" : "EDIMessage";
             openRoot(root);
         }
@@ -118,14 +130,12 @@ void outlineEdiElement(OutlineBuilder &builder, ElementPath &path, QByteArrayVie
 
 EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
 {
-    // The length of an ISA segment, including its delimiter, in UTF-16 code units.
-    constexpr qsizetype headerLength = 106;
     if (!message.startsWith("ISA"))
         return *this;
 
     EdiDelimiters found;
     qsizetype at = 0;
-    for (qsizetype position = 0; position < headerLength;) {
+    for (qsizetype position = 0; position < isaLength;) {
         const QByteArrayView character = characterAt(message, at);
         if (character.isEmpty())
             return *this;
@@ -142,6 +152,32 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
     if (message.sliced(at).startsWith('\n'))
         found.segment += '\n';
     return found;
+}
+
+std::optional<QByteArray> unwrappedX12(QByteArrayView message)
+{
+    if (!message.startsWith("ISA") || !message.contains('\n'))
+        return std::nullopt;
+
+    // A header that is broken proves the wrapping. Otherwise at least two full lines must, because
+    // a single line break may belong to a value.
+    const QByteArrayList lines =
+        convertLineBreaks(trimmed(message).toByteArray(), "\n").split('\n');
+    const qsizetype width = utf16Length(lines.front());
+    const auto isFull = [&](const QByteArray &line) {
+        return line.size() == lines.front().size() || utf16Length(line) == width;
+    };
+    const bool hasFixedWidth = lines.size() > 2
+        && std::all_of(lines.begin(), lines.end() - 1, isFull);
+    if (width >= isaLength && !hasFixedWidth)
+        return std::nullopt;
+
+    // If a line break ends the header, joining puts the next segment's ID in its place.
+    const QByteArray joined = lines.join();
+    const QString header = QString::fromUtf8(joined.left(4 * isaLength)).left(isaLength);
+    const bool isHeader = header.size() == isaLength && header.count(header[3]) == 16
+        && header[isaLength - 3] == header[3] && !header.back().isLetterOrNumber();
+    return isHeader ? std::optional(joined) : std::nullopt;
 }
 
 Result<QByteArray> ediToXml(const QByteArray &message, const EdiDelimiters &delimiters)

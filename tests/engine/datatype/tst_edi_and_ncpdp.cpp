@@ -52,6 +52,36 @@ class tst_EdiAndNcpdp : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void x12IsReadWithoutItsWrapping()
+    {
+        const auto type = make("EDI/X12");
+        const QByteArray plain = isa + "GS*HC*S*R*20240102*1253*1*X*005010X222A1~ST*837*0001~"
+            + QByteArray("NM1*IL*1*DOE*JANE****MI*123~SV1*HC:99213*40~").repeated(6)
+            + "SE*14*0001~";
+        const auto namesAndValues = [&type](const QByteArray &content) {
+            QStringList texts;
+            for (const auto &node : type->outline(content, {}, 1000).nodes)
+                texts << node.name + u'=' + node.value;
+            return texts;
+        };
+        for (qsizetype width = 40; width <= 132; ++width) {
+            for (const char *lineEnd : {"\n", "\r\n"}) {
+                QByteArray wrapped;
+                for (qsizetype at = 0; at < plain.size(); at += width)
+                    wrapped += plain.mid(at, width) + lineEnd;
+                QCOMPARE(valueOf(type->serialize(wrapped)), valueOf(type->serialize(plain)));
+                QCOMPARE(metaOf(type->metaData(wrapped)), metaOf(type->metaData(plain)));
+                if (width == 80)
+                    QCOMPARE(namesAndValues(wrapped), namesAndValues(plain));
+            }
+        }
+
+        QVERIFY(!unwrappedX12(QByteArray(isa + "NTE*a\nb~")));
+        QVERIFY(!unwrappedX12(QByteArray(plain).replace('~', '\n')));
+        QVERIFY(!unwrappedX12(QByteArray(plain).replace("~", "~\n")));
+        QVERIFY(valueOf(type->serialize(isa + "N\nTE*a~")).contains("Segment 2 has a line break"));
+    }
+
     void ediInfersDelimiters_data()
     {
         QTest::addColumn<QByteArray>("message");
