@@ -72,6 +72,8 @@ public:
         static const QHash<QByteArray, OutsideName> names = outsideNames();
         for (size_t i = 1; i < m_tokens.size(); ++i) {
             const QByteArray name = nameAt(i);
+            if (onlyConverts(i))
+                continue;
             if (const auto known = names.find(name); known != names.end() && counts(i, known->form))
                 add(known->kind,
                     known->kind == ChannelAccess::Kind::RunsPrograms ? callAt(i) : name, i);
@@ -105,6 +107,15 @@ private:
         for (int part = 0; part < maxParts && isMember(i); ++part)
             i -= m_tokens.is(i - 2, "]") ? 3 : 2;
         return i;
+    }
+
+    // These methods of FileUtil work on values in memory.
+    bool onlyConverts(size_t i) const
+    {
+        static const QByteArrayList methods{"encode", "decode", "rtfToPlainText"};
+        const size_t member = after(i) + 1;
+        return nameAt(i) == "FileUtil" && member < m_tokens.size() && isMember(member)
+            && methods.contains(nameAt(member));
     }
 
     bool computesClass(size_t i) const

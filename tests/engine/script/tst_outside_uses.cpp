@@ -20,6 +20,8 @@ private Q_SLOTS:
         row("var c = {system: 'http://loinc.org', URL: '/a/b/'}; // FileUtil.read('a');", "");
         row("var URL = msg['File'].URL + <a>eval(1)</a>; /a/.exec(URL); map.delete('File');", "");
         row("java.lang.Runtime.getRuntime().freeMemory(); f instanceof Function;", "");
+        row("FileUtil.decode('YQ=='); FileUtil['encode'](a);", "");
+        row("FileUtil.encode(FileUtil.readBytes(a));", "FileUtil");
         row("FileUtil.read(a); FileUtil.write(b, false, c);", "FileUtil");
         row("var File = java.io.File; new File(a)['delete']();", "File delete");
         row("importPackage(java.net); new Socket(a, 1);", "Socket");
