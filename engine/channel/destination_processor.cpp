@@ -917,6 +917,15 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         m_message.processedResponseDataType = transformer.outbound().name();
     }
 
+    // The receiver may have confirmed the message, and the steps that would say so were skipped.
+    const bool needsJudging = response.status == MessageStatus::Error
+        && response.retry == SendRetry::Never && m_message.sendResult == SendResult::MayHaveArrived;
+    if (needsJudging && transformer.isActive() && !transformer.isActiveFor(response)) {
+        response.error +=
+            u"\nThe response transformer did not run, because the response is empty and its "
+            "inbound data type is not Raw."_s;
+    }
+
     if (m_message.responseTransformed)
         batch.storeContent(m_message, ContentType::ResponseTransformed,
                            m_message.responseTransformed->data,

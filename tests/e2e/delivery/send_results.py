@@ -6,11 +6,12 @@ import json
 import pathlib
 import socketserver
 import sys
+import xml.etree.ElementTree as ET
 import zlib
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import adt, reserve_port
-from harness import QUEUED, check, expect, main, until
+from harness import DESTINATION, QUEUED, check, expect, main, until
 from scripted_peers import (
     ENVELOPE,
     Http,
@@ -102,6 +103,24 @@ def a_response_transformer_can_accept_a_302(box):
     )
     box.send("out", b"a")
     expect(outcomes(box, "out"), [("SENT", 0)])
+
+
+@check
+def the_error_of_a_302_says_why_the_response_transformer_did_not_run(box):
+    peer = Peer(box, Http, reply(302, b"", "Location: /page"))
+    file = box.channel("out", destination=http_sender(peer), step="responseStatus = SENT;")
+    channel = ET.parse(file)
+    transformer = channel.find(DESTINATION + "responseTransformer")
+    transformer.find("elements").extend(channel.find("sourceConnector/transformer/elements"))
+    channel.find("sourceConnector/transformer/elements").clear()
+    transformer.find("inboundDataType").text = "HL7V2"
+    transformer.remove(transformer.find("inboundProperties"))
+    channel.write(file)
+    box.serve(file)
+    box.send("out", b"a")
+    row = box.engine.messages("out")[0]["connectorMessages"][1]
+    expect(row["status"], "ERROR")
+    assert "inbound data type is not Raw" in row["errors"]["processing"], row
 
 
 @check
