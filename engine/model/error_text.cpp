@@ -289,6 +289,8 @@ QList<std::pair<qsizetype, qsizetype>> fixedWordingIn(const QString &error)
         uR"(|Database write success|(?:DICOM|JMS) message (?:successfully sent|sent successfully))"
         uR"(|Invoked (?:one|two) way operation successfully\.|Error receiving response)"
         uR"(|No client is connected|the channel was halted|no data received for \d+ ms)"
+        uR"(|\d+ bytes were received without the (?:start|end) of message bytes 0x[\dA-F]*)"
+        uR"(|only the acknowledgment of an earlier message was received)"
         uR"(|the peer closed the connection(?: without a response)?|Document successfully written)"
         uR"(|(?:Failed to|Could not|Couldn't) (?:connect to(?: server)?|resolve host))"
         uR"(|Connection (?:refused|reset(?: by peer)?|timed out|closed)|Broken pipe|No route to host)"

@@ -86,6 +86,29 @@ QByteArray verdictOf(QByteArray reply)
     return start > 0 ? reply.sliced(start, reply.indexOf('\r', start) - start) : QByteArray();
 }
 
+// Says what is wrong with the bytes that have arrived in place of a response. Returns an empty
+// string if there were none. `ignored` are those outside a frame.
+QString describeBadResponse(const FrameReader &reader, const ByteExcerpt &ignored,
+                            const FrameFormat &format)
+{
+    const auto hex = [](const QByteArray &bytes) {
+        return u"0x"_s + QString::fromLatin1(bytes.toHex().toUpper());
+    };
+    if (reader.isInFrame()) {
+        return u"%1 bytes were received without the end of message bytes %2"_s
+            .arg(reader.unfinishedFrame().size)
+            .arg(hex(format.end));
+    }
+    if (reader.ignoredBytes() == 0)
+        return {};
+
+    const QString missing = u"%1 bytes were received without the start of message bytes %2"_s
+                                .arg(reader.ignoredBytes())
+                                .arg(hex(format.start));
+    return ignored.head.isEmpty() ? missing
+                                  : missing + u"; the first is "_s + hex(ignored.head.left(1));
+}
+
 } // namespace
 
 Result<TcpSenderSettings> TcpSenderSettings::from(const PropertyTree &properties,
@@ -540,6 +563,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
     QByteArray buffer(m_settings.bufferSize, Qt::Uninitialized);
     std::optional<QByteArray> content;
     std::optional<QByteArray> repeated;
+    bool hasLateReply = false;
     SocketOutcome outcome = SocketOutcome::Done;
 
     // The response must begin within the timeout, even if the peer sends other bytes. After that,
@@ -563,6 +587,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
             if (!connection.lastVerdict.isEmpty()
                 && verdictOf(m_charset.toUtf8(*content)) == connection.lastVerdict)
                 repeated = content;
+            hasLateReply = true;
             warnOfLateRejection(*content, connection.lastVerdict, message);
             content = reader.takeFrame();
         }
@@ -598,10 +623,14 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         return response;
     }
 
-    if (const ByteExcerpt ignored = reader.takeIgnored(); ignored.size > 0)
+    const ByteExcerpt ignored = reader.takeIgnored();
+    if (ignored.size > 0)
         context().reportBadFrame(peer + u": bytes outside a frame were ignored"_s, ignored);
     if (const ByteExcerpt frame = reader.unfinishedFrame(); frame.size > 0)
         context().reportBadFrame(peer + u": the frame of the response is incomplete"_s, frame);
+    const QString badResponse = hasLateReply && !reader.isInFrame()
+        ? u"only the acknowledgment of an earlier message was received"_s
+        : describeBadResponse(reader, ignored, m_settings.frame);
 
     // A peer that has begun to answer has read the message, and a retry would repeat it.
     const bool isCutOff = reader.isInFrame()
@@ -619,8 +648,10 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         const MessageStatus status = m_settings.queueOnResponseTimeout ? MessageStatus::Queued
                                                                        : MessageStatus::Error;
         Response response = failure(status, SendResult::MayHaveArrived, peer,
-                                    u"Timeout waiting for response"_s);
-        response.error += u": no data received for %1 ms"_s.arg(m_settings.responseTimeout.count());
+                                    u"Timeout waiting for response"_s, badResponse);
+        if (badResponse.isEmpty())
+            response.error += u": no data received for %1 ms"_s.arg(
+                m_settings.responseTimeout.count());
         return response;
     }
     case SocketOutcome::Stopped:
@@ -628,7 +659,9 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                        u"the channel was halted"_s);
     case SocketOutcome::Closed:
         return failure(MessageStatus::Queued, SendResult::MayHaveArrived, peer, what,
-                       u"the peer closed the connection without a response"_s);
+                       badResponse.isEmpty()
+                           ? u"the peer closed the connection without a response"_s
+                           : u"the peer closed the connection; "_s + badResponse);
     case SocketOutcome::Done:
     case SocketOutcome::Failed: break;
     }

@@ -125,18 +125,20 @@ private Q_SLOTS:
         QTest::addColumn<QString>("told");
         const QString queued = u"QUEUED"_s;
         const QByteArray shortWait = "responseTimeout=50";
+        const QByteArray longWait = "responseTimeout=2000"; // The answer must arrive within it.
         QTest::newRow("stalls, queue") << QByteArrayList{shortWait} << QByteArray() << false
                                        << queued << u"Timeout waiting for response"_s;
         QTest::newRow("stalls, error")
             << QByteArrayList{shortWait, "queueOnResponseTimeout=false"} << QByteArray() << false
             << u"ERROR"_s << u"Timeout waiting for response"_s;
         QTest::newRow("stalls in its answer")
-            << QByteArrayList{shortWait} << QByteArray("\x0bMSA|A") << false << queued
-            << u"Timeout waiting for response"_s;
-        QTest::newRow("junk, then stalls") << QByteArrayList{shortWait} << QByteArray("what?")
-                                           << false << queued << u"Timeout waiting for response"_s;
-        QTest::newRow("junk, then drops")
-            << QByteArrayList{} << QByteArray("what?") << true << queued << u"without a response"_s;
+            << QByteArrayList{longWait} << QByteArray("\x0bMSA|A") << false << queued
+            << u"6 bytes were received without the end of message bytes 0x1C0D"_s;
+        QTest::newRow("junk, then stalls")
+            << QByteArrayList{longWait} << QByteArray("what?") << false << queued
+            << u"5 bytes were received without the start of message bytes 0x0B; the first is 0x77"_s;
+        QTest::newRow("junk, then drops") << QByteArrayList{} << QByteArray("what?") << true
+                                          << queued << u"5 bytes were received"_s;
         QTest::newRow("drops") << QByteArrayList{} << QByteArray() << true << queued
                                << u"without a response"_s;
         QTest::newRow("drops in its answer") << QByteArrayList{} << QByteArray("\x0bMSA|A") << true
@@ -182,7 +184,7 @@ private Q_SLOTS:
         use(peer.port(), {"responseTimeout=100"});
         const Response response = send("x");
         QVERIFY(response.status == MessageStatus::Queued);
-        QCOMPARE(response.statusMessage, u"Timeout waiting for response"_s);
+        QVERIFY(response.statusMessage.startsWith(u"Timeout waiting for response"_s));
     }
 
     void connectionRefused()
