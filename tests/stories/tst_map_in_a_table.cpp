@@ -276,6 +276,13 @@ private Q_SLOTS:
         QVERIFY(headless.at(0).status == MessageStatus::Error
                 && headless[0].raw->data == "1,Doe\n");
         QVERIFY(headless.at(1).status != MessageStatus::Error);
+        VERIFY_CONTAINS(sources("mrn;last name;dob\n1;Doe;1944-02-11\n").at(1).processingError,
+                        u"one column instead of 3"_s);
+        const std::vector<ConnectorMessage> mixed = sources(
+            "mrn,last name,dob\n1;Doe;\n2\n3,Poe\n");
+        VERIFY_CONTAINS(mixed.at(0).processingError, u"one column instead of 3"_s);
+        VERIFY_CONTAINS(mixed.at(1).processingError, u"one column instead of 3"_s);
+        QCOMPARE(mixed.at(2).status, MessageStatus::Transformed);
 
         // Without the batch, the same setting makes the steps skip the header.
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {

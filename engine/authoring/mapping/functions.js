@@ -947,10 +947,26 @@ Mapping.csv = function(options) {
         cell.setChildren(Mapping.plain(value));
         Mapping.row = '';
     };
+    // With another delimiter, the whole line would become the first value. A short row among
+    // others, such as a trailer, is not suspected.
+    function checkSplit(row, name) {
+        if (options.header || options.names.length < 2 || row.child(1).length() > 0 || e4x.isBlank(row))
+            return;
+        if (/[,;|\t]/.test(String(row.child(0))) || (position(row, name) > 0 && row.parent().child(1).length() === 0))
+            Mapping.fail('The row has one column instead of ' + options.names.length + '. Check the column delimiter.');
+    }
     // Rows are often different patients, so their values are never joined.
     var read = format.read;
     format.read = function(node, path) {
         var cell = path.length === 1 ? cellOf(node, path[0]) : undefined;
+        if (path.length === 1 && cells.length() === 1)
+            checkSplit(node, path[0]);
+        else if (path.length > 1 && e4x.isRoot(node)) {
+            format.findAll(node, path.slice(0, -1)).forEach(function(row) {
+                if (row !== undefined)
+                    checkSplit(row, path[path.length - 1]);
+            });
+        }
         if (cell !== undefined)
             return Mapping.simple = String(cell);
         if (!e4x.isRoot(node) || typeof path[1] === 'number')

@@ -253,6 +253,12 @@ Result<QByteArray> DelimitedSplitter::readHeader()
         return QByteArray();
 
     m_verdict.columns = 0;
+    m_hasOtherDelimiter = cells.size() == 1 && m_rule->titles.size() > 1
+        && std::ranges::count_if(m_rule->titles,
+                                 [&cells](const QString &title) {
+                                     return cells.front().contains(title, Qt::CaseInsensitive);
+                                 })
+            > 1;
     m_verdict.error =
         u"The first line of the batch is not the expected header. If it is a record, reprocess this message."_s;
     return line;
@@ -318,6 +324,12 @@ Result<std::optional<QByteArray>> DelimitedSplitter::next()
                 message += m_rule->delimiter;
             break;
         }
+    }
+
+    if (m_hasOtherDelimiter && cellsOfLine(message, m_rule->reading.format).size() == 1) {
+        m_verdict.error =
+            u"The row has one column instead of %1. The file seems to have another column delimiter."_s
+                .arg(m_rule->titles.size());
     }
     return message.isEmpty() ? std::optional<QByteArray>() : std::optional(std::move(message));
 }

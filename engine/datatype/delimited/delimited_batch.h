@@ -27,7 +27,7 @@ struct DelimitedBatchRule
 struct HeaderVerdict
 {
     std::optional<Diagnostic> warning = {};
-    QString error = {}; ///< Set if the message is what stood in place of the header.
+    QString error = {}; ///< Set if the message stood in place of the header, or was not split.
     qsizetype columns = 0; ///< Set if the header has more than were recorded.
     QStringList order = {}; ///< See HeaderComparison::order.
 };
@@ -71,6 +71,7 @@ private:
     qsizetype m_at = 0; ///< The start of the next record in m_buffer.
     HeaderVerdict m_verdict;
     bool m_headerSkipped = false;
+    bool m_hasOtherDelimiter = false; ///< Whether the header has its titles in a single column.
     bool m_ended = false; ///< Whether the source is exhausted.
 };
 
