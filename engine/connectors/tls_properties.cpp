@@ -109,6 +109,15 @@ std::optional<TlsRequest> readTlsRequest(const PropertyTree &properties, TlsRole
     return request;
 }
 
+// TLS would otherwise go on as if no certificate had been named.
+Result<CertificateBundle> withCertificate(const CertificateBundle &bundle, const QString &name)
+{
+    if (bundle.certificates.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"\"%1\" is a private key without a certificate"_s.arg(name)};
+    return bundle;
+}
+
 Result<CertificateBundle> loadCertificateSource(const CertificateSource &source,
                                                 const ConnectorLimits &limits)
 {
@@ -118,7 +127,8 @@ Result<CertificateBundle> loadCertificateSource(const CertificateSource &source,
         return readKeyStore(limits, source.path, source.access);
     if (!limits.findCertificate)
         return Error{ErrorCode::NotFound, u"there is no certificate store"_s};
-    return limits.findCertificate(source.alias);
+    ASSIGN_OR_RETURN(const CertificateBundle bundle, limits.findCertificate(source.alias));
+    return withCertificate(bundle, source.alias);
 }
 
 std::vector<SettingProblem> certificateWarnings(const ConnectorContext &context, TlsRole role)
@@ -332,7 +342,7 @@ Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QStr
     Result<CertificateBundle> bundle = parseKeyStore(file.read(maxKeyStoreBytes + 1), access);
     if (!bundle)
         return Error{bundle.error().code, u"%1: %2"_s.arg(path, bundle.error().message)};
-    return bundle;
+    return withCertificate(*bundle, path);
 }
 
 } // namespace millrace

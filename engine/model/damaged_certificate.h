@@ -12,4 +12,11 @@ inline bool isDamaged(const CertificateInfo &certificate)
     return certificate.pem.isEmpty();
 }
 
+/// Returns whether the entry is a private key without a certificate, which can only sign OAuth
+/// assertions. Its `pem` is the public key, and it does not expire.
+inline bool isBareKey(const CertificateInfo &certificate)
+{
+    return certificate.hasPrivateKey && certificate.fingerprint.isEmpty();
+}
+
 } // namespace millrace

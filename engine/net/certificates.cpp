@@ -109,6 +109,16 @@ Result<CertificateBundle> createSelfSignedCertificate(const QStringList &hosts,
 Result<CertificateInfo> describeCertificates(const QString &alias, const CertificateBundle &bundle)
 {
     ASSIGN_OR_RETURN(const auto certificates, openssl::readCertificates(bundle.certificates));
+    if (certificates.empty() && !bundle.privateKey.isEmpty()) {
+        ASSIGN_OR_RETURN(const auto key, openssl::readPrivateKey(bundle.privateKey));
+        // That end stands for no expiration (RFC 5280, section 4.1.2.5).
+        return CertificateInfo{
+            .alias = alias,
+            .validFrom = QDateTime::fromString(u"1970-01-01T00:00:00Z"_s, Qt::ISODate),
+            .validUntil = QDateTime::fromString(u"9999-12-31T23:59:59Z"_s, Qt::ISODate),
+            .hasPrivateKey = true,
+            .pem = openssl::publicKeyToPem(key.get())};
+    }
     if (certificates.empty())
         return Error{ErrorCode::Invalid, u"there is no certificate"_s};
 

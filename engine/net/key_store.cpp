@@ -242,6 +242,8 @@ Result<CertificateBundle> parseKeyStore(const QByteArray &content, const KeyStor
     if (file.certificates.contains(QByteArray()))
         return unreadableKeyStore();
     ASSIGN_OR_RETURN(auto pool, openssl::readCertificates(file.certificates.join()));
+    if (pool.empty() && file.keys.size() == 1 && !file.keys.front().pem.isEmpty())
+        return CertificateBundle{.privateKey = file.keys.front().pem};
     if (pool.empty())
         return Error{ErrorCode::Invalid, u"the file contains no certificate"_s};
 

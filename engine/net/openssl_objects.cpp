@@ -75,6 +75,11 @@ QByteArray toPem(const EVP_PKEY *key)
     });
 }
 
+QByteArray publicKeyToPem(const EVP_PKEY *key)
+{
+    return capturedOutput([&](BIO *output) { return key && PEM_write_bio_PUBKEY(output, key); });
+}
+
 QString toText(const X509_NAME *name)
 {
     return QString::fromUtf8(capturedOutput([&](BIO *output) {

@@ -63,6 +63,8 @@ Result<Owned<EVP_PKEY>> readPrivateKey(const QByteArray &pem, const QByteArray &
 /// These return unencrypted PEM, or an empty array for null.
 QByteArray toPem(const X509 *certificate);
 QByteArray toPem(const EVP_PKEY *key);
+/// Returns the public half of `key` as PEM.
+QByteArray publicKeyToPem(const EVP_PKEY *key);
 /// Formats a distinguished name as in RFC 4514.
 QString toText(const X509_NAME *name);
 /// Returns whether `host` is an IPv4 or IPv6 address.

@@ -99,7 +99,7 @@ ConnectorLimits workspaceLimits(const ReservedFiles &files, const CertificateSto
 {
     limits.checkPath = [files](const QByteArray &path) { return files.check(path); };
     limits.findCertificate = [&certificates](const QString &alias) {
-        return certificates.find(alias);
+        return certificates.findEntry(alias);
     };
     return limits;
 }

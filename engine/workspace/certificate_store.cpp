@@ -102,6 +102,15 @@ std::vector<CertificateInfo> CertificateStore::list() const
 
 Result<CertificateBundle> CertificateStore::find(const QString &alias) const
 {
+    ASSIGN_OR_RETURN(const CertificateBundle bundle, findEntry(alias));
+    if (bundle.certificates.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"\"%1\" is a private key without a certificate"_s.arg(alias)};
+    return bundle;
+}
+
+Result<CertificateBundle> CertificateStore::findEntry(const QString &alias) const
+{
     const std::lock_guard lock(m_mutex);
     const auto found = m_entries.find(alias);
     if (found == m_entries.end())
@@ -128,7 +137,7 @@ Result<void> CertificateStore::add(const CertificateImport &request)
     ASSIGN_OR_RETURN(const CertificateBundle bundle,
                      parseKeyStore(request.files.join('\n'), request.access));
     ASSIGN_OR_RETURN(const CertificateInfo info, describeCertificates(alias, bundle));
-    if (const auto existing = find(alias);
+    if (const auto existing = findEntry(alias);
         existing || existing.error().code != ErrorCode::NotFound) {
         if (!request.replaces)
             return Error{ErrorCode::Invalid, u"the alias \"%1\" is already in use"_s.arg(alias)};
@@ -136,6 +145,10 @@ Result<void> CertificateStore::add(const CertificateImport &request)
             return Error{
                 ErrorCode::Invalid,
                 u"the file has no private key, so that of \"%1\" would be lost"_s.arg(alias)};
+        if (existing && !existing->certificates.isEmpty() && isBareKey(info))
+            return Error{
+                ErrorCode::Invalid,
+                u"the file has no certificate, so that of \"%1\" would be lost"_s.arg(alias)};
     }
 
     RETURN_IF_ERROR(m_settings.saveSetting(certificateCategory, alias, bundleToSetting(bundle)));

@@ -34,6 +34,8 @@ public:
     /// Returns all entries, sorted by alias.
     std::vector<CertificateInfo> list() const;
     /// Returns an entry with its private key. Fails with NotFound or Corrupt.
+    Result<CertificateBundle> findEntry(const QString &alias) const;
+    /// Like findEntry(), but fails with Invalid for a key without a certificate.
     Result<CertificateBundle> find(const QString &alias) const;
     Result<void> add(const CertificateImport &request);
     Result<void> createSelfSigned(const QString &alias, const QStringList &hosts);

@@ -182,6 +182,32 @@ def signed_assertions_over_tls(box):
 
 
 @check
+def a_key_without_a_certificate_signs_assertions_but_is_not_used_for_tls(box):
+    ca = Authority(box.folder)
+    ca.install(box.binary, box.data)
+    server = OAuthServer(box, tls=ca.issue("server").server_context())
+    server.client.method = ASSERTION
+    key = box.folder / "bare.pem"
+    key.write_text(openssl("genrsa", "2048"))
+    box.run("import-certificate", "--alias", "bare", key)
+    exported = box.run("export-certificate", "--alias", "bare").stdout.decode()
+    expect(exported.strip(), openssl("pkey", "-in", str(key), "-pubout").strip())
+    server.client.keys["k1", "RS384"] = exported
+
+    channels = []
+    for name, trusted in (("signed", "ca"), ("tls", "bare")):
+        sender = server.sender(
+            {"method": "private_key_jwt", "keyAlias": "bare", "keyId": "k1", "clientSecret": ""}
+        )
+        sender[2]["pluginProperties"].append(ET.fromstring(tls_plugin(trusted=[trusted])))
+        channels.append(box.channel(name, destination=sender))
+    box.serve(channels[0])
+    box.send("signed", b"a")
+    expect(server.received, ["a"])
+    assert b"without a certificate" in box.run("import", channels[1]).stderr
+
+
+@check
 def nothing_follows_a_redirect_to_another_server(box):
     server, other = OAuthServer(box), OAuthServer(box)
     serve(box, server.sender())

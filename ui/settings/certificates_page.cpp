@@ -178,7 +178,9 @@ void CertificatesPage::reload()
         auto *item = new QTreeWidgetItem(
             m_table,
             QStringList{each.alias, status,
-                        each.validUntil.toLocalTime().date().toString(Qt::ISODate),
+                        isBareKey(each)
+                            ? QString()
+                            : each.validUntil.toLocalTime().date().toString(Qt::ISODate),
                         each.hasPrivateKey ? tr("Yes") : tr("No"), each.subject});
         item->setData(statusColumn, TextColorTokenRole, int(color));
         if (each.alias == current || !m_table->currentItem())
@@ -199,6 +201,11 @@ void CertificatesPage::showSelection()
     }
     if (isDamaged(*certificate)) {
         m_details->setText(tr("The stored entry can't be read. Import it again, or remove it."));
+        return;
+    }
+    if (isBareKey(*certificate)) {
+        m_details->setText(tr("A private key without a certificate. It can sign OAuth assertions, "
+                              "and Export writes its public key."));
         return;
     }
     QStringList lines{tr("Issued by: %1").arg(certificate->issuer),

@@ -72,8 +72,7 @@ std::vector<PropertySpec> httpOAuthSpecs()
         {.key = oAuthKey("keyAlias"),
          .defaultValue = "",
          .label = SpecText::tr("Signing key"),
-         .help = SpecText::tr("The alias of a certificate with its private key, from the "
-                              "certificates in Settings."),
+         .help = SpecText::tr("The alias of a private key, from the certificates in Settings."),
          .shownWhenKey = oAuthKey("method"),
          .shownWhenValues = {"private_key_jwt"},
          .requiredWhen = always,
