@@ -151,6 +151,12 @@ void FormRow::addBelow(QWidget *widget)
     m_grid->addWidget(widget, m_grid->rowCount(), column, 1, 2 - column);
 }
 
+QWidget *FormRow::takeErrorLine()
+{
+    m_grid->removeWidget(m_error);
+    return m_error;
+}
+
 void FormRow::addLink(QWidget *link)
 {
     if (isCode(spec()))

@@ -48,6 +48,9 @@ public:
     QWidgetList focusOrder() const;
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);
+    /// Hands over the line for errors and warnings, to be shown elsewhere. It must live as long as
+    /// the row is used.
+    QWidget *takeErrorLine();
     /// Places `link` beside the label of an editor, where it takes no height, and takes ownership.
     void addLink(QWidget *link);
     /// Makes an editor take the height that the form has left.

@@ -237,6 +237,11 @@ void FormTabs::addRow(const QString &title, FormRow *row)
         const int stretch = row->spec().kind == PropertyKind::Port ? 2 : 3;
         m_addressLine->addWidget(row, isChoice ? 0 : stretch, Qt::AlignTop);
         m_address.push_back(row);
+
+        // Below a field as narrow as a port's, a sentence would take a dozen lines.
+        QWidget *errorLine = row->takeErrorLine();
+        m_results->addWidget(errorLine);
+        m_actions << errorLine;
         return;
     }
 
