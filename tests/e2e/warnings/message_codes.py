@@ -415,7 +415,7 @@ def deliveries_have_codes(box):
         box.send(code, b"a")
         expect(codes_of(box, code), [[code]])
 
-    set_level(box, "variable-not-a-map", "fail")
+    set_level(box, "variable-not-a-map", "fail", "--yes")
     box.send("variable-not-a-map", b"b")
     expect((statuses(box, "variable-not-a-map"), b"b" in peer.received), (["SENT", "ERROR"], False))
 
@@ -479,7 +479,7 @@ def a_late_rejection_outlasts_a_regenerated_template(box):
 
 
 @check
-def a_level_applies_at_once_and_warnings_as_errors_covers_no_new_code(box):
+def a_level_applies_when_deployed_and_warnings_as_errors_covers_no_new_code(box):
     cases = {
         "template": Case("malformed-json", value("msg"), '{"a": ${v}}'),
         "step": Case("undefined-in-output", "msg = msg + msg.nothing;"),
@@ -492,12 +492,14 @@ def a_level_applies_at_once_and_warnings_as_errors_covers_no_new_code(box):
         box.send(name, b"X")
         for level, content in ("fail", b"Y"), ("off", b"Z"):
             set_level(box, case.code, level, "--channel", name)
+            box.run("deploy", "--channel", name)
             box.send(name, content)
         expect(statuses(box, name), ["SENT", "ERROR", "SENT"])
         expect(codes_of(box, name), [[case.code], [case.code], []])
         expect([letter for letter in written(box, name) if letter in "XYZ"], ["X", "Z"])
 
         set_level(box, case.code, "fail", "--channel", name)
+        box.run("deploy", "--channel", name)
         (plan,) = box.json("reprocess", "--channel", name, "--id", 2, "--dry-run")
         expect(plan["way"], "process-again")
 
@@ -507,7 +509,8 @@ def the_preview_of_a_document_names_the_form_that_works(box):
     def preview(name, template):
         settings = {"host": box.folder, "outputPattern": "a.pdf", "template": template}
         file = box.channel(name, None, ("Document Writer", "DocumentDispatcher", settings))
-        return box.run("preview", "--channel-file", file, *box.files(["A & B"])).stderr.decode()
+        box.run("import", file)
+        return box.run("preview", "--channel", name, *box.files(["A & B"])).stderr.decode()
 
     for index, text in enumerate(("<html><p>%s</p></html>", "Result: %s")):
         said = preview(f"plain{index}", text % "${message.encodedData}")
@@ -522,7 +525,7 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
     with Session(box.data) as session:
         entries = [{"key": "api.url", "value": "a&b"}]
         session.call("configuration.saveConfigurationMap", entries, None)
-    said = box.run("validate", Case(None, template="${api.url}").file(box, "bad"), code=None).stdout
+    said = box.run("import", Case(None, template="${api.url}").file(box, "bad")).stderr
     assert b"${maps.get('api.url')}" in said, said
     template = "${maps.get('api.url')} ${XmlUtil.encode($maps.get('api.url'))}"
     box.serve(Case(None, template=template).file(box, "c"))
