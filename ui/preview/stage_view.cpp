@@ -7,6 +7,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/viewer/readable_tables.h"
 #include "ui/viewer/sent_properties.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/elided_label.h"
@@ -31,9 +32,33 @@ struct PreparedStage
     std::vector<TextRange> changes;
 };
 
-PreparedStage prepareStage(Content content, ContentType type, const std::optional<Content> &input,
+// Turns a DICOM file into a line for each element. Leaves any other content as it is.
+void listDicomElements(Content &content, const PatientMask *mask)
+{
+    if (content.dataType != authoring::dicomTypeName)
+        return;
+    const auto listing = authoring::listDicom(authoring::dicomFileOf(content.data));
+    if (!listing || listing->rows.empty())
+        return;
+    QString text;
+    for (const ReadableTable::Row &row : dicomTable(listing, mask).rows) {
+        const QString &name = row.cells[0];
+        const QString &tag = row.cells[2];
+        const QString line = u"%1 %2  %3"_s.arg(tag, name == tag ? QString() : name, row.cells[1]);
+        text += QString(2 * row.depth, u' ') + line.trimmed() + u'\n';
+    }
+    content.data = text.toUtf8();
+    content.dataType = u"RAW"_s;
+}
+
+PreparedStage prepareStage(Content content, ContentType type, std::optional<Content> input,
                            const PatientMask *mask)
 {
+    if (type != ContentType::Sent)
+        listDicomElements(content, mask);
+    if (input)
+        listDicomElements(*input, mask);
+
     PreparedStage stage;
     if (const auto sent = type == ContentType::Sent ? readSentProperties(content.data)
                                                     : std::nullopt) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/sample_pane.h"
 
+#include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/mapping/hl7_messages.h"
@@ -598,8 +599,12 @@ void SamplePane::parse()
         if (parsed.serialized)
             parsed.tree = sampleTree(*parsed.serialized);
         describeFormat(parsed.tree, bytes, options);
-        for (ContentNode &node : parsed.tree.nodes)
+        for (ContentNode &node : parsed.tree.nodes) {
             node.value = isMasked && !node.value.isEmpty() ? masked(node.value) : node.value;
+            if (type.name == authoring::dicomTypeName)
+                node.label =
+                    QString(node.label + u' ' + authoring::dicomElementLabel(node.name)).trimmed();
+        }
         return parsed;
     };
 

@@ -66,6 +66,15 @@ Result<QByteArray> completeDicomFile(const QByteArray &header, std::vector<QByte
     return putPixelData(header, std::move(pieces));
 }
 
+QString dicomElementLabel(const QString &name)
+{
+    bool isTag = false;
+    const quint32 tag = name.mid(3).toUInt(&isTag, 16);
+    if (!isTag || !name.startsWith(u"tag") || name.size() != 11)
+        return {};
+    return QString(dicomKeyword(tag) + u' ' + dicomTagText(tag)).trimmed();
+}
+
 Result<DicomListing> listDicom(const QByteArray &file)
 {
     ASSIGN_OR_RETURN(const DicomFile read, readDicom(file));

@@ -25,6 +25,10 @@ QByteArray dicomFileOf(const QByteArray &content);
 /// Returns the file `header` with the pixel data that was extracted from it, in its order.
 Result<QByteArray> completeDicomFile(const QByteArray &header, std::vector<QByteArray> pieces);
 
+/// Returns the keyword and tag of an element of the data type's XML, such as "PatientName
+/// (0010,0010)" for "tag00100010". Returns an empty string for any other name.
+QString dicomElementLabel(const QString &name);
+
 /// A data element or an item of a sequence.
 struct DicomRow
 {
