@@ -12,6 +12,7 @@ millrace_add_module(millrace_ui_forms AUTOMOC COLD
         millrace_ui_code
     SOURCES
         field_help.cpp
+        file_fields.cpp
         form_groups.cpp
         form_section.cpp
         form_tabs.cpp

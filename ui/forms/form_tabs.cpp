@@ -234,7 +234,9 @@ void FormTabs::addRow(const QString &title, FormRow *row)
         const bool isChoice = !row->spec().choices.empty();
         if (row->spec().kind == PropertyKind::Choice)
             row->hideLabel();
-        const int stretch = row->spec().kind == PropertyKind::Port ? 2 : 3;
+        const bool hasTwoLines = row->spec().target == TemplateTarget::RemoteFolder;
+        const int stretch = (row->spec().kind == PropertyKind::Port ? 2 : 3)
+            * (hasTwoLines ? 2 : 1);
         m_addressLine->addWidget(row, isChoice ? 0 : stretch, Qt::AlignTop);
         m_address.push_back(row);
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/settings/authentication_keys.h"
+#include "ui/forms/file_fields.h"
 #include "ui/forms/list_fields.h"
 #include "ui/forms/property_check.h"
 #include "ui/forms/script_field.h"
@@ -112,6 +113,13 @@ PropertyField *makePropertyField(const PropertySpec &spec,
         if (sendFirst != siblings.end())
             return new QueueField(spec, *sendFirst, parent);
     }
+
+    if (spec.key.endsWith("outputAppend")) {
+        const QByteArray errorKey = QByteArray(spec.key).replace("outputAppend", "errorOnExists");
+        return new ExistingFileField(spec, errorKey, parent);
+    }
+    if (spec.target == TemplateTarget::RemoteFolder && !spec.protocolKey.isEmpty())
+        return new RemoteFolderField(spec, parent);
 
     if (const auto keys = authenticationKeys(spec, siblings))
         return new AuthenticationField(spec, keys->oAuth, keys->proxy, parent);
