@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/connector_forms.h"
 
+#include "engine/settings/connector_content.h"
 #include "engine/settings/property_values.h"
 
 #include <algorithm>
@@ -88,6 +89,11 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
         spec.group = groupOf(spec, type.mode);
         if (isOption(spec, type))
             spec.rank = PropertyRank::Rare;
+        if (spec.target == TemplateTarget::RemoteFolder && !spec.protocolKey.isEmpty()) {
+            spec.label = SpecText::tr("Server");
+            spec.help = SpecText::tr("The server's name, optionally with :port, or the bucket for "
+                                     "Amazon S3. You can also paste a URL.");
+        }
         if (spec.kind != PropertyKind::Script || spec.scriptWhenKey.isEmpty())
             continue;
         // Only the post-process statement depends on another setting.
@@ -127,19 +133,16 @@ std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs)
 void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &edited,
                              PropertyTree &properties)
 {
-    if (edited != "url")
-        return;
-    const auto driver = std::ranges::find(type.properties, QByteArray("driver"),
-                                          &PropertySpec::key);
-    const QByteArrayList url = properties.value("url").trimmed().split(':');
-    if (driver == type.properties.end() || properties.value("driver") != driver->defaultValue
-        || url.size() < 3 || url[0] != "jdbc")
-        return;
-    const auto choice = std::ranges::find_if(driver->choices, [&url](const PropertyChoice &each) {
-        return each.value.split('.').contains(url[1]);
-    });
-    if (choice != driver->choices.end())
-        properties.set("driver", choice->value);
+    for (const SettingRule &rule : type.settingRules) {
+        if (!rule.completesKeys.contains(edited))
+            continue;
+        const QByteArrayList values = rule.values(properties, {});
+        const QByteArrayList present = ruleSettingValues(type, rule, properties);
+        for (qsizetype at = 0; at < values.size(); ++at) {
+            if (values[at] != present[at])
+                applySettingChanges(type, properties, {{rule.keys[at], values[at]}});
+        }
+    }
 }
 
 std::optional<TestProtocol> testProtocolFor(const QString &transportName)

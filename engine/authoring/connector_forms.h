@@ -22,8 +22,7 @@ std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs);
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties);
 
-/// Fills in what follows from the setting `edited`: a database connector that has no driver yet
-/// gets the one that its JDBC URL names.
+/// Applies the rules that complete an edit of the setting `edited`; see SettingRule::completesKeys.
 void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &edited,
                              PropertyTree &properties);
 

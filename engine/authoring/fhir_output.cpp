@@ -37,13 +37,6 @@ std::optional<std::vector<fhir::Problem>> checkFhirOutput(const ConnectorConfig 
     return std::nullopt;
 }
 
-void useFhirContentType(PropertyTree &connector)
-{
-    if (connector.trimmed("transportName") == u"HTTP Sender"
-        && connector.trimmed("properties/contentType") == u"text/plain")
-        connector.set("properties/contentType", "application/fhir+json");
-}
-
 QByteArray withBundleEntry(const QByteArray &bundle, const QString &resource)
 {
     Result<JsonNode> root = parseJson(bundle);

@@ -15,10 +15,6 @@ namespace millrace::authoring {
 std::optional<std::vector<fhir::Problem>> checkFhirOutput(const ConnectorConfig &connector,
                                                           const ConnectorMessage &message);
 
-/// Gives the element of an HTTP Sender the content type of FHIR, if it still has the default one.
-/// Leaves other connectors as they are.
-void useFhirContentType(PropertyTree &connector);
-
 /// Returns the template of a Bundle with a further entry for an empty `resource`, indented anew.
 /// Returns any other text as it is. Thread-safe.
 QByteArray withBundleEntry(const QByteArray &bundle, const QString &resource);

@@ -92,6 +92,7 @@ millrace_add_module(millrace_channel
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/channel_scripts.cpp
+        validation/content_check.cpp
         validation/foreign_paths.cpp
         validation/literal_words.cpp
         validation/mistake_check.cpp

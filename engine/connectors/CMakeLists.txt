@@ -14,6 +14,7 @@ millrace_add_module(millrace_connector_support
         name_values.cpp
         output_names.cpp
         retry_properties.cpp
+        setting_rules.cpp
         shared_properties.cpp
         tcp_connect.cpp
         tls_plugins.cpp

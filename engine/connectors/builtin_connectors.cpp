@@ -19,6 +19,7 @@
 #include "engine/connectors/jms/jms_listener.h"
 #include "engine/connectors/jms/jms_sender.h"
 #include "engine/connectors/retry_properties.h"
+#include "engine/connectors/setting_rules.h"
 #include "engine/connectors/smtp/smtp_sender.h"
 #include "engine/connectors/tcp/tcp_listener.h"
 #include "engine/connectors/tcp/tcp_sender.h"
@@ -58,6 +59,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
     };
 
     for (ConnectorType &type : types) {
+        addSharedRules(type);
         if (type.mode == ConnectorMode::Destination)
             addLongestIntervalSetting(type);
     }

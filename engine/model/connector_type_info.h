@@ -4,7 +4,10 @@
 #include "engine/base/literals.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/connector_action.h"
+#include "engine/model/diagnostics/diagnostic.h"
 #include "engine/model/property_spec.h"
+
+#include <QByteArrayList>
 
 #include <functional>
 #include <map>
@@ -24,6 +27,31 @@ struct OptionalElement
 
 /// Tells from a connector's properties whether a setting has an effect.
 using SettingCondition = std::function<bool(const PropertyTree &)>;
+
+/// What a channel says about the content that one of its connectors reads or sends.
+struct ConnectorContent
+{
+    QString dataType = {}; ///< The inbound type of a source, or the outbound type of a destination.
+    bool isBinary = false; ///< Whether messages hold Base64 that stands for other bytes.
+    bool isFhir = false;
+};
+
+/// Gives settings the values that follow from other choices, such as a content type from a data
+/// type. Only an edit applies a rule; see docs/internals/ui_code.md.
+struct SettingRule
+{
+    QByteArrayList keys; ///< Several settings are changed together, or not at all.
+    /// Returns a value for each key, or none if the initial values will do. It must accept
+    /// incomplete and invalid properties.
+    std::function<QByteArrayList(const PropertyTree &properties, const ConnectorContent &)> values;
+    /// Names the values, where the label of the first key's setting and its value would not.
+    QString description = {};
+    /// What validation reports if the settings have other values.
+    std::optional<DiagnosticCode> warning = {};
+    /// If set, the rule is a part of each edit of these settings, and of no other. It then gets no
+    /// ConnectorContent.
+    QByteArrayList completesKeys = {};
+};
 
 /// Describes a connector type. The UI builds its forms, icons and summaries from this alone, so it
 /// needs no code for any particular connector. A plain value that can be read from any thread.
@@ -59,8 +87,15 @@ struct ConnectorTypeInfo
     QByteArray payloadKey;
     /// Whether validation warns if that property is empty.
     bool expectsPayload = false;
-    /// The only data type that a source produces, such as "DICOM". Empty if it can be any.
-    QString dataType = {};
+    /// Returns the only data type that a source produces or a destination sends, such as "DICOM",
+    /// or an empty string if it can be any. "RAW" stands for binary data as Base64. May be null.
+    std::function<QString(const PropertyTree &properties)> dataType = {};
+    /// Returns a message like those of a source with these settings. May be null.
+    std::function<QByteArray(const PropertyTree &properties)> sampleMessage = {};
+    /// A rule sees the values that the earlier ones have set.
+    std::vector<SettingRule> settingRules = {};
+    /// Set for a source that accepts only the messages of exchange profiles that name its channel.
+    bool needsExchangeProfile = false;
 };
 
 /// Returns the element of `types` with this name and mode, or null if there is none.

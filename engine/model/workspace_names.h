@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QMap>
 #include <QStringList>
 
 namespace millrace {
@@ -15,6 +16,14 @@ struct WorkspaceNames
     QStringList documentTypes = {};
     QStringList certificates = {};
     QStringList privateKeys = {}; ///< The certificates that have one.
+    /// The ID or name of the channel that receives for an AS4 profile, by the profile's name.
+    QMap<QString, QString> as4Receivers = {};
+
+    /// Returns the AS4 profiles for which the channel with this ID and name receives.
+    QStringList as4ProfilesOf(const QString &channelId, const QString &channelName) const
+    {
+        return as4Receivers.keys(channelId) + as4Receivers.keys(channelName);
+    }
 
     /// Returns the names of one kind of item.
     QStringList of(WorkspaceItem item) const

@@ -372,7 +372,7 @@ STRUCT(ChannelConfig, id, name, description, revision, enabled, nextMetaDataId, 
 STRUCT(ProblemLocation, connector, part, item, line, field);
 STRUCT(ChannelProblem, diagnostic, location, where, cause);
 STRUCT(JavaChoice, usesJvm, reason, subject);
-STRUCT(WorkspaceNames, as4Profiles, documentTypes, certificates, privateKeys);
+STRUCT(WorkspaceNames, as4Profiles, documentTypes, certificates, privateKeys, as4Receivers);
 STRUCT(SettingChange, key, text, children);
 STRUCT(ActionOption, value, label, children);
 STRUCT(ActionQuestion, kind, text, options, detail);

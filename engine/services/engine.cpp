@@ -375,6 +375,8 @@ struct Engine::Components
         for (const as4::Profile &profile : exchanges->profiles) {
             if (profile.direction == as4::Direction::Outbound)
                 names.as4Profiles += profile.name;
+            if (!profile.channel.isEmpty())
+                names.as4Receivers.insert(profile.name, profile.channel);
         }
         for (const publisher::DocumentType &type : documents.documentTypes())
             names.documentTypes += type.name;
@@ -597,7 +599,8 @@ struct Engine::Components
                 + testRepository.version() + folderService.differencesVersion();
             // Profiles and document types have no version, and only their names concern channels.
             const WorkspaceNames names = workspaceNames();
-            return int(qHashMulti(0, version, names.as4Profiles, names.documentTypes));
+            return int(qHashMulti(0, version, names.as4Profiles, names.documentTypes,
+                                  names.as4Receivers.keys(), names.as4Receivers.values()));
         },
         [this] { return channelService.isWatched() || messageService.isWatched(); }, deployer,
         events};

@@ -5,6 +5,7 @@ millrace_add_module(millrace_settings
     SOURCES
         as4_configuration.cpp
         broker_settings.cpp
+        connector_content.cpp
         property_values.cpp
         setting_schema.cpp
 )

@@ -636,13 +636,16 @@ private Q_SLOTS:
         QApplication::sendEvent(list, &click);
         QVERIFY(waitForIdle() && !user->find("conversionOk") && user->activate());
 
-        PropertyTree sending = document()->tree();
-        const MetaDataId sender = addDestination(sending, u"Server"_s,
-                                                 *findConnectorType(authoring::connectorTypes(),
-                                                                    u"HTTP Sender"_s,
-                                                                    ConnectorMode::Destination));
-        QCOMPARE(connectorElement(sending, sender)->value("properties/contentType"),
+        MetaDataId sender = 0;
+        QVERIFY(document()->edit({}, [&sender](PropertyTree &tree) {
+            sender = addDestination(tree, u"Server"_s,
+                                    *findConnectorType(authoring::connectorTypes(),
+                                                       u"HTTP Sender"_s,
+                                                       ConnectorMode::Destination));
+        }));
+        QCOMPARE(document()->channel().connector(sender)->properties.value("contentType"),
                  "application/fhir+json");
+        document()->undoStack()->undo();
 
         // A resource that is added later is not one of the loop's, and outlasts the loop.
         QVERIFY(user->chooseFromMenu("outboundType",

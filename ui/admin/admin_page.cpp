@@ -142,6 +142,12 @@ void AdminPage::goTo(const NavigationTarget &location)
         if (m_tabBar->tabData(index).toInt() == int(place->tab))
             m_tabBar->setCurrentIndex(index);
     }
+    if (!place || !place->addsItem)
+        return;
+    // New is a tab's first command. Its dialog offers what the feed has read.
+    connect(m_feed, &Feed::updated, m_tabs[m_tabBar->currentIndex()]->actions().front(),
+            &QAction::trigger, Qt::SingleShotConnection);
+    m_feed->poll();
 }
 
 } // namespace millrace::ui

@@ -261,6 +261,12 @@ void ChannelPage::connectPane(ConnectorPane *pane)
     pane->setHelpShown(m_showHelp->isChecked());
     connect(m_showHelp, &QAction::toggled, pane, &ConnectorPane::setHelpShown);
     connect(pane, &ConnectorPane::statusTextChanged, this, &Page::statusTextChanged);
+    connect(pane, &ConnectorPane::newItemRequested, this, [this](WorkspaceItem item) {
+        const bool isProfile = item == WorkspaceItem::As4Profile;
+        const AdminTabId tab = isProfile ? AdminTabId::Profiles : AdminTabId::DocumentTypes;
+        Q_EMIT navigationRequested(
+            {isProfile ? PageId::As4 : PageId::Broker, {}, TabPlace{.tab = tab, .addsItem = true}});
+    });
     connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
         Q_EMIT navigationRequested(
             {PageId::ConnectorText, m_document->id(), ConnectorPlace{pane->connector(), key}});

@@ -270,6 +270,12 @@ void ConnectorPane::rebuild()
         QString::number(m_id));
     if (isKnown)
         addActionButtons(*type);
+    if (isKnown && type->needsExchangeProfile)
+        addProfileList();
+    for (PropertyField *field : m_form->findChildren<PropertyField *>()) {
+        connect(field, &PropertyField::newItemRequested, this,
+                [this, field] { Q_EMIT newItemRequested(field->spec().namedItem); });
+    }
     addTextPageLinks();
     markFields();
     if (m_shape.dataType == u"DELIMITED")
@@ -293,6 +299,27 @@ void ConnectorPane::offerItemNames()
 {
     for (PropertyField *field : m_form->findChildren<PropertyField *>())
         field->setItemNames(m_workspaceNames.of(field->spec().namedItem));
+
+    if (auto *list = m_form->findChild<QLabel *>(u"exchangeProfiles"_s)) {
+        const QStringList names = m_workspaceNames.as4ProfilesOf(m_document.id(),
+                                                                 m_document.channel().name);
+        list->setText(names.isEmpty() ? tr("No exchange profile names this channel, so it refuses "
+                                           "every message.")
+                                      : tr("Exchange profiles: %1").arg(names.join(u", "_s)));
+    }
+}
+
+void ConnectorPane::addProfileList()
+{
+    auto *list = new QLabel(m_form);
+    list->setObjectName(u"exchangeProfiles"_s);
+    list->setTextFormat(Qt::PlainText);
+    list->setWordWrap(true);
+    auto *add = new LinkButton(tr("New profile…"), m_form);
+    add->setObjectName(u"newExchangeProfile"_s);
+    connect(add, &LinkButton::clicked, this,
+            [this] { Q_EMIT newItemRequested(WorkspaceItem::As4Profile); });
+    m_form->tabs()->addAction(add, list);
 }
 
 void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
@@ -405,10 +432,7 @@ void ConnectorPane::changeType(int row)
             return; // The user has moved on.
         const auto done = m_document.edit(
             tr("Change connector type to %1").arg(type->transportName),
-            [&](PropertyTree &document) {
-                setConnectorType(document, id, *type, before, port);
-                followSourceType(document, *type, before);
-            });
+            [&](PropertyTree &document) { setConnectorType(document, id, *type, before, port); });
         MILLRACE_CHECK(done.ok());
     };
 

@@ -66,6 +66,8 @@ Q_SIGNALS:
     void rebuilt();
     /// The user wants to edit the script or template `key` on a page of its own.
     void textPageRequested(const QByteArray &key);
+    /// The user wants to create an item that the connector needs.
+    void newItemRequested(millrace::WorkspaceItem item);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -90,6 +92,7 @@ private:
     void addActionButtons(const ConnectorTypeInfo &type);
     void addTextPageLinks();
     void addCsvHeaderBox();
+    void addProfileList();
     void updateVariables();
     void offerVariables();
     void listVariablesInHelp();

@@ -187,6 +187,7 @@ struct TabPlace
 {
     AdminTabId tab = AdminTabId::Destinations;
     qint64 transfer = 0; ///< The AS4 transfer to select, or 0.
+    bool addsItem = false; ///< Also runs the tab's command New. This is never saved.
     bool operator==(const TabPlace &) const = default;
 };
 

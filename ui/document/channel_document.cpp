@@ -100,6 +100,7 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     PropertyTree edited = m_channel.document;
     m_typeMemory.attachTo(edited);
     change(edited);
+    const FollowUps followUps = followChoices(m_channel.document, edited);
     TypeMemory memory = TypeMemory::takeFrom(edited);
     followFormatChanges(m_channel.document, edited);
     std::optional<TreeChange> made = difference(m_channel.document, edited);
@@ -108,6 +109,8 @@ Result<void> ChannelDocument::edit(const QString &text, const Change &change,
     ASSIGN_OR_RETURN(ChannelConfig read, authoring::readChannel(std::move(edited)));
     m_edited = std::move(read); // Saves redo() from parsing the channel again.
     m_undoStack.push(new EditCommand(*this, text, std::move(*made), std::move(memory), mergeKey));
+    if (!followUps.made.empty() || !followUps.offered.empty())
+        Q_EMIT followedUp(followUps);
     return {};
 }
 
@@ -184,7 +187,7 @@ void ChannelDocument::save()
                   }
                   m_saved = saved;
                   if (m_saved == tree())
-                      m_typeMemory = {};
+                      m_typeMemory = m_typeMemory.lasting();
                   updateModified(); // There may have been edits during the save.
                   if (isOvertaken)
                       compareWithStored();

@@ -4,6 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/coalesced_task.h"
+#include "ui/document/follow_ups.h"
 #include "ui/document/type_memory.h"
 
 #include <QObject>
@@ -46,7 +47,8 @@ public:
     using Change = std::function<void(PropertyTree &document)>;
     /// Applies `change` as one undo step labeled `text`. Consecutive steps with the same nonempty
     /// `mergeKey` are merged, and a change without effect adds no step. The TypeMemory is attached
-    /// to the tree during the call of `change`. Saving the channel clears that memory.
+    /// to the tree during the call of `change`. Saving the channel clears that memory. The step
+    /// includes what follows from the change; see followChoices().
     ///
     /// Fails with Invalid, leaving the document unchanged, if the result cannot be parsed as a
     /// channel.
@@ -84,6 +86,8 @@ public:
 Q_SIGNALS:
     /// Emitted whenever channel() changes.
     void changed();
+    /// Emitted after changed() if an edit has changed further settings, or suggests doing so.
+    void followedUp(const millrace::ui::FollowUps &followUps);
     void modifiedChanged(bool isModified);
     /// Emitted when isSaving() changes.
     void savingChanged(bool isSaving);

@@ -2,11 +2,10 @@
 #include "ui/document/channel_edits.h"
 
 #include "engine/authoring/built_in_channels.h"
-#include "engine/authoring/fhir_output.h"
-#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/java_settings.h"
 #include "engine/settings/property_values.h"
+#include "ui/document/follow_ups.h"
 #include "ui/document/type_memory.h"
 
 #include <algorithm>
@@ -180,18 +179,6 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     return properties;
 }
 
-void followFhirSource(PropertyTree &document, MetaDataId metaDataId)
-{
-    using authoring::mapping::outboundTemplateOf;
-    const PropertyTree *source = document.find("sourceConnector/transformer");
-    PropertyTree *connector = connectorElement(document, metaDataId);
-    const PropertyTree *own = connector ? connector->child("transformer") : nullptr;
-    if (source && own && own->trimmed("outboundDataType") == u"JSON"
-        && outboundTemplateOf(*own).isEmpty()
-        && !fhir::resourceTypeOf(outboundTemplateOf(*source)).isEmpty())
-        authoring::useFhirContentType(*connector);
-}
-
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
                       const ConnectorTypeInfo *before, std::optional<int> port)
 {
@@ -205,7 +192,8 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
     const PropertyTree unedited = recall(*connector, "unedited").value_or(old);
     std::optional<PropertyTree> properties = name == oldName ? std::nullopt
                                                              : recall(*connector, name);
-    if (properties) {
+    const bool isRecalled = properties.has_value();
+    if (isRecalled) {
         copySharedEdits(unedited, old, type, *properties);
     } else {
         properties = convertedProperties(old, type, before);
@@ -217,7 +205,8 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
     remember(document, *connector, "unedited", *properties);
     *connector->child("properties") = std::move(*properties);
     connector->set("transportName", name);
-    followFhirSource(document, metaDataId);
+    if (!isRecalled)
+        markTypeAsChosen(document, *connector);
 }
 
 void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
@@ -287,10 +276,10 @@ MetaDataId addDestination(PropertyTree &document, const QString &name,
     connector.set("mode", "DESTINATION");
     connector.set("enabled", "true");
     connector.set("waitForPrevious", "true");
+    markTypeAsChosen(document, connector);
     if (!document.child("destinationConnectors"))
         document.set("destinationConnectors", {});
     document.child("destinationConnectors")->children.push_back(std::move(connector));
-    followFhirSource(document, id);
     return id;
 }
 

@@ -28,10 +28,6 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
 void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
                             const ConnectorTypeInfo &type, const PropertyTree &before);
 
-/// Gives an HTTP Sender that passes on the source's FHIR resource the content type of FHIR, if it
-/// still has the default one.
-void followFhirSource(PropertyTree &document, MetaDataId metaDataId);
-
 /// One side of a transformer.
 enum class DataSide { Inbound, Outbound };
 /// Sets a data type, with default settings, on a `<transformer>` or `<responseTransformer>`.

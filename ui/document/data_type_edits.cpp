@@ -155,24 +155,4 @@ void completeDataTypeChange(PropertyTree &document, const StepList &list, Templa
     setTransformerDataType(document, list, side, *type);
 }
 
-void followSourceType(PropertyTree &document, const ConnectorTypeInfo &type,
-                      const ConnectorTypeInfo *before)
-{
-    PropertyTree *source = connectorElement(document, sourceMetaDataId);
-    if (!source)
-        return;
-    const QString current = source->trimmed("transformer/inboundDataType");
-    QString wanted = type.dataType;
-    if (!wanted.isEmpty()) {
-        remember(document, *source, "data type", {{}, {}, current.toUtf8(), {}});
-    } else if (before && before->dataType == current) {
-        if (const auto earlier = recall(*source, "data type"))
-            wanted = QString::fromUtf8(earlier->text);
-    }
-    const std::vector<DataTypeDescription> &types = authoring::dataTypes();
-    if (const auto found = std::ranges::find(types, wanted, &DataTypeDescription::name);
-        found != types.end())
-        setTransformerDataType(document, {}, TemplateSide::Inbound, *found);
-}
-
 } // namespace millrace::ui

@@ -12,7 +12,6 @@
 /// - it is an outbound type and there is an outbound template or a step that may replace `msg`, or
 /// - it is the type of a response that has steps, or that is validated as an HL7 acknowledgment.
 
-#include "engine/model/connector_type_info.h"
 #include "ui/document/step_edits.h"
 
 namespace millrace::ui {
@@ -29,9 +28,5 @@ bool mayChooseDataType(const PropertyTree &document, const StepList &list, Templ
 /// was `before`.
 void completeDataTypeChange(PropertyTree &document, const StepList &list, TemplateSide side,
                             const QString &before);
-/// Gives the source the data type that `type` produces, if there is only one. Leaving such a type,
-/// which was `before`, brings the earlier data type back. `before` may be null.
-void followSourceType(PropertyTree &document, const ConnectorTypeInfo &type,
-                      const ConnectorTypeInfo *before);
 
 } // namespace millrace::ui

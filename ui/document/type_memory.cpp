@@ -34,6 +34,24 @@ TypeMemory TypeMemory::takeFrom(PropertyTree &document)
     return taken;
 }
 
+bool TypeMemory::isAttachedTo(const PropertyTree &document)
+{
+    return document.child(memoryName);
+}
+
+TypeMemory TypeMemory::lasting() const
+{
+    std::vector<Entry> entries = m_entries ? *m_entries : std::vector<Entry>();
+    for (Entry &entry : entries) {
+        std::erase_if(entry.memory.children, [](const PropertyTree &value) {
+            return !value.name.startsWith(lastingPrefix);
+        });
+    }
+    TypeMemory kept;
+    kept.m_entries = std::make_shared<const std::vector<Entry>>(std::move(entries));
+    return kept;
+}
+
 void TypeMemory::collect(PropertyTree &element, std::vector<size_t> &path,
                          std::vector<Entry> &entries)
 {

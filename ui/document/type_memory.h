@@ -24,6 +24,13 @@ public:
     void attachTo(PropertyTree &document) const;
     /// Removes all memories from `document` and returns them.
     static TypeMemory takeFrom(PropertyTree &document);
+    /// Returns whether attachTo() was called for `document`.
+    static bool isAttachedTo(const PropertyTree &document);
+    /// Returns only the values whose keys start with `lastingPrefix`.
+    TypeMemory lasting() const;
+
+    /// Begins the keys of values that are still needed after the channel is saved.
+    static constexpr char lastingPrefix[] = "lasting ";
 
 private:
     struct Entry

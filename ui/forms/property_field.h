@@ -55,6 +55,7 @@ Q_SIGNALS:
     void edited(); ///< Emitted for each change by the user.
     void entered(); ///< The field gained the focus.
     void left(); ///< The field lost the focus.
+    void newItemRequested(); ///< The user wants to create a PropertySpec::namedItem.
 
 protected:
     PropertyField(PropertySpec spec, QWidget *parent);

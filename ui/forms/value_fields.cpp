@@ -5,6 +5,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/forms/property_check.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/segmented_switch.h"
 
 #include <QAbstractButton>
@@ -198,6 +199,14 @@ ItemNameField::ItemNameField(PropertySpec fieldSpec, QWidget *parent)
 {
     m_box->setCompleter(nullptr); // It would turn a new name into a longer one that exists.
     offerVariables(m_box->lineEdit());
+
+    const WorkspaceItem item = spec().namedItem;
+    if (item == WorkspaceItem::As4Profile || item == WorkspaceItem::DocumentType) {
+        auto *add = new LinkButton(tr("New…"), this);
+        add->setObjectName(m_box->objectName() + u".new"_s);
+        connect(add, &LinkButton::clicked, this, &PropertyField::newItemRequested);
+        layout()->addWidget(add);
+    }
 }
 
 void ItemNameField::setItemNames(const QStringList &names)

@@ -21,6 +21,7 @@
 #include "ui/shell/channel_switcher.h"
 #include "ui/shell/edit_commands.h"
 #include "ui/shell/environment_label.h"
+#include "ui/shell/follow_up_notice.h"
 #include "ui/shell/hold_banner.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
@@ -751,6 +752,7 @@ void MainWindow::connectParts()
         connect(document, &ChannelDocument::savingChanged, this, [this, document](bool isSaving) {
             m_status->setOngoing(document, isSaving ? tr("Saving…") : QString());
         });
+        FollowUpNotice::watch(*document, *this);
     });
 
     // Only a channel's editors explain a failed save, and they may be behind its other pages.

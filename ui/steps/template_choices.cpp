@@ -86,13 +86,6 @@ void setFhirResource(PropertyTree &document, const StepList &list, const QString
     replaceTemplate(document, list, u"JSON"_s,
                     "{\n  \"resourceType\": \"" + resource.toUtf8() + '"' + type + "\n}", {},
                     {{mapping::RemoveEmptyValues()}});
-    if (list.part == StepPart::Transformer)
-        authoring::useFhirContentType(*connectorElement(document, list.connector));
-    const PropertyTree *destinations = document.child("destinationConnectors");
-    if (list.connector == sourceMetaDataId && destinations) {
-        for (const PropertyTree &destination : destinations->children)
-            followFhirSource(document, MetaDataId(destination.number("metaDataId", 0)));
-    }
 }
 
 void askForHl7Type(QWidget *parent,

@@ -8,6 +8,7 @@
 #include "engine/channel/response_selector.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"
+#include "engine/channel/validation/content_check.h"
 #include "engine/channel/validation/mistake_check.h"
 #include "engine/channel/validation/named_items.h"
 #include "engine/channel/validation/overwritten_variables.h"
@@ -656,6 +657,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     for (std::vector<ChannelProblem> more :
          {checkChannelConflicts(config, services.connectors, validation), outside.take(),
           checkUsedNames(config, services, validation),
+          checkConnectorContent(config, services.connectors),
           checkNamedItems(config, services.connectors), checkScriptMistakes(config, services),
           checkOverwrittenVariables(config, services.codeTemplates)})
         std::move(more.begin(), more.end(), std::back_inserter(problems));

@@ -72,7 +72,7 @@ const std::set<QString> &engineKeys()
         u"mirth_source"_s,     u"mirth_type"_s,       u"mirth_version"_s,   u"batchId"_s,
         u"batchSequenceId"_s,  u"batchComplete"_s,    u"destinationSet"_s,  u"reprocessed"_s,
         u"replaced"_s,         u"sourceChannelId"_s,  u"sourceMessageId"_s, u"sourceChannelIds"_s,
-        u"sourceMessageIds"_s, u"originalFilename"_s,
+        u"sourceMessageIds"_s, u"originalFilename"_s, u"DICOMMESSAGE"_s,
     };
     return keys;
 }

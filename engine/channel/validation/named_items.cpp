@@ -29,6 +29,12 @@ std::vector<ChannelProblem> checkNamedItems(const ChannelConfig &config,
         if (!type || !workspaceNames)
             continue;
 
+        if (type->needsExchangeProfile
+            && workspaceNames().as4ProfilesOf(config.id, config.name).isEmpty()) {
+            const ConnectorResource listener{{}, connector, type};
+            problems.push_back(
+                {diagnostic("no-exchange-profile"_code), listener.location(), listener.where()});
+        }
         for (const PropertySpec &spec : type->properties) {
             const std::optional<DiagnosticCode> code = codeOfMissingItem(spec.namedItem);
             if (!code)

@@ -69,6 +69,7 @@ ConnectorType As4Listener::descriptor(const As4Access &access)
     ConnectorType type = describe("8440", as4ListenerSpecs());
     type.transportName = u"AS4 Listener"_s;
     type.propertiesClass = "millrace.connectors.As4ListenerProperties";
+    type.needsExchangeProfile = true;
     type.sourceMapKeys = deliveredMessage({}, SmallText::AsContent)->sourceMap.keys();
     type.createSource =
         [access](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {

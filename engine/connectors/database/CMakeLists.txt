@@ -13,5 +13,6 @@ millrace_add_module(millrace_connector_database
         row_formatter.cpp
         row_source.cpp
         row_spool.cpp
+        sample_row.cpp
         statement_generator.cpp
 )

@@ -6,7 +6,9 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/connectors/database/database_settings.h"
 #include "engine/connectors/database/row_formatter.h"
+#include "engine/connectors/database/sample_row.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 
@@ -104,6 +106,23 @@ bool changesRows(const QByteArray &sql)
     return QString::fromUtf8(sql).replace(quotedOrComment, u" "_s).contains(change);
 }
 
+// A procedure, a variable or a condition on the time can select other rows at each poll.
+bool readsSameRows(const PropertyTree &properties)
+{
+    static const QRegularExpression query(uR"(^\s*(SELECT|WITH)\b(?s:.*)\bFROM\b)"_s,
+                                          QRegularExpression::CaseInsensitiveOption
+                                              | QRegularExpression::MultilineOption);
+    static const QRegularExpression timeCondition(
+        uR"(\bWHERE\b(?s:.*)\b(now|getdate|getutcdate|sysdate\w*|systimestamp|curdate|current_(date|time\w*))\b)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QByteArray select = properties.value("select");
+    const bool marksRows = properties.number("updateMode", 1) != 1
+        && !properties.trimmed("update").isEmpty();
+    const QString sql = QString::fromUtf8(select);
+    return !marksRows && !changesRows(select) && !hasVariable(select) && sql.contains(query)
+        && !sql.contains(timeCondition);
+}
+
 std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &properties)
 {
     std::vector<SettingProblem> problems;
@@ -112,6 +131,8 @@ std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &propertie
     if (changesRows(properties.value("select"))) {
         problems.push_back({"select", diagnostic("select-changes-rows"_code)});
     }
+    if (readsSameRows(properties))
+        problems.push_back({"updateMode", diagnostic("rows-read-again"_code)});
     if (properties.number("updateMode", 1) == 3 && !properties.value("update").contains("${")) {
         problems.push_back({"update", diagnostic("update-ignores-row"_code)});
     }
@@ -152,6 +173,8 @@ ConnectorType DatabaseReader::descriptor()
                                  databaseReaderSpecs()});
     type.overriddenSettings = databaseReaderWarnings;
     type.createSource = create;
+    type.dataType = [](const PropertyTree &) { return u"XML"_s; };
+    type.sampleMessage = sampleRow;
     addDatabaseFeatures(type);
     return type;
 }

@@ -41,11 +41,31 @@ std::vector<DriverChoice> driverChoices()
     };
 }
 
+// A connector that has no driver yet gets the one that its URL names.
+QByteArrayList driverForUrl(const PropertyTree &properties, const ConnectorContent &)
+{
+    const QByteArrayList url = properties.value("url").trimmed().split(':');
+    if (properties.value("driver") != noDriver || url.size() < 3 || url[0] != "jdbc")
+        return {};
+    for (const DriverChoice &driver : driverChoices()) {
+        if (QByteArray(driver.className).split('.').contains(url[1]))
+            return {driver.className};
+    }
+    return {};
+}
+
 Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
 {
     for (const DriverChoice &driver : driverChoices()) {
-        if (request.properties.value("driver").trimmed() == driver.className)
-            return ActionOutcome{.changes = {SettingChange{"url", driver.urlTemplate}}};
+        if (request.properties.value("driver").trimmed() != driver.className)
+            continue;
+        if (request.answers.empty() && !request.properties.trimmed("url").isEmpty()) {
+            return ActionOutcome{
+                .question = ActionQuestion{ActionQuestion::Kind::Confirm,
+                                           SpecText::tr("Replace the URL with the template?"),
+                                           {{u"replace"_s, SpecText::tr("Replace")}}}};
+        }
+        return ActionOutcome{.changes = {SettingChange{"url", driver.urlTemplate}}};
     }
     return Error{ErrorCode::Invalid, u"Select one of the listed drivers first."_s};
 }
@@ -185,6 +205,7 @@ void addDatabaseFeatures(ConnectorType &type)
     type.summary = databaseSummary;
     type.externalResources = databaseResources;
     type.jdbcSettings = jdbcSettingsOf;
+    type.settingRules = {{.keys = {"driver"}, .values = driverForUrl, .completesKeys = {"url"}}};
     type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
         std::vector<SettingProblem> problems = connectionWarnings(properties);
         if (others)

@@ -139,7 +139,7 @@ ConnectorType DicomListener::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.dimse.DICOMReceiverProperties";
     type.properties = dicomSpecs(type.mode);
     type.iconName = u"stack"_s;
-    type.dataType = u"DICOM"_s;
+    type.dataType = [](const PropertyTree &) { return u"DICOM"_s; };
     type.summary = [](const PropertyTree &properties) {
         return hostAndPort(properties, dicomHostKey, dicomPortKey);
     };

@@ -221,6 +221,9 @@ ConnectorType DicomSender::descriptor()
     type.properties = dicomSpecs(type.mode);
     type.iconName = u"stack"_s;
     type.summary = dicomServerAddress;
+    type.dataType = [](const PropertyTree &properties) {
+        return properties.trimmed("template") == u"${DICOMMESSAGE}" ? u"DICOM"_s : QString();
+    };
     type.payloadKey = "template";
     type.expectsPayload = true;
     type.streamedKey = [](const PropertyTree &) { return QByteArray("template"); };

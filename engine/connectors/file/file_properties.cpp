@@ -12,6 +12,7 @@
 
 #include <QByteArrayList>
 
+#include <algorithm>
 #include <limits>
 
 namespace millrace {
@@ -153,9 +154,9 @@ std::vector<PropertySpec> s3Specs()
 std::vector<PropertySpec> smbSpecs()
 {
     const std::vector<PropertyChoice> versions = {
-        {"SMB1", SpecText::tr("SMB v1")},       {"SMB202", SpecText::tr("SMB v2.0.2")},
-        {"SMB210", SpecText::tr("SMB v2.1")},   {"SMB300", SpecText::tr("SMB v3.0")},
-        {"SMB302", SpecText::tr("SMB v3.0.2")}, {"SMB311", SpecText::tr("SMB v3.1.1")}};
+        {"SMB1", SpecText::tr("SMB v1 (insecure)")}, {"SMB202", SpecText::tr("SMB v2.0.2")},
+        {"SMB210", SpecText::tr("SMB v2.1")},        {"SMB300", SpecText::tr("SMB v3.0")},
+        {"SMB302", SpecText::tr("SMB v3.0.2")},      {"SMB311", SpecText::tr("SMB v3.1.1")}};
     return {
         {.key = "schemeProperties/smbMinVersion",
          .kind = PropertyKind::Choice,
@@ -225,6 +226,41 @@ void addFileConditions(ConnectorType &type)
                    [](const PropertyTree &settings) { return !settings.flag("binary", false); });
 }
 
+// Only Amazon S3 reads the flag. But while it is set, OIE's Administrator replaces any login.
+QByteArrayList anonymousFor(const PropertyTree &settings, const ConnectorContent &)
+{
+    if (!isRemote(settings) || settings.trimmed("scheme") == u"S3")
+        return {};
+    const bool isAnonymous = settings.value("username", "anonymous") == "anonymous"
+        && settings.value("password", "anonymous") == "anonymous";
+    return {isAnonymous ? "true" : "false"};
+}
+
+// As an access key, the word would also keep the default credentials from being used.
+QByteArrayList withoutPlaceholderLogin(const PropertyTree &settings, const ConnectorContent &)
+{
+    const bool hasPlaceholder = settings.trimmed("scheme") == u"S3"
+        && !settings.flag("anonymous", true) && settings.value("username") == "anonymous"
+        && settings.value("password") == "anonymous";
+    return hasPlaceholder ? QByteArrayList{"", ""} : QByteArrayList();
+}
+
+// Turns a pasted URL into the method and the address.
+QByteArrayList addressOfUrl(const PropertyTree &settings, const ConnectorContent &)
+{
+    const QByteArray address = settings.value("host").trimmed();
+    const qsizetype end = address.indexOf("://");
+    if (end < 0 || !isRemote(settings))
+        return {};
+    const QByteArray scheme = address.left(end).toUpper();
+    const QByteArray rest = address.mid(end + 3);
+    if (scheme == "HTTP" || scheme == "HTTPS")
+        return {"WEBDAV", scheme == "HTTPS" ? "true" : "false", rest};
+    if (std::ranges::count(remoteSchemes(), scheme) > 0)
+        return {scheme, settings.value("secure", "true"), rest};
+    return {};
+}
+
 } // namespace
 
 std::vector<QByteArray> remoteSchemes()
@@ -234,19 +270,17 @@ std::vector<QByteArray> remoteSchemes()
 
 std::vector<PropertySpec> schemeSpecs()
 {
-    const PropertySpec scheme{
-        .key = "scheme",
-        .kind = PropertyKind::Choice,
-        .defaultValue = "FILE",
-        .label = SpecText::tr("Method"),
-        .help = SpecText::tr("For a server, write the directory as server[:port]/path. For Amazon "
-                             "S3, write bucket/prefix."),
-        .choices = {{"FILE", SpecText::tr("Local file")},
-                    {"FTP", SpecText::tr("FTP")},
-                    {"SFTP", SpecText::tr("SFTP")},
-                    {"S3", SpecText::tr("Amazon S3")},
-                    {"SMB", SpecText::tr("SMB")},
-                    {"WEBDAV", SpecText::tr("WebDAV")}}};
+    const PropertySpec scheme{.key = "scheme",
+                              .kind = PropertyKind::Choice,
+                              .defaultValue = "FILE",
+                              .label = SpecText::tr("Method"),
+                              .help = SpecText::tr("How the files are reached."),
+                              .choices = {{"FILE", SpecText::tr("Local file")},
+                                          {"FTP", SpecText::tr("FTP")},
+                                          {"SFTP", SpecText::tr("SFTP")},
+                                          {"S3", SpecText::tr("Amazon S3")},
+                                          {"SMB", SpecText::tr("SMB")},
+                                          {"WEBDAV", SpecText::tr("WebDAV")}}};
     return joinSpecs({{scheme}, ftpSpecs(), sftpSpecs(), s3Specs(), smbSpecs()});
 }
 
@@ -259,7 +293,7 @@ std::vector<PropertySpec> accountSpecs()
          .label = SpecText::tr("Anonymous"),
          .help = SpecText::tr("Logs in to the server without an account."),
          .shownWhenKey = "scheme",
-         .shownWhenValues = {"FTP", "S3", "WEBDAV"}},
+         .shownWhenValues = {"S3"}},
         {.key = "username",
          .defaultValue = "anonymous",
          .label = SpecText::tr("Username"),
@@ -332,6 +366,15 @@ void addRemoteSchemes(ConnectorType &type)
                    });
     addTlsSettings(type, {TlsRole::Client});
     addFileConditions(type);
+    type.settingRules.insert(
+        type.settingRules.end(),
+        {{.keys = {"scheme", "secure", "host"}, .values = addressOfUrl, .completesKeys = {"host"}},
+         {.keys = {"anonymous"},
+          .values = anonymousFor,
+          .completesKeys = {"scheme", "username", "password"}},
+         {.keys = {"username", "password"},
+          .values = withoutPlaceholderLogin,
+          .completesKeys = {"anonymous"}}});
 }
 
 Result<void> checkScheme(const PropertyTree &properties)

@@ -15,6 +15,7 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/net/files/remote_file_system.h"
+#include "engine/settings/connector_content.h"
 #include "engine/settings/property_values.h"
 #include "engine/store/spool/spool.h"
 
@@ -167,6 +168,53 @@ Result<RemoteLocation> renderLocation(const ConnectorContext &context, const QBy
     return RemoteLocation::from(context, rendered, tls);
 }
 
+QByteArrayList binaryForDicom(const PropertyTree &, const ConnectorContent &content)
+{
+    return content.dataType == dicomName ? QByteArrayList{"true"} : QByteArrayList();
+}
+
+// Returns whether the move-to directory is certainly one that is polled.
+bool movesWithinReach(const PropertyTree &properties)
+{
+    QString folder = properties.trimmed("host");
+    QString target = properties.trimmed("moveToDirectory");
+    if (target.isEmpty())
+        return true;
+    const QString scheme = properties.trimmed("scheme");
+    if (isRemote(properties) && scheme != u"S3")
+        folder = u'/' + folder.section(u'/', 1);
+    target.replace(u"${fileDirectory}"_s, folder);
+    if ((scheme == u"FTP" || scheme == u"SFTP") && !target.startsWith(u'/')
+        && !target.startsWith(u'$'))
+        target.prepend(folder + u'/');
+
+    const auto cleaned = [](QString path) { return QDir::cleanPath(path.replace(u'\\', u'/')); };
+    folder = cleaned(folder);
+    target = cleaned(target);
+    const bool isBelow = target.startsWith(folder.endsWith(u'/') ? folder : folder + u'/');
+    return target == folder || (isBelow && properties.flag("directoryRecursion", false));
+}
+
+// Tries the move-to name on an example of a file that is read, such as "1.hl7" for "*.hl7".
+bool keepsMatchingName(const PropertyTree &properties)
+{
+    static const QRegularExpression original(uR"(\$!?\{originalFilename\}|\$originalFilename)"_s);
+    static const QRegularExpression variable(uR"(\$!?\{[^}]*\})"_s);
+    QString name = properties.trimmed("moveToFileName");
+    if (name.isEmpty() || original.match(name).captured() == name)
+        return true;
+    if (name.startsWith(u'.') && properties.flag("ignoreDot", true))
+        return false;
+
+    const QString pattern = properties.trimmed("fileFilter", u"*"_s);
+    const bool isExpression = properties.flag("regex", false);
+    QString example = isExpression ? u"1"_s : pattern.section(u',', 0, 0).trimmed();
+    example.replace(u'*', u'1').replace(u'?', u'1');
+    name = name.split(original).join(example).replace(variable, u"1"_s);
+    const Result<NameFilter> filter = nameFilter(pattern, isExpression);
+    return filter && filter->matches(name.toUtf8());
+}
+
 } // namespace
 
 Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properties)
@@ -242,6 +290,9 @@ ConnectorType FileReader::descriptor()
         }
         if (properties.trimmed("afterProcessingAction", u"NONE"_s) == "NONE"_L1) {
             problems.push_back({"afterProcessingAction", diagnostic("file-read-again"_code)});
+        } else if (properties.trimmed("afterProcessingAction") == "MOVE"_L1
+                   && movesWithinReach(properties) && keepsMatchingName(properties)) {
+            problems.push_back({"moveToDirectory", diagnostic("file-read-again/moved"_code)});
         }
         return problems;
     };
@@ -259,6 +310,12 @@ ConnectorType FileReader::descriptor()
         u"pollComplete"_s,     u"s3BucketName"_s,   u"s3Key"_s,
         u"s3ETag"_s,           u"s3StorageClass"_s, u"s3Metadata"_s};
     type.createSource = create;
+    type.dataType = [](const PropertyTree &properties) {
+        const bool isBinary = properties.flag("binary", false)
+            && !properties.flag(streamingKey, false);
+        return isBinary ? u"RAW"_s : QString();
+    };
+    type.settingRules = {{{"binary"}, binaryForDicom, {}, "binary-as-text/read"_code}};
     type.optionalElements.push_back({"streaming", streamingKey, {"true"}});
     addRemoteSchemes(type);
     return type;
@@ -418,7 +475,6 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .defaultValue = "false",
          .label = SpecText::tr("Binary data"),
          .help = SpecText::tr("Reads files as binary data and stores them as Base64."),
-         .rank = PropertyRank::Rare,
          .group = PropertyGroup::Content},
         charsetSpec(),
     };

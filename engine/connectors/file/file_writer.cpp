@@ -13,6 +13,7 @@
 #include "engine/connectors/local_file.h"
 #include "engine/connectors/name_pattern.h"
 #include "engine/connectors/send_failure.h"
+#include "engine/connectors/setting_rules.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/template_bytes.h"
 #include "engine/connectors/tls_properties.h"
@@ -39,6 +40,32 @@ bool appends(const PropertyTree &settings)
 {
     return settings.flag("outputAppend", true) && !settings.flag("errorOnExists", false)
         && !settings.flag("temporary", false);
+}
+
+// Overwriting would lose the earlier file, so only the user chooses it.
+QByteArrayList existingFileValues(const PropertyTree &settings, const ConnectorContent &)
+{
+    const bool overwrites = !settings.flag("outputAppend", true)
+        && !settings.flag("errorOnExists", false);
+    const QString scheme = settings.trimmed("scheme");
+    const bool canAppend = !settings.flag("binary", false) && !settings.flag("temporary", false)
+        && scheme != u"S3" && scheme != u"WEBDAV";
+    return overwrites || canAppend ? QByteArrayList() : QByteArrayList{"false", "true"};
+}
+
+// With a temporary file, Append would overwrite.
+QByteArrayList noTemporaryFileToAppend(const PropertyTree &settings, const ConnectorContent &)
+{
+    return settings.flag("outputAppend", true) ? QByteArrayList{"false"} : QByteArrayList();
+}
+
+bool joinsBinaryFiles(const PropertyTree &settings)
+{
+    const QByteArray name = settings.value("outputPattern");
+    const bool isUnique = name.contains("UUID") || name.contains("message.messageId");
+    const QString scheme = settings.trimmed("scheme");
+    return settings.flag("binary", false) && appends(settings) && !isUnique && scheme != u"S3"
+        && scheme != u"WEBDAV";
 }
 
 // Returns the path of the file `name` in the configured directory, before any mapping.
@@ -255,6 +282,8 @@ ConnectorType FileWriter::descriptor()
             && (properties.flag("temporary", false) || properties.flag("errorOnExists", false))) {
             problems.push_back({"outputAppend", diagnostic("cannot-append/options"_code)});
         }
+        if (joinsBinaryFiles(properties))
+            problems.push_back({"outputAppend", diagnostic("appended-binary-data"_code)});
         if (!appends(properties) && !properties.flag("errorOnExists", false))
             std::ranges::copy(coarseNameWarnings(properties), std::back_inserter(problems));
         return problems;
@@ -272,6 +301,15 @@ ConnectorType FileWriter::descriptor()
     type.externalResources = externalResources;
     type.isolateSettings = useLocalFolders;
     type.createDestination = create;
+    SettingRule binary = binaryPayloadRule("binary", type.payloadKey);
+    binary.warning = "binary-as-text/write"_code;
+    type.settingRules = {binary,
+                         {{"outputAppend", "errorOnExists"},
+                          existingFileValues,
+                          SpecText::tr("File exists: Error")}};
+    type.settingRules.push_back({.keys = {"temporary"},
+                                 .values = noTemporaryFileToAppend,
+                                 .completesKeys = {"outputAppend"}});
     addRemoteSchemes(type);
     return type;
 }
@@ -338,7 +376,6 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .defaultValue = "false",
          .label = SpecText::tr("Binary data"),
          .help = SpecText::tr("Decodes the template from Base64 before writing it."),
-         .rank = PropertyRank::Rare,
          .group = PropertyGroup::Content},
         charsetSpec(),
         {.key = "template",

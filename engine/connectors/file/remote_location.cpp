@@ -279,12 +279,9 @@ std::vector<SettingProblem> remoteSettingWarnings(const PropertyTree &properties
     }
 
     const QString user = properties.trimmed("username");
-    if (properties.flag("anonymous", true) && !user.isEmpty() && user != "anonymous"_L1) {
-        if (scheme == "S3")
-            warn("username", diagnostic("ineffective-setting/username"_code));
-        else if (scheme == "FTP" || scheme == "WEBDAV")
-            warn("anonymous", diagnostic("ineffective-setting/anonymous"_code));
-    }
+    if (scheme == "S3" && properties.flag("anonymous", true) && !user.isEmpty()
+        && user != "anonymous"_L1)
+        warn("username", diagnostic("ineffective-setting/username"_code));
 
     if ((scheme == "S3" || scheme == "WEBDAV") && properties.flag("outputAppend", false)
         && !properties.flag("temporary", false))

@@ -191,6 +191,9 @@ ConnectorType HttpListener::descriptor()
         return resources;
     };
     type.sourceMapKeys = sourceMapOf({}, {}).keys();
+    type.dataType = [](const PropertyTree &values) {
+        return values.flag("xmlBody", false) ? u"XML"_s : QString();
+    };
     type.createSource = create;
     return type;
 }

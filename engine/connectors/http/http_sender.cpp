@@ -11,12 +11,14 @@
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
+#include "engine/connectors/setting_rules.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/credentials.h"
 #include "engine/model/multi_map.h"
 #include "engine/net/mime.h"
+#include "engine/settings/connector_content.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -376,6 +378,18 @@ Response unreadResponse(const HttpRequest &request, const HttpResponse &head, co
     return response;
 }
 
+// HL7 v2 and other text keep text/plain, which their servers commonly expect.
+QByteArrayList contentTypeFor(const PropertyTree &properties, const ConnectorContent &content)
+{
+    if (sendsBinaryMessage(properties, "content", content))
+        return {content.dataType == dicomName ? "application/dicom" : "application/octet-stream"};
+    if (content.dataType == u"JSON")
+        return {content.isFhir ? "application/fhir+json" : "application/json"};
+    if (content.dataType == u"XML" || content.dataType == u"HL7V3")
+        return {"application/xml"};
+    return {};
+}
+
 } // namespace
 
 ConnectorType HttpSender::descriptor()
@@ -394,6 +408,8 @@ ConnectorType HttpSender::descriptor()
     };
 
     type.payloadKey = "content";
+    type.settingRules = {{{"contentType"}, contentTypeFor},
+                         binaryPayloadRule("dataTypeBinary", type.payloadKey)};
     type.externalResources = externalResources;
     type.isolateSettings = [](PropertyTree &settings) { settings.set("useProxyServer", "false"); };
     type.createDestination = create;

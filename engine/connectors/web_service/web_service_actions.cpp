@@ -116,7 +116,7 @@ Result<ActionOutcome> selectOperation(const WsdlSession &session, const WsdlPort
                                       const WsdlOperation &operation)
 {
     ActionOutcome outcome{
-        .message = u"Selected the operation %1."_s.arg(QString::fromUtf8(operation.name))};
+        .message = u"Selected the operation \"%1\"."_s.arg(QString::fromUtf8(operation.name))};
     outcome.changes = {{"service", port.service},
                        {"port", port.name},
                        {"operation", operation.name},

@@ -310,6 +310,53 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "the content type is %1, but the outbound data type is %2. Change one "
                     "of them."}}},
+        {.code = "appended-binary-data",
+         .meaning =
+             "A File Writer appends binary data, which joins two documents of the same name.",
+         .remedy = "Set File exists to Error, or use a unique file name.",
+         .texts = {{"",
+                    "a second file with the same name is joined to the first, which damages "
+                    "both. Choose Error, or put ${message.messageId} into the file name."}}},
+        {.code = "binary-as-text",
+         .meaning = "The messages are binary, but a file is read or written as text.",
+         .remedy = "Turn on Binary data.",
+         .texts = {{"read",
+                    "DICOM files are binary, but they are read as text. Turn on Binary data."},
+                   {"write",
+                    "the files will hold Base64 text instead of the original bytes. Turn on "
+                    "Binary data."}}},
+        {.code = "data-type-mismatch",
+         .meaning = "A connector produces or sends another format than its data type.",
+         .remedy = "Change the data type.",
+         .texts = {{"binary",
+                    "binary data arrives as Base64, which rules and steps cannot read as "
+                    "%1. Change the data type to Raw or DICOM."},
+                   {"destination",
+                    "this connector sends %1, but its outbound data type is %2. "
+                    "Change the data type, starting at the source."},
+                   {"source",
+                    "this source produces %1, which rules and steps cannot read as %2. "
+                    "Change the data type to %1."}}},
+        {.code = "no-exchange-profile",
+         .meaning = "No AS4 exchange profile names the channel of an AS4 Listener.",
+         .remedy = "Choose the channel in a profile on the AS4 page.",
+         .texts = {{"",
+                    "no exchange profile names this channel, so it refuses every message. "
+                    "Choose the channel in a profile on the AS4 page."}}},
+        {.code = "omitted-pixel-data",
+         .meaning = "A destination sends a DICOM message whose pixel data the attachment handler "
+                    "has extracted.",
+         .remedy = "Use ${DICOMMESSAGE} in the template.",
+         .texts = {{"",
+                    "the image is sent without its pixel data, which the attachment handler "
+                    "extracts. Use ${DICOMMESSAGE}, or DICOMUtil in a script."}}},
+        {.code = "rows-read-again",
+         .meaning = "A Database Reader does not mark the rows that it has read, and so sends them "
+                    "at every poll.",
+         .remedy = "Add post-process SQL that keeps the query from finding them again.",
+         .texts = {{"",
+                    "the same rows are sent again at every poll, unless something else changes "
+                    "them. Add post-process SQL that marks each row as read."}}},
         {.code = "differs-from-files",
          .traits = ProblemTrait::DependsOnMachine,
          .meaning = "The workspace differs from its linked folder.",
@@ -340,12 +387,15 @@ std::vector<DiagnosticType> settingWarningRows()
                     "the file name varies only by seconds or minutes, so a message can "
                     "replace the file of the one before it. Add ${UUID} to the name."}}},
         {.code = "file-read-again",
-         .meaning = "A File Reader leaves each file in place, and so sends it at every "
-                    "poll.",
-         .remedy = "Choose Move or Delete.",
+         .meaning = "A File Reader leaves each file where it finds it again, and so sends it at "
+                    "every poll.",
+         .remedy = "Move the files to another directory, or delete them.",
          .texts = {{"",
                     "each file stays in place and is sent again at every poll, unless a "
-                    "script removes it. Choose Move or Delete to send it once."}}},
+                    "script removes it. Choose Move or Delete to send it once."},
+                   {"moved",
+                    "a moved file is found and sent again at the next poll. Move it to "
+                    "another directory, or give it a name that the filter does not match."}}},
         {.code = "ignored-pruning-period",
          .meaning = "The Data Pruner ignores a period, because of the channel's storage mode or "
                     "its other period.",
@@ -368,7 +418,6 @@ std::vector<DiagnosticType> settingWarningRows()
         {.code = "ineffective-setting",
          .meaning = "A setting has no effect, usually because of another one.",
          .texts = {{"", "this setting has no effect in Millrace."},
-                   {"anonymous", "this has no effect while another username is set."},
                    {"authentication", "it has no effect, because the OAuth token takes its place."},
                    {"delete", "Delete has no effect if Process Batch is on."},
                    {"local-port", "this port is not opened without a local host."},

@@ -2,6 +2,7 @@
 // Tests what changing a type keeps, which data types follow, and where a change is shown.
 
 #include "engine/authoring/channel_parts.h"
+#include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
 #include "engine/settings/property_values.h"
 #include "tests/engine/services/folder_fixture.h"
@@ -85,6 +86,38 @@ class TestTypeChanges : public QObject
         }
         return sentences;
     }
+    bool hasProblem(DiagnosticCode code)
+    {
+        return std::ranges::any_of(
+            m_workspace->engine().channels().checkChannel(m_document->channel()).result(),
+            [code](const ChannelProblem &problem) { return problem.is(code); });
+    }
+    QByteArray settings(MetaDataId id, QByteArrayList keys)
+    {
+        for (QByteArray &key : keys)
+            key = connector(id).properties.value(key);
+        return keys.join(' ');
+    }
+    QByteArray fileSettings()
+    {
+        return settings(1, {"template", "binary", "outputAppend", "errorOnExists"});
+    }
+    void acceptOffer()
+    {
+        edit([offered = m_followUps.offered](PropertyTree &tree) {
+            for (const FollowUp &followUp : offered)
+                applyFollowUp(tree, followUp);
+        });
+    }
+    void open(const PropertyTree &tree)
+    {
+        m_document = std::make_unique<ChannelDocument>(m_workspace->engine().channels(),
+                                                       require(authoring::readChannel(tree)));
+        m_followUps = {};
+        connect(m_document.get(), &ChannelDocument::followedUp, this,
+                [this](const FollowUps &followUps) { m_followUps = followUps; });
+    }
+    void reopen() { open(m_document->tree()); }
     ProblemLocation locationOfUndo()
     {
         const ChannelConfig before = m_document->channel();
@@ -94,6 +127,7 @@ class TestTypeChanges : public QObject
 
     std::unique_ptr<ui::test::Workspace> m_workspace;
     std::unique_ptr<ChannelDocument> m_document;
+    FollowUps m_followUps;
 
 private Q_SLOTS:
     void initTestCase() { m_workspace = std::make_unique<ui::test::Workspace>(); }
@@ -101,21 +135,202 @@ private Q_SLOTS:
     {
         PropertyTree tree = sampleChannel("one", "One");
         removeSteps(tree, source, {{0}});
-        m_document = std::make_unique<ChannelDocument>(m_workspace->engine().channels(),
-                                                       require(authoring::readChannel(tree)));
+        open(tree);
     }
     void cleanup() { m_document.reset(); }
 
     void aDicomListenerBringsItsDataType()
     {
-        const ConnectorTypeInfo *dicom = connectorType(u"DICOM Listener"_s);
-        const ConnectorTypeInfo *tcp = connectorType(u"TCP Listener"_s);
         const QString original = dataTypes();
-        edit([&](PropertyTree &tree) { followSourceType(tree, *dicom, tcp); });
+        const QString originalType = connector(0).transportName;
+        changeConnector(0, u"DICOM Listener"_s);
         QCOMPARE(connector(0).transformer.inbound.name, u"DICOM"_s);
         QCOMPARE(connector(1).transformer.inbound.name, u"DICOM"_s);
-        edit([&](PropertyTree &tree) { followSourceType(tree, *tcp, dicom); });
+        changeConnector(0, originalType);
         QCOMPARE(dataTypes(), original);
+        QCOMPARE(m_document->channel().attachmentHandler.type, u"None"_s);
+    }
+
+    void dicomSetsUpNewFileConnectorsInOneStep()
+    {
+        open(sampleChannel("two", "Two")); // Another test saves the first channel.
+        changeConnector(0, u"File Reader"_s);
+        changeConnector(1, u"File Writer"_s);
+        m_document->save(); // They stay new until the channel is closed.
+        QVERIFY(waitForIdle() && !m_document->isModified());
+        const PropertyTree before = m_document->tree();
+        changeInbound(u"DICOM"_s);
+        QCOMPARE(settings(0, {"binary"}), "true");
+        QCOMPARE(fileSettings(), "${DICOMMESSAGE} true false true");
+        QCOMPARE(m_document->channel().attachmentHandler.type, u"DICOM"_s);
+        QCOMPARE(m_followUps.made.size(), size_t(5));
+        QVERIFY(m_followUps.offered.empty());
+        m_document->undoStack()->undo();
+        QVERIFY(m_document->tree() == before);
+
+        m_document->undoStack()->redo();
+        changeInbound(u"HL7V2"_s);
+        QCOMPARE(fileSettings(), "${message.encodedData} false true false");
+        QCOMPARE(settings(0, {"binary"}), "false");
+        QCOMPARE(m_document->channel().attachmentHandler.type, u"None"_s);
+    }
+
+    void anOpenedConnectorOnlyGetsAnOffer()
+    {
+        changeConnector(1, u"File Writer"_s);
+        reopen();
+        changeConnector(1, u"TCP Sender"_s);
+        changeConnector(1, u"File Writer"_s); // Coming back does not make it new.
+        changeConnector(0, u"DICOM Listener"_s);
+        QCOMPARE(fileSettings(), "${message.encodedData} false true false");
+        QCOMPARE(m_document->channel().attachmentHandler.type, u"None"_s);
+        QVERIFY(hasProblem("binary-as-text/write"_code));
+
+        acceptOffer();
+        QCOMPARE(fileSettings(), "${DICOMMESSAGE} true false true");
+        QCOMPARE(m_document->channel().attachmentHandler.type, u"DICOM"_s);
+        QVERIFY(!hasProblem("binary-as-text"_code) && !hasProblem("omitted-pixel-data"_code));
+        set(1, "properties/template", "${message.encodedData}");
+        QCOMPARE(settings(1, {"template"}), "${message.encodedData}");
+        QVERIFY(hasProblem("omitted-pixel-data"_code));
+    }
+
+    void whatTheUserHasEnteredStays()
+    {
+        changeConnector(1, u"File Writer"_s);
+        set(1, "properties/outputAppend", "false");
+        for (const char *isBinary : {"true", "false"}) {
+            set(1, "properties/binary", isBinary);
+            QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "false false");
+        }
+        set(1, "properties/outputAppend", "true");
+        set(1, "properties/binary", "true");
+        QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "false true");
+        set(1, "properties/errorOnExists", "false");
+        set(1, "properties/outputAppend", "true");
+        set(1, "properties/outputPattern", "report.pdf");
+        QVERIFY(hasProblem("appended-binary-data"_code));
+
+        MetaDataId id = 0;
+        edit([&](PropertyTree &tree) {
+            id = addDestination(tree, u"New"_s, *connectorType(u"HTTP Sender"_s));
+        });
+        changeInbound(u"JSON"_s);
+        QCOMPARE(settings(id, {"contentType"}), "application/json");
+        set(id, "properties/contentType", "application/vnd.lab+json");
+        changeInbound(u"XML"_s);
+        QCOMPARE(settings(id, {"contentType"}), "application/vnd.lab+json");
+        acceptOffer();
+        QCOMPARE(settings(id, {"contentType"}), "application/xml");
+    }
+
+    void appendingTurnsTheTemporaryFileOff()
+    {
+        changeConnector(1, u"File Writer"_s);
+        set(1, "properties/temporary", "true");
+        QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "false true");
+        edit([](PropertyTree &tree) {
+            PropertyTree &properties = *connectorElement(tree, 1)->child("properties");
+            properties.set("outputAppend", "true");
+            properties.set("errorOnExists", "false");
+            authoring::updateDependentSettings(*connectorType(u"File Writer"_s), "outputAppend",
+                                               properties);
+        });
+        QCOMPARE(settings(1, {"outputAppend", "errorOnExists", "temporary"}), "true false false");
+    }
+
+    void replacingTheChannelChangesNothingElse()
+    {
+        changeConnector(1, u"File Writer"_s);
+        PropertyTree other = m_document->tree();
+        connectorElement(other, 1)->set("transformer/outboundDataType", "DICOM");
+        edit([&](PropertyTree &tree) { tree = other; });
+        QVERIFY(m_document->tree() == other && m_followUps.offered.empty());
+    }
+
+    void theResponseFollowsTheSourceQueue()
+    {
+        changeConnector(0, u"Channel Reader"_s);
+        set(0, "properties/sourceConnectorProperties/responseVariable", "None");
+        reopen();
+        changeConnector(0, u"TCP Listener"_s);
+        const QByteArrayList response{"sourceConnectorProperties/responseVariable"};
+        set(0, "properties/sourceConnectorProperties/respondAfterProcessing", "false");
+        QCOMPARE(settings(0, response), "Auto-generate (Before processing)");
+        QVERIFY(!hasProblem("response-with-source-queue"_code));
+        set(0, "properties/sourceConnectorProperties/respondAfterProcessing", "true");
+        QCOMPARE(settings(0, response), "Auto-generate (After source transformer)");
+    }
+
+    void anXmlBodyBringsItsDataType()
+    {
+        changeConnector(0, u"HTTP Listener"_s);
+        set(0, "properties/xmlBody", "true");
+        QCOMPARE(connector(0).transformer.inbound.name, u"XML"_s);
+        changeInbound(u"JSON"_s);
+        QVERIFY(hasProblem("data-type-mismatch/source"_code));
+    }
+
+    void aDatabaseReaderHasARowAsItsSample_data()
+    {
+        QTest::addColumn<QByteArray>("query");
+        QTest::addColumn<QByteArray>("columns");
+        const auto row = [](const char *query, const char *columns) {
+            QTest::newRow(query) << QByteArray(query) << QByteArray(columns);
+        };
+        row("SELECT id, mrn FROM p", "id mrn");
+        row("select distinct p.ID, coalesce(a, b) AS \"Last Name\", [x] y from p",
+            "id last_name y");
+        row("WITH q AS (SELECT a FROM t) SELECT b, -- c, d\n 'e, f' g FROM q", "b g");
+        row("SELECT *, count(a), CASE WHEN a THEN b END, (SELECT 1 FROM u) n FROM t", "n");
+    }
+    void aDatabaseReaderHasARowAsItsSample()
+    {
+        QFETCH(QByteArray, query);
+        QFETCH(QByteArray, columns);
+        edit([](PropertyTree &tree) {
+            setMessageTemplate(tree, source, TemplateSide::Inbound, {});
+        });
+        changeConnector(0, u"Database Reader"_s);
+        set(0, "properties/select", query);
+        QCOMPARE(connector(0).transformer.inbound.name, u"XML"_s);
+        QByteArrayList names;
+        const PropertyTree row = require(
+            authoring::readElement(connector(0).transformer.inboundTemplate));
+        for (const PropertyTree &column : row.children)
+            names << column.name;
+        QCOMPARE(names.join(' '), columns);
+        QVERIFY(hasProblem("rows-read-again"_code));
+    }
+
+    void aMovedFileMayBeFoundAgain_data()
+    {
+        QTest::addColumn<QByteArray>("values");
+        QTest::addColumn<bool>("isFound");
+        const auto row = [](const char *values, bool isFound) {
+            QTest::newRow(values) << QByteArray(values) << isFound;
+        };
+        row("moveToDirectory=", true);
+        row("moveToDirectory=/in/", true);
+        row("moveToDirectory=/in/done", false);
+        row("moveToDirectory=/in/done directoryRecursion=true", true);
+        row("moveToDirectory=/inbox directoryRecursion=true", false);
+        row("moveToFileName=${originalFilename}.done", true);
+        row("moveToFileName=${originalFilename}.done fileFilter=*.hl7", false);
+        row("moveToFileName=old_${originalFilename} fileFilter=*.hl7", true);
+        row("moveToFileName=.${originalFilename}", false);
+        row("scheme=FTP host=lab/in moveToDirectory=/in", true);
+        row("scheme=FTP host=lab/in moveToDirectory=in", false);
+    }
+    void aMovedFileMayBeFoundAgain()
+    {
+        QFETCH(QByteArray, values);
+        QFETCH(bool, isFound);
+        changeConnector(0, u"File Reader"_s);
+        for (const QByteArray &pair :
+             values.prepend("host=/in afterProcessingAction=MOVE ").split(' '))
+            set(0, "properties/" + pair.split('=').front(), pair.split('=').back());
+        QCOMPARE(hasProblem("file-read-again"_code), isFound);
     }
 
     void aDestinationAlwaysFollowsTheSource()
