@@ -259,6 +259,17 @@ Result<void> ChannelDeployer::run(const ChannelConfig &config, Task task, Scope 
             return Error{ErrorCode::Busy, problem};
     }
 
+    // Nor may a watchdog or a deploy script send the queue that the user is holding back.
+    const bool isScript = request.requester == DeploymentRequest::Requester::Script;
+    if (task == Task::StartConnector && isScript
+        && m_record.stoppedDestinations(config.id).contains(connector)) {
+        return Error{
+            ErrorCode::Busy,
+            u"Destination %1 of \"%2\" was stopped by the user, so a script cannot start it."_s
+                .arg(connector)
+                .arg(config.name)};
+    }
+
     switch (task) {
     case Task::Deploy: return deploySaved(config.id, task, scope, request);
     case Task::Restore: return restore(config.id, scope);

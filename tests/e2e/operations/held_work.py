@@ -71,6 +71,19 @@ def what_a_script_stops_starts_with_its_channel(box):
 
 
 @check
+def a_script_cannot_start_what_the_user_has_stopped(box):
+    peer = Peer(box, Http, reply(200))
+    starter = box.channel("starter", step="ChannelUtil.startConnector('out', 1).get();")
+    box.serve(sender(box, peer, **QUEUED), starter)
+    box.run("stop", *OUT, "--destination", 1)
+    box.send_all("out", "a")
+    box.send_all("starter", "x")
+    source = box.engine.messages("starter")[0]["connectorMessages"][0]
+    assert "stopped by the user" in str(source["errors"]), source
+    assert "stopped" in dict(attention(box)) and peer.received == []
+
+
+@check
 def removing_the_queue_of_a_stopped_destination_must_be_accepted(box):
     peer = Peer(box, Http, reply(200))
     box.serve(sender(box, peer, **QUEUED))
