@@ -344,26 +344,30 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
     }
 }
 
-// A related channel that is deployed is only started, so that it keeps its version.
+// A related channel is only started, so that it keeps its version and its unsaved edits.
 void ChannelCommands::deployWith(const std::vector<ChannelId> &ids,
                                  const std::vector<ChannelSnapshot> &related)
 {
     std::vector<ChannelId> deployed = ids;
     std::vector<ChannelId> started;
-    for (const ChannelSnapshot &channel : related)
-        (channel.state == ChannelState::Undeployed ? deployed : started).push_back(channel.id);
+    for (const ChannelSnapshot &channel : related) {
+        started.push_back(channel.id);
+        if (channel.state == ChannelState::Undeployed) // Starting it deploys it.
+            deployed.push_back(channel.id);
+    }
 
-    whenDeployable(
+    whenConfirmed(
         deployed,
-        [this, started](const std::vector<ChannelId> &saved, const QStringList &acceptedQueues) {
-            if (saved.size() == 1 && started.empty())
-                return deployOne(saved.front(), acceptedQueues);
+        [this, ids, started](const std::vector<ChannelId> &, const QStringList &acceptedQueues) {
+            if (ids.size() == 1 && started.empty())
+                return deployOne(ids.front(), acceptedQueues);
             // Operations on sets run in the order of the calls.
             if (!started.empty())
-                reportSet(m_deploymentService.applyToSet(ChannelAction::Start, started),
-                          ChannelAction::Start, started);
-            reportSet(m_deploymentService.applyToSet(ChannelAction::Deploy, saved, acceptedQueues),
-                      ChannelAction::Deploy, saved);
+                reportSet(
+                    m_deploymentService.applyToSet(ChannelAction::Start, started, acceptedQueues),
+                    ChannelAction::Start, started);
+            reportSet(m_deploymentService.applyToSet(ChannelAction::Deploy, ids, acceptedQueues),
+                      ChannelAction::Deploy, ids);
         });
 }
 
@@ -385,7 +389,7 @@ void ChannelCommands::applyWith(ChannelAction action, const std::vector<ChannelI
     if (undeployed.empty())
         apply({}, {});
     else
-        whenDeployable(undeployed, apply);
+        whenConfirmed(undeployed, apply);
 }
 
 void ChannelCommands::deployAll(Command command)
@@ -479,13 +483,18 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const WithChannels &
 // Saves the channels, then has them reviewed.
 void ChannelCommands::whenDeployable(const std::vector<ChannelId> &ids, const Deployment &then)
 {
-    whenSaved(ids, [this, then](const std::vector<ChannelId> &saved) {
-        const ReviewedDeployment start = std::bind_front(then, saved);
-        if (m_deployGuard)
-            m_deployGuard(saved, start);
-        else
-            whenReviewed(m_deploymentService, saved, this, start);
-    });
+    whenSaved(ids,
+              [this, then](const std::vector<ChannelId> &saved) { whenConfirmed(saved, then); });
+}
+
+// Asks the questions that come before deploying the saved versions.
+void ChannelCommands::whenConfirmed(const std::vector<ChannelId> &ids, const Deployment &then)
+{
+    const ReviewedDeployment start = std::bind_front(then, ids);
+    if (m_deployGuard)
+        m_deployGuard(ids, start);
+    else
+        whenReviewed(m_deploymentService, ids, this, start);
 }
 
 void ChannelCommands::deployOne(const ChannelId &id, const QStringList &acceptedQueues)

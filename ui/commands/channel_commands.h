@@ -157,6 +157,7 @@ private:
     using Deployment =
         std::function<void(const std::vector<ChannelId> &saved, const QStringList &acceptedQueues)>;
     void whenDeployable(const std::vector<ChannelId> &ids, const Deployment &then);
+    void whenConfirmed(const std::vector<ChannelId> &ids, const Deployment &then);
     void deployWith(const std::vector<ChannelId> &ids, const std::vector<ChannelSnapshot> &related);
     void deployOne(const ChannelId &id, const QStringList &acceptedQueues);
     void applyWith(ChannelAction action, const std::vector<ChannelId> &ids,
