@@ -552,6 +552,10 @@ private Q_SLOTS:
         m_user->press(Qt::Key_S, Qt::ControlModifier);
         QVERIFY(waitForIdle());
         QCOMPARE(saved("host"), "files.test:2222/out/new");
+        QVERIFY(m_user->write("field.properties/host", u"sftp://other.test/"_s));
+        m_user->press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(waitForIdle());
+        QCOMPARE(saved("host"), "other.test/out/new");
         m_user->keepScreen("server-field");
     }
 

@@ -45,10 +45,15 @@ RemoteFolderField::RemoteFolderField(PropertySpec fieldSpec, QWidget *parent)
 
 QString RemoteFolderField::address() const
 {
-    const QString server = m_server->text();
+    const QString typed = m_server->text();
     const QString directory = m_directory->text();
-    if (directory.isEmpty() || server.contains(u'/') || server.contains(u'\\'))
-        return server;
+    const qsizetype start = startOfDirectory(typed);
+    const bool hasOwnDirectory = start >= 0 && start + 1 < typed.size();
+    const bool isHalfAScheme = typed.endsWith(u":/"); // A directory would become the server.
+    if (directory.isEmpty() || hasOwnDirectory || isHalfAScheme)
+        return typed;
+
+    const QString server = typed.left(start);
     return startOfDirectory(directory) == 0 ? QString(server + directory)
                                             : QString(server + u'/' + directory);
 }

@@ -254,6 +254,10 @@ QByteArrayList addressOfUrl(const PropertyTree &settings, const ConnectorContent
         return {};
     const QByteArray scheme = address.left(end).toUpper();
     const QByteArray rest = address.mid(end + 3);
+    // The URL of a bucket must not send its access key to a WebDAV server as a login.
+    const bool isS3 = settings.trimmed("scheme") == u"S3";
+    if (isS3 && scheme != "S3")
+        return {};
     if (scheme == "HTTP" || scheme == "HTTPS")
         return {"WEBDAV", scheme == "HTTPS" ? "true" : "false", rest};
     if (std::ranges::count(remoteSchemes(), scheme) > 0)
