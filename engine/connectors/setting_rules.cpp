@@ -53,7 +53,9 @@ void addSharedRules(ConnectorTypeInfo &type)
 bool sendsBinaryMessage(const PropertyTree &properties, const QByteArray &payloadKey,
                         const ConnectorContent &content)
 {
-    return content.isBinary && isWholeMessage(properties.value(payloadKey));
+    const QByteArray payload = properties.value(payloadKey);
+    return content.isBinary
+        && (isWholeMessage(payload) || payload.trimmed() == "${message.rawData}");
 }
 
 SettingRule binaryPayloadRule(const QByteArray &key, const QByteArray &payloadKey)

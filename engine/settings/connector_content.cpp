@@ -3,9 +3,26 @@
 
 #include "engine/settings/property_values.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace {
+
+namespace {
+
+// Returns whether a step in `element` assigns to `msg` as a whole.
+bool replacesMessage(const PropertyTree &element)
+{
+    static const QRegularExpression assignment(uR"((?<![\w.])msg\s*\+?=(?!=))"_s);
+    if (!element.flag("enabled", true))
+        return false;
+    return element.string("script").contains(assignment)
+        || element.trimmed("messageSegment") == u"msg"
+        || std::ranges::any_of(element.children, replacesMessage);
+}
+
+} // namespace
 
 QString fixedDataType(const ConnectorTypeInfo *type, const PropertyTree &properties)
 {
@@ -31,11 +48,15 @@ ConnectorContent connectorContent(const PropertyTree &document, const PropertyTr
     const auto passesOn = [](const PropertyTree &each) {
         return each.trimmed("transformer/inboundDataType") == u"RAW"
             && each.trimmed("transformer/outboundDataType") == u"RAW"
-            && each.trimmed("transformer/outboundTemplate").isEmpty();
+            && each.trimmed("transformer/outboundTemplate").isEmpty()
+            && !(each.find("transformer/elements")
+                 && replacesMessage(*each.find("transformer/elements")));
     };
+    const bool isDecoded =
+        document.string("preprocessingScript").contains(u"decode"_s, Qt::CaseInsensitive);
     const QString produced = fixedDataType(source, *settings);
     const bool readsBinary = produced == u"RAW" || produced == dicomName;
-    return {dataType, readsBinary && passesOn(*first) && passesOn(connector)};
+    return {dataType, readsBinary && !isDecoded && passesOn(*first) && passesOn(connector)};
 }
 
 QByteArrayList ruleSettingValues(const ConnectorTypeInfo &type, const SettingRule &rule,

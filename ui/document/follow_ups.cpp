@@ -25,6 +25,11 @@ QByteArray chosenTypeKey(const PropertyTree &connector)
     return TypeMemory::lastingPrefix + connector.value("transportName").trimmed();
 }
 
+QByteArray appliedRuleKey(const SettingRule &rule)
+{
+    return TypeMemory::lastingPrefix + ("rule " + rule.keys.join(' '));
+}
+
 // One connector in one version of the channel. It has no type if it is missing or unsupported.
 struct ConnectorVersion
 {
@@ -45,9 +50,16 @@ struct ConnectorVersion
         return element && version.element && recall(*element, chosenTypeKey(*version.element));
     }
     bool wasChosen() const { return hasChosen(*this); }
+    bool hasSameSteps(const ConnectorVersion &other) const
+    {
+        const PropertyTree *own = element ? element->find("transformer/elements") : nullptr;
+        const PropertyTree *theirs = other.element ? other.element->find("transformer/elements")
+                                                   : nullptr;
+        return own && theirs ? *own == *theirs : own == theirs;
+    }
     bool hasSameSettings(const ConnectorVersion &other) const
     {
-        if (!type || type != other.type || *properties != *other.properties)
+        if (!type || type != other.type || *properties != *other.properties || !hasSameSteps(other))
             return false;
         return std::ranges::all_of(
             std::array{"inboundDataType", "outboundDataType", "outboundTemplate"},
@@ -188,7 +200,8 @@ private:
         const ConnectorVersion old(m_before, id);
         const ConnectorVersion now(m_document, id);
         const ConnectorVersion source(m_document, sourceMetaDataId);
-        if (now.hasSameSettings(old) && source.hasSameSettings({m_before, sourceMetaDataId}))
+        const ConnectorVersion oldSource(m_before, sourceMetaDataId);
+        if (now.hasSameSettings(old) && source.hasSameSettings(oldSource))
             return;
         const ConnectorTypeInfo *type = now.type;
         const bool wasChosen = now.wasChosen();
@@ -198,6 +211,15 @@ private:
 
         const ConnectorContent content = now.content();
         const ConnectorContent oldContent = isNew ? ConnectorContent() : old.content();
+
+        // An edited template or step may still give the same kind of content, as ${pdf} may be
+        // Base64. So it is no reason to take back a value without asking.
+        const bool isTemplateEdited = !isNew && !type->payloadKey.isEmpty()
+            && now.properties->value(type->payloadKey) != old.properties->value(type->payloadKey);
+        const bool isCodeEdited = isTemplateEdited || !now.hasSameSteps(old)
+            || !source.hasSameSteps(oldSource);
+
+        QByteArrayList applied;
         for (const SettingRule &rule : type->settingRules) {
             if (!rule.completesKeys.isEmpty())
                 continue;
@@ -222,8 +244,17 @@ private:
                               .description = isWithdrawn ? QString() : rule.description};
             for (qsizetype at = 0; at < rule.keys.size(); ++at)
                 followUp.changes.push_back({rule.keys[at], wanted[at]});
-            change(std::move(followUp), wasChosen && current == given);
+
+            // A value that the user has entered may happen to equal that of the rule.
+            const bool mayWithdraw = !isCodeEdited && recall(*now.element, appliedRuleKey(rule));
+            const bool isUntouched = wasChosen && current == given && (!isWithdrawn || mayWithdraw);
+            change(std::move(followUp), isUntouched);
+            if (isUntouched)
+                applied << appliedRuleKey(rule);
         }
+
+        for (const QByteArray &key : std::as_const(applied))
+            remember(m_document, *connectorElement(m_document, id), key, {});
     }
 
     // The handler keeps pixel data out of scripts, but it must not keep it from a receiver.

@@ -224,6 +224,31 @@ private Q_SLOTS:
         QCOMPARE(settings(id, {"contentType"}), "application/xml");
     }
 
+    void onlyWhatARuleHasSetIsTakenBack()
+    {
+        changeConnector(0, u"File Reader"_s);
+        set(0, "properties/binary", "true");
+        changeInbound(u"DICOM"_s);
+        changeInbound(u"RAW"_s);
+        QCOMPARE(settings(0, {"binary"}), "true");
+
+        changeConnector(1, u"File Writer"_s);
+        QCOMPARE(settings(1, {"binary", "outputAppend"}), "true false");
+        set(1, "properties/template", "${pdf}");
+        QCOMPARE(settings(1, {"binary", "outputAppend"}), "true false");
+        QVERIFY(!m_followUps.offered.empty());
+    }
+
+    void aStepMayTurnBinaryDataIntoText()
+    {
+        changeConnector(0, u"File Reader"_s);
+        set(0, "properties/binary", "true");
+        addStep(source, StepKind::JavaScript, "script", "msg = summaryOf(msg);");
+        changeConnector(1, u"File Writer"_s);
+        QCOMPARE(settings(1, {"binary"}), "false");
+        QVERIFY(!hasProblem("binary-as-text"_code));
+    }
+
     void appendingTurnsTheTemporaryFileOff()
     {
         changeConnector(1, u"File Writer"_s);
