@@ -261,6 +261,22 @@
         <source>%1 in this channel</source>
         <translation>In diesem Kanal: %1</translation>
     </message>
+    <message>
+        <source>Change the level of %1 to or from Fail?</source>
+        <translation>Die Stufe von %1 auf oder von „Fehlschlagen“ ändern?</translation>
+    </message>
+    <message>
+        <source>With Fail, a message that has the warning is not sent. The change applies to the running channels at once, without a deployment.</source>
+        <translation>Mit „Fehlschlagen“ wird eine Nachricht mit dieser Warnung nicht gesendet. Die Änderung gilt sofort für die laufenden Kanäle, ohne Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>Change level</source>
+        <translation>Stufe ändern</translation>
+    </message>
+    <message>
+        <source>Change warning level</source>
+        <translation>Warnstufe ändern</translation>
+    </message>
 </context>
 <context>
     <name>DockTable</name>
@@ -1234,6 +1250,10 @@
         <source>Simulated</source>
         <translation>Simuliert</translation>
     </message>
+    <message>
+        <source>No destination has sent anything</source>
+        <translation>Kein Ziel hat etwas gesendet</translation>
+    </message>
 </context>
 <context>
     <name>PathFeed</name>
@@ -1298,50 +1318,6 @@
 </context>
 <context>
     <name>PropertyCheck</name>
-    <message>
-        <source> or a ${variable}</source>
-        <translation> oder eine ${variable}</translation>
-    </message>
-    <message>
-        <source>Use %1–%2%3.</source>
-        <translation>Zulässig ist %1–%2%3.</translation>
-    </message>
-    <message>
-        <source>A port is required. %1</source>
-        <translation>Der Port fehlt. %1</translation>
-    </message>
-    <message>
-        <source>%1 is not a port. %2</source>
-        <translation>%1 ist kein Port. %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number. Use digits only%2.</source>
-        <translation>„%1“ ist keine Zahl. Nur Ziffern sind zulässig%2.</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported. Choose %2.</source>
-        <translation>„%1“ wird nicht unterstützt. Möglich: %2.</translation>
-    </message>
-    <message>
-        <source> or </source>
-        <translation> oder </translation>
-    </message>
-    <message>
-        <source>Add a cron expression, such as 0 0/5 * * * ? for every five minutes.</source>
-        <translation>Es gibt noch keinen Ausdruck. Zum Beispiel bedeutet 0 0/5 * * * ? alle fünf Minuten.</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: %2.</source>
-        <translation>„%1“: %2.</translation>
-    </message>
-    <message>
-        <source>All days are excluded. Keep at least one day active.</source>
-        <translation>Alle Tage sind ausgelassen. Mindestens einer muss bleiben.</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number. Use digits only.</source>
-        <translation>„%1“ ist keine Zahl. Nur Ziffern sind zulässig.</translation>
-    </message>
     <message>
         <source>whole numbers</source>
         <translation>ganze Zahlen</translation>
@@ -1690,16 +1666,8 @@
         <translation>Tag des Monats</translation>
     </message>
     <message>
-        <source>Inactive days</source>
-        <translation>Ausgelassene Tage</translation>
-    </message>
-    <message>
         <source>Weekly</source>
         <translation>Wöchentlich</translation>
-    </message>
-    <message>
-        <source>Days of the week on which polling is skipped.</source>
-        <translation>Wochentage, an denen nicht abgefragt wird.</translation>
     </message>
     <message>
         <source>Delete</source>
@@ -2846,10 +2814,6 @@
         <translation>XPath-Abfrage</translation>
     </message>
     <message>
-        <source>This must not be empty.</source>
-        <translation>Darf nicht leer sein.</translation>
-    </message>
-    <message>
         <source>To</source>
         <translation>An</translation>
     </message>
@@ -3526,10 +3490,6 @@
         <translation>Metadaten für geschriebene Objekte. Namen, die mit x-amz- beginnen, werden unverändert gesendet.</translation>
     </message>
     <message>
-        <source>SMB v1</source>
-        <translation>SMB v1</translation>
-    </message>
-    <message>
         <source>SMB v2.0.2</source>
         <translation>SMB v2.0.2</translation>
     </message>
@@ -3564,10 +3524,6 @@
     <message>
         <source>The newest protocol version to offer.</source>
         <translation>Die neueste angebotene Protokollversion.</translation>
-    </message>
-    <message>
-        <source>For a server, write the directory as server[:port]/path. For Amazon S3, write bucket/prefix.</source>
-        <translation>Für einen Server hat das Verzeichnis die Form Server[:Port]/Pfad, für Amazon S3 die Form Bucket/Präfix.</translation>
     </message>
     <message>
         <source>FTP</source>
@@ -4088,10 +4044,6 @@
     <message>
         <source>With required elements only</source>
         <translation>Nur mit Pflichtelementen</translation>
-    </message>
-    <message>
-        <source>Reads the WSDL and fills in the service, port, operation and SOAP action.</source>
-        <translation>Liest die WSDL und trägt Dienst, Port, Operation und SOAP-Aktion ein.</translation>
     </message>
     <message>
         <source>Writes a sample request for the operation.</source>
@@ -4754,10 +4706,6 @@
         <translation>Signaturschlüssel</translation>
     </message>
     <message>
-        <source>The alias of a certificate with its private key, from the certificates in Settings.</source>
-        <translation>Der Alias eines Zertifikats mit privatem Schlüssel, aus den Zertifikaten in den Einstellungen.</translation>
-    </message>
-    <message>
         <source>Key ID</source>
         <translation>Schlüssel-ID</translation>
     </message>
@@ -4864,6 +4812,50 @@
     <message>
         <source>Replace with</source>
         <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replace the URL with the template?</source>
+        <translation>Die URL durch die Vorlage ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>SMB v1 (insecure)</source>
+        <translation>SMB v1 (unsicher)</translation>
+    </message>
+    <message>
+        <source>How the files are reached.</source>
+        <translation>Wie die Dateien erreicht werden.</translation>
+    </message>
+    <message>
+        <source>File exists: Error</source>
+        <translation>Datei vorhanden: Fehler</translation>
+    </message>
+    <message>
+        <source>The alias of a private key, from the certificates in Settings.</source>
+        <translation>Der Alias eines privaten Schlüssels aus den Zertifikaten in den Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Days of the week</source>
+        <translation>Wochentage</translation>
+    </message>
+    <message>
+        <source>The days on which to poll.</source>
+        <translation>Die Tage, an denen abgefragt wird.</translation>
+    </message>
+    <message>
+        <source>Choose what the SOAP envelope should contain.</source>
+        <translation>Was soll der SOAP-Envelope enthalten?</translation>
+    </message>
+    <message>
+        <source>Reads the WSDL and fills in the service, port, operation and SOAP action, and an empty envelope.</source>
+        <translation>Liest die WSDL und trägt Dienst, Port, Operation und SOAP-Aktion ein. Füllt auch einen leeren Envelope.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s name, optionally with :port, or the bucket for Amazon S3. You can also paste a URL.</source>
+        <translation>Der Name des Servers, optional mit :Port, oder der Bucket für Amazon S3. Auch eine URL lässt sich einfügen.</translation>
     </message>
 </context>
 <context>
@@ -5932,6 +5924,14 @@
         <source>Configuration map</source>
         <translation>Konfigurations-Map</translation>
     </message>
+    <message>
+        <source>%1, escaped for XML</source>
+        <translation>%1, für XML maskiert</translation>
+    </message>
+    <message>
+        <source>%1, escaped for a JSON string</source>
+        <translation>%1, für einen JSON-String maskiert</translation>
+    </message>
 </context>
 <context>
     <name>TestDisplay</name>
@@ -6186,6 +6186,22 @@
     <message>
         <source>This folder is linked to the isolated workspace %1. Open that instead. To run its channels against the real systems, first delete .millrace-isolated in this folder.</source>
         <translation>Dieser Ordner ist mit dem isolierten Arbeitsbereich %1 verknüpft. Öffnen Sie stattdessen diesen. Um seine Kanäle mit den echten Systemen zu betreiben, löschen Sie zuerst .millrace-isolated in diesem Ordner.</translation>
+    </message>
+    <message>
+        <source>The key of the workspace %1 was not found.</source>
+        <translation>Der Schlüssel des Arbeitsbereichs %1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Its channels and settings are encrypted with that key. Where the workspace still opens, choose Export key under Settings &gt; Backup. Millrace keeps a copy of the key that you choose in the desktop&apos;s keyring or, without one, in the workspace folder.</source>
+        <translation>Seine Kanäle und Einstellungen sind mit diesem Schlüssel verschlüsselt. Wo sich der Arbeitsbereich noch öffnen lässt, liefert ihn „Schlüssel exportieren“ unter Einstellungen &gt; Sicherung. Millrace legt eine Kopie des gewählten Schlüssels im Schlüsselbund des Desktops ab oder, wenn es keinen gibt, im Ordner des Arbeitsbereichs.</translation>
+    </message>
+    <message>
+        <source>Choose the key file…</source>
+        <translation>Schlüsseldatei wählen…</translation>
+    </message>
+    <message>
+        <source>Choose the key file</source>
+        <translation>Schlüsseldatei wählen</translation>
     </message>
 </context>
 <context>
@@ -7155,6 +7171,14 @@
         <source>Attachment of message %1</source>
         <translation>Anhang der Nachricht %1</translation>
     </message>
+    <message>
+        <source>Base64 text, as stored (*.txt)</source>
+        <translation>Base64-Text, wie gespeichert (*.txt)</translation>
+    </message>
+    <message>
+        <source>Document (*)</source>
+        <translation>Dokument (*)</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AttentionList</name>
@@ -7307,10 +7331,6 @@
         <translation>Verbindungen anzeigen</translation>
     </message>
     <message>
-        <source>Start connector</source>
-        <translation>Konnektor starten</translation>
-    </message>
-    <message>
         <source>Retry now</source>
         <translation>Jetzt wiederholen</translation>
     </message>
@@ -7353,6 +7373,18 @@
     <message>
         <source>Earlier attempts failed</source>
         <translation>Frühere Versuche sind fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The destination is stopped until you start it</source>
+        <translation>Das Ziel bleibt angehalten, bis es gestartet wird</translation>
+    </message>
+    <message>
+        <source>Start channel</source>
+        <translation>Kanal starten</translation>
+    </message>
+    <message>
+        <source>Start destination</source>
+        <translation>Ziel starten</translation>
     </message>
 </context>
 <context>
@@ -8158,6 +8190,10 @@
         <source>The stored entry can&apos;t be read. Import it again, or remove it.</source>
         <translation>Der gespeicherte Eintrag ist nicht lesbar. Importieren Sie ihn erneut oder entfernen Sie ihn.</translation>
     </message>
+    <message>
+        <source>A private key without a certificate. It can sign OAuth assertions, and Export writes its public key.</source>
+        <translation>Ein privater Schlüssel ohne Zertifikat. Er kann OAuth-Assertions signieren. Der Export schreibt seinen öffentlichen Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChangesPage</name>
@@ -8226,10 +8262,6 @@
     <message>
         <source>&amp;Start</source>
         <translation>&amp;Starten</translation>
-    </message>
-    <message>
-        <source>Start receiving</source>
-        <translation>Empfang beginnen</translation>
     </message>
     <message>
         <source>&amp;Pause</source>
@@ -8494,6 +8526,14 @@
     <message>
         <source>Create an alert that fires when the channel receives no messages</source>
         <translation>Einen Alarm anlegen, der auslöst, wenn der Kanal keine Nachrichten empfängt</translation>
+    </message>
+    <message>
+        <source>Start the selected channels or connectors</source>
+        <translation>Die ausgewählten Kanäle oder Konnektoren starten</translation>
+    </message>
+    <message>
+        <source>Only a destination with a queue can be stopped</source>
+        <translation>Nur ein Ziel mit Warteschlange lässt sich anhalten</translation>
     </message>
 </context>
 <context>
@@ -8951,10 +8991,6 @@
     <message>
         <source>The script can&apos;t be saved.</source>
         <translation>Das Skript lässt sich nicht übernehmen.</translation>
-    </message>
-    <message>
-        <source>The channel can be saved, but not deployed. %1: %2</source>
-        <translation>Speichern ist möglich, Bereitstellen nicht. %1: %2</translation>
     </message>
     <message>
         <source>Import connector…</source>
@@ -10085,6 +10121,18 @@
         <source>Change data type</source>
         <translation>Datentyp ändern</translation>
     </message>
+    <message>
+        <source>No exchange profile names this channel, so it refuses every message.</source>
+        <translation>Kein Austauschprofil nennt diesen Kanal, daher lehnt er jede Nachricht ab.</translation>
+    </message>
+    <message>
+        <source>Exchange profiles: %1</source>
+        <translation>Austauschprofile: %1</translation>
+    </message>
+    <message>
+        <source>New profile…</source>
+        <translation>Neues Profil…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ConnectorTextPage</name>
@@ -10545,14 +10593,6 @@
         <translation>Spalten wählen</translation>
     </message>
     <message>
-        <source>Start connector</source>
-        <translation>Konnektor starten</translation>
-    </message>
-    <message>
-        <source>Stop connector</source>
-        <translation>Konnektor anhalten</translation>
-    </message>
-    <message>
         <source>New channel</source>
         <translation>Neuer Kanal</translation>
     </message>
@@ -10673,6 +10713,10 @@
     <message>
         <source>Template serialization</source>
         <translation>Serialisierung der Vorlage</translation>
+    </message>
+    <message>
+        <source>A destination reads the source&apos;s outbound data type.</source>
+        <translation>Ein Ziel liest den ausgehenden Datentyp der Quelle.</translation>
     </message>
 </context>
 <context>
@@ -10980,6 +11024,18 @@
     <message>
         <source>There may be more changes. See Code &gt; Revisions.</source>
         <translation>Es kann weitere Änderungen geben. Siehe Code &gt; Revisionen.</translation>
+    </message>
+    <message>
+        <source>This version removes the queue of a stopped destination:</source>
+        <translation>Diese Version entfernt die Warteschlange eines angehaltenen Ziels:</translation>
+    </message>
+    <message>
+        <source>No destination of these channels is on. They will accept messages, but no destination will send or queue them. To keep messages while a receiver is down, turn on its destination and the queue, and stop that destination.</source>
+        <translation>In diesen Kanälen ist kein Ziel eingeschaltet. Sie nehmen Nachrichten an, aber kein Ziel sendet sie oder reiht sie ein. Um Nachrichten während des Ausfalls eines Empfängers zu behalten, sein Ziel und die Warteschlange einschalten und das Ziel anhalten.</translation>
+    </message>
+    <message>
+        <source>Channels without a destination</source>
+        <translation>Kanäle ohne Ziel</translation>
     </message>
 </context>
 <context>
@@ -12386,6 +12442,29 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ExistingFileField</name>
+    <message>
+        <source>File exists</source>
+        <translation>Datei vorhanden</translation>
+    </message>
+    <message>
+        <source>What happens if a file has this name already. With Error, the message fails and the file stays as it is.</source>
+        <translation>Was geschieht, wenn es eine Datei mit diesem Namen schon gibt. Mit „Fehler“ schlägt die Nachricht fehl, und die Datei bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>Append</source>
+        <translation>Anhängen</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FieldHelp</name>
     <message>
         <source>Variables</source>
@@ -12981,6 +13060,53 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
 </context>
 <context>
+    <name>millrace::ui::FollowUpNotice</name>
+    <message>
+        <source>On</source>
+        <translation>An</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+    <message>
+        <source>Data type: %1</source>
+        <translation>Datentyp: %1</translation>
+    </message>
+    <message>
+        <source>Inbound template</source>
+        <translation>Eingehende Vorlage</translation>
+    </message>
+    <message>
+        <source>Attachment handler: %1</source>
+        <translation>Anhang-Handler: %1</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Change related settings</source>
+        <translation>Zugehörige Einstellungen ändern</translation>
+    </message>
+    <message>
+        <source>The settings were not changed.</source>
+        <translation>Die Einstellungen wurden nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Also changed:</source>
+        <translation>Ebenfalls geändert:</translation>
+    </message>
+    <message>
+        <source>Change these settings too?</source>
+        <translation>Diese Einstellungen auch ändern?</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::FormDialog</name>
     <message>
         <source>Unlimited</source>
@@ -13467,6 +13593,37 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
 </context>
 <context>
+    <name>millrace::ui::HoldBanner</name>
+    <message>
+        <source>No channel, script, pruner, alert, broker or AS4 transfer runs until you release it.</source>
+        <translation>Bis zur Freigabe laufen weder Kanäle, Skripte, Bereinigung und Alarme noch Broker und AS4-Übertragungen.</translation>
+    </message>
+    <message>
+        <source>This workspace was restored from a backup.</source>
+        <translation>Dieser Arbeitsbereich wurde aus einer Sicherung wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Release…</source>
+        <translation>Freigeben…</translation>
+    </message>
+    <message>
+        <source>Release the workspace?</source>
+        <translation>Den Arbeitsbereich freigeben?</translation>
+    </message>
+    <message>
+        <source>Its channels start, and send the messages that were queued at the time of the backup, even if those have been delivered since. Make sure that the original workspace is not running.</source>
+        <translation>Seine Kanäle starten und senden die Nachrichten, die bei der Sicherung eingereiht waren, auch wenn sie inzwischen zugestellt wurden. Der ursprüngliche Arbeitsbereich darf nicht laufen.</translation>
+    </message>
+    <message>
+        <source>Release and start</source>
+        <translation>Freigeben und starten</translation>
+    </message>
+    <message>
+        <source>It could not be released. %1</source>
+        <translation>Er konnte nicht freigegeben werden. %1</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ImportReviewDialog</name>
     <message>
         <source>Code templates</source>
@@ -13576,6 +13733,13 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Use this workspace</source>
         <translation>Diesen Arbeitsbereich verwenden</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ItemNameField</name>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
     </message>
 </context>
 <context>
@@ -13982,6 +14146,37 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Warnings that a user has resolved are counted again.</source>
         <translation>Von einem Benutzer erledigte Warnungen werden wieder gezählt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::KeyLocationLine</name>
+    <message>
+        <source>Export key…</source>
+        <translation>Schlüssel exportieren…</translation>
+    </message>
+    <message>
+        <source>The key is only in this desktop&apos;s keyring. Without a copy, you can&apos;t open the channels elsewhere.</source>
+        <translation>Der Schlüssel liegt nur im Schlüsselbund dieses Desktops. Ohne Kopie lassen sich die Kanäle anderswo nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>The key is in the file %1. Without it, you can&apos;t open the channels.</source>
+        <translation>Der Schlüssel liegt in der Datei %1. Ohne ihn lassen sich die Kanäle nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Export key</source>
+        <translation>Schlüssel exportieren</translation>
+    </message>
+    <message>
+        <source>Exported the key to %1.</source>
+        <translation>Der Schlüssel wurde nach %1 exportiert.</translation>
+    </message>
+    <message>
+        <source>Anyone who has it can decrypt this workspace and its backups.</source>
+        <translation>Wer ihn besitzt, kann diesen Arbeitsbereich und seine Sicherungen entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The key was not exported.</source>
+        <translation>Der Schlüssel wurde nicht exportiert.</translation>
     </message>
 </context>
 <context>
@@ -16250,22 +16445,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Typ</translation>
     </message>
     <message>
-        <source>A column has no name. Use letters, digits and _.</source>
-        <translation>Eine Spalte hat keinen Namen. Zulässig sind Buchstaben, Ziffern und _.</translation>
-    </message>
-    <message>
-        <source>%1 is not a valid column name. Use letters, digits and _, beginning with a letter.</source>
-        <translation>%1 ist kein Spaltenname. Zulässig sind Buchstaben, Ziffern und _, am Anfang ein Buchstabe.</translation>
-    </message>
-    <message>
-        <source>%1 is a reserved column name. Use another name.</source>
-        <translation>%1 ist vergeben: Jede Nachricht hat es. Ein anderer Name ist nötig.</translation>
-    </message>
-    <message>
-        <source>%1 is used twice. Column names must be unique.</source>
-        <translation>%1 kommt zweimal vor. Jede Spalte braucht einen eigenen Namen.</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
     </message>
@@ -18302,6 +18481,60 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Script reference</source>
         <translation>Skriptreferenz</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RelatedChannelsQuestion</name>
+    <message>
+        <source>The selection depends on channels that are not started.</source>
+        <translation>Die Auswahl hängt von Kanälen ab, die nicht gestartet sind.</translation>
+    </message>
+    <message>
+        <source>Other channels depend on the selection.</source>
+        <translation>Andere Kanäle hängen von der Auswahl ab.</translation>
+    </message>
+    <message>
+        <source>Messages that are sent to them may fail.</source>
+        <translation>Nachrichten an diese Kanäle können fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Their messages may fail if they keep running.</source>
+        <translation>Laufen sie weiter, können ihre Nachrichten fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Only the selection</source>
+        <translation>Nur die Auswahl</translation>
+    </message>
+    <message>
+        <source>Start them too</source>
+        <translation>Auch diese starten</translation>
+    </message>
+    <message>
+        <source>Undeploy them too</source>
+        <translation>Auch diese zurückziehen</translation>
+    </message>
+    <message>
+        <source>Pause them too</source>
+        <translation>Auch diese pausieren</translation>
+    </message>
+    <message>
+        <source>Stop them too</source>
+        <translation>Auch diese anhalten</translation>
+    </message>
+    <message>
+        <source>%1 (disabled)</source>
+        <translation>%1 (deaktiviert)</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RemoteFolderField</name>
+    <message>
+        <source>Directory</source>
+        <translation>Ordner</translation>
     </message>
 </context>
 <context>
@@ -21869,6 +22102,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>ADT example</source>
         <translation>ADT-Beispiel</translation>
     </message>
+    <message>
+        <source>Encryption key</source>
+        <translation>Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StatePanel</name>
@@ -22389,14 +22626,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In %1 gesichert.</translation>
     </message>
     <message>
-        <source>The backup includes the key, so keep it private.</source>
-        <translation>Die Sicherung enthält den Schlüssel. Bewahren Sie sie geschützt auf.</translation>
-    </message>
-    <message>
-        <source>The backup is unreadable without the key. Export the key and keep it separately.</source>
-        <translation>Ohne den Schlüssel ist die Sicherung nicht lesbar. Exportieren Sie ihn und bewahren Sie ihn getrennt auf.</translation>
-    </message>
-    <message>
         <source>Backing up…</source>
         <translation>Wird gesichert…</translation>
     </message>
@@ -22407,10 +22636,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Restored to %1.</source>
         <translation>In %1 wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>Opening that workspace starts its channels and sends the messages that were queued at the time of the backup.</source>
-        <translation>Beim Öffnen dieses Arbeitsbereichs starten seine Kanäle und senden die Nachrichten, die zum Zeitpunkt der Sicherung in der Warteschlange waren.</translation>
     </message>
     <message>
         <source>Restoring…</source>
@@ -22441,18 +22666,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Prüfung konnte nicht abgeschlossen werden.</translation>
     </message>
     <message>
-        <source>Exported the key to %1.</source>
-        <translation>Der Schlüssel wurde nach %1 exportiert.</translation>
-    </message>
-    <message>
-        <source>Anyone who has it can decrypt this workspace and its backups.</source>
-        <translation>Wer ihn besitzt, kann diesen Arbeitsbereich und seine Sicherungen entschlüsseln.</translation>
-    </message>
-    <message>
-        <source>The key was not exported.</source>
-        <translation>Der Schlüssel wurde nicht exportiert.</translation>
-    </message>
-    <message>
         <source>Choose where to put the backup</source>
         <translation>Speicherort der Sicherung wählen</translation>
     </message>
@@ -22465,8 +22678,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Leeren Ordner für den wiederhergestellten Arbeitsbereich wählen</translation>
     </message>
     <message>
-        <source>Export key</source>
-        <translation>Schlüssel exportieren</translation>
+        <source>Keep it private. It includes the key, so anyone who has it can read all patient data and passwords in it.</source>
+        <translation>Vertraulich aufbewahren. Sie enthält den Schlüssel: Wer sie hat, kann alle Patientendaten und Passwörter darin lesen.</translation>
+    </message>
+    <message>
+        <source>Keep it private. Anyone who has it can read the patient data in it, unless a channel stored that encrypted. Restoring it needs the key, which it doesn&apos;t contain.</source>
+        <translation>Vertraulich aufbewahren. Wer sie hat, kann die Patientendaten darin lesen, sofern ein Kanal sie nicht verschlüsselt gespeichert hat. Die Wiederherstellung braucht den Schlüssel, den sie nicht enthält.</translation>
+    </message>
+    <message>
+        <source>Nothing runs in that workspace until you open and release it.</source>
+        <translation>In diesem Arbeitsbereich läuft nichts, bis er geöffnet und freigegeben wird.</translation>
     </message>
 </context>
 <context>
@@ -22877,20 +23098,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::SummaryView</name>
     <message>
-        <source>&quot;%1&quot; is not a number of days. Use digits, or leave it empty for never.</source>
-        <translation>„%1“ ist keine Zahl von Tagen. Ziffern eingeben oder für nie leer lassen.</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
     </message>
     <message>
         <source>Channel names must be unique.</source>
         <translation>Jeder Kanal hat einen eigenen Namen.</translation>
-    </message>
-    <message>
-        <source>Enter a channel name.</source>
-        <translation>Der Kanal hat keinen Namen. Er braucht einen.</translation>
     </message>
     <message>
         <source>Initial state</source>
@@ -22985,10 +23198,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tags</translation>
     </message>
     <message>
-        <source>Channels that must be running before this one is deployed</source>
-        <translation>Kanäle, die laufen müssen, bevor dieser bereitgestellt wird</translation>
-    </message>
-    <message>
         <source>Dependencies</source>
         <translation>Abhängigkeiten</translation>
     </message>
@@ -23031,10 +23240,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Message pruning</source>
         <translation>Bereinigung</translation>
-    </message>
-    <message>
-        <source>Metadata (days)</source>
-        <translation>Metadaten (Tage)</translation>
     </message>
     <message>
         <source>Content (days)</source>
@@ -23083,6 +23288,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Archiving is off in Settings, so pruning keeps no copy.</source>
         <translation>Die Archivierung ist in den Einstellungen aus; beim Bereinigen bleibt keine Kopie.</translation>
+    </message>
+    <message>
+        <source>Whole messages (days)</source>
+        <translation>Ganze Nachrichten (Tage)</translation>
+    </message>
+    <message>
+        <source>Channels that start before this one, and stop after it</source>
+        <translation>Kanäle, die vor diesem starten und nach ihm anhalten</translation>
+    </message>
+    <message>
+        <source>With Fail, a message that has this warning is not sent. A change applies when the channel is deployed.</source>
+        <translation>Mit „Fehlschlagen“ wird eine Nachricht mit dieser Warnung nicht gesendet. Eine Änderung gilt ab der Bereitstellung des Kanals.</translation>
+    </message>
+    <message>
+        <source>Warning levels</source>
+        <translation>Warnstufen</translation>
+    </message>
+    <message>
+        <source>Change warning level</source>
+        <translation>Warnstufe ändern</translation>
     </message>
 </context>
 <context>
@@ -24458,12 +24683,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Alle Kanäle</translation>
     </message>
     <message>
-        <source>These warning levels have been changed:</source>
-        <translation>Diese Warnstufen wurden geändert:</translation>
-    </message>
-    <message>
         <source>No warning level has been changed. To change one, use the menu of a warning.</source>
         <translation>Keine Warnstufe wurde geändert. Das Menü einer Warnung ändert ihre Stufe.</translation>
+    </message>
+    <message>
+        <source>These warning levels have been changed. A level in the Summary of a channel can override them:</source>
+        <translation>Diese Warnstufen wurden geändert. Eine Stufe in der Übersicht eines Kanals kann sie ersetzen:</translation>
     </message>
 </context>
 <context>
