@@ -1317,77 +1317,6 @@
     </message>
 </context>
 <context>
-    <name>PropertyCheck</name>
-    <message>
-        <source>whole numbers</source>
-        <translation>ganze Zahlen</translation>
-    </message>
-    <message>
-        <source>milliseconds</source>
-        <translation>Millisekunden</translation>
-    </message>
-    <message>
-        <source>a host name or address</source>
-        <translation>ein Name oder eine Adresse</translation>
-    </message>
-    <message>
-        <source>a directory path</source>
-        <translation>ein Ordnerpfad</translation>
-    </message>
-    <message>
-        <source>on, off</source>
-        <translation>ein, aus</translation>
-    </message>
-    <message>
-        <source>a character set name</source>
-        <translation>der Name eines Zeichensatzes</translation>
-    </message>
-    <message>
-        <source>JavaScript</source>
-        <translation>JavaScript</translation>
-    </message>
-    <message>
-        <source>cron expressions</source>
-        <translation>Cron-Ausdrücke</translation>
-    </message>
-    <message>
-        <source>a channel, or none</source>
-        <translation>ein Kanal oder keiner</translation>
-    </message>
-    <message>
-        <source>days</source>
-        <translation>Tage</translation>
-    </message>
-    <message>
-        <source>names and values</source>
-        <translation>Namen und Werte</translation>
-    </message>
-    <message>
-        <source>text</source>
-        <translation>Text</translation>
-    </message>
-    <message>
-        <source>on</source>
-        <translation>ein</translation>
-    </message>
-    <message>
-        <source>off</source>
-        <translation>aus</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
-        <source>a file path</source>
-        <translation>ein Dateipfad</translation>
-    </message>
-</context>
-<context>
     <name>PropertySpec</name>
     <message>
         <source>Creates an element for each subcomponent. If off, the subcomponent separator stays in the text.</source>
@@ -4856,6 +4785,77 @@
     <message>
         <source>The server&apos;s name, optionally with :port, or the bucket for Amazon S3. You can also paste a URL.</source>
         <translation>Der Name des Servers, optional mit :Port, oder der Bucket für Amazon S3. Auch eine URL lässt sich einfügen.</translation>
+    </message>
+</context>
+<context>
+    <name>PropertyText</name>
+    <message>
+        <source>whole numbers</source>
+        <translation>ganze Zahlen</translation>
+    </message>
+    <message>
+        <source>milliseconds</source>
+        <translation>Millisekunden</translation>
+    </message>
+    <message>
+        <source>a host name or address</source>
+        <translation>ein Name oder eine Adresse</translation>
+    </message>
+    <message>
+        <source>a directory path</source>
+        <translation>ein Ordnerpfad</translation>
+    </message>
+    <message>
+        <source>on, off</source>
+        <translation>ein, aus</translation>
+    </message>
+    <message>
+        <source>a character set name</source>
+        <translation>der Name eines Zeichensatzes</translation>
+    </message>
+    <message>
+        <source>JavaScript</source>
+        <translation>JavaScript</translation>
+    </message>
+    <message>
+        <source>cron expressions</source>
+        <translation>Cron-Ausdrücke</translation>
+    </message>
+    <message>
+        <source>a channel, or none</source>
+        <translation>ein Kanal oder keiner</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>Tage</translation>
+    </message>
+    <message>
+        <source>names and values</source>
+        <translation>Namen und Werte</translation>
+    </message>
+    <message>
+        <source>text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>ein</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>aus</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source> ms</source>
+        <translation> ms</translation>
+    </message>
+    <message>
+        <source>a file path</source>
+        <translation>ein Dateipfad</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,7 @@
 #include "ui/channel/action_question_dialog.h"
 
 #include "engine/base/literals.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/filter_edit.h"
 

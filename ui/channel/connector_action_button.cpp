@@ -7,7 +7,7 @@
 #include "ui/channel/action_question_dialog.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/error_line.h"

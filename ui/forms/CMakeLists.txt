@@ -18,9 +18,9 @@ millrace_add_module(millrace_ui_forms AUTOMOC COLD
         form_tabs.cpp
         list_fields.cpp
         metadata_columns.cpp
-        property_check.cpp
         property_field.cpp
         property_form.cpp
+        property_text.cpp
         script_field.cpp
         template_highlighter.cpp
         template_variables.cpp

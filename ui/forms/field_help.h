@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/forms/template_variables.h"
 
 #include <QScrollArea>

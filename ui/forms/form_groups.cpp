@@ -2,7 +2,7 @@
 #include "ui/forms/form_groups.h"
 
 #include "engine/authoring/connector_forms.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 
 #include <QCoreApplication>
 

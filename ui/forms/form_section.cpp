@@ -2,7 +2,7 @@
 #include "ui/forms/form_section.h"
 
 #include "engine/base/literals.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"

@@ -6,8 +6,8 @@
 /// thread only.
 
 #include "ui/forms/form_groups.h"
-#include "ui/forms/property_check.h"
 #include "ui/forms/property_field.h"
+#include "ui/forms/property_text.h"
 
 #include <QAbstractButton>
 

@@ -5,7 +5,7 @@
 #include "engine/settings/authentication_keys.h"
 #include "ui/forms/file_fields.h"
 #include "ui/forms/list_fields.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/forms/script_field.h"
 #include "ui/forms/text_fields.h"
 #include "ui/forms/value_fields.h"

@@ -3,7 +3,7 @@
 
 #include "engine/model/channel_problem.h"
 #include "ui/forms/form_groups.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 #include "ui/forms/script_field.h"
 
 #include "ui/code/script_editor.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/theme/fonts.h"
 
 #include <QVBoxLayout>

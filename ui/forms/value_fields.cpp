@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/core/channel_list.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/segmented_switch.h"

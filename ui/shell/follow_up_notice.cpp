@@ -5,7 +5,7 @@
 #include "engine/settings/property_values.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/widgets/message_bar.h"
 
 #include <algorithm>

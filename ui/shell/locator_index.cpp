@@ -10,7 +10,7 @@
 #include "ui/core/message_text.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/step_text.h"
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/page_area.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/forms/property_check.h"
+#include "ui/forms/property_text.h"
 
 #include "engine/base/literals.h"
 
@@ -14,9 +14,9 @@ namespace {
 
 constexpr int maxPortNumber = 65535;
 
-struct PropertyCheckTr
+struct PropertyTextTr
 {
-    Q_DECLARE_TR_FUNCTIONS(PropertyCheck)
+    Q_DECLARE_TR_FUNCTIONS(PropertyText)
 };
 
 } // namespace
@@ -35,31 +35,31 @@ QString acceptedText(const PropertySpec &spec)
         accepted += u"%1–%2"_s.arg(spec.defaultValue == "0" ? 0 : 1).arg(maxPortNumber);
         break;
     case PropertyKind::Number:
-    case PropertyKind::NumberList: accepted += PropertyCheckTr::tr("whole numbers"); break;
-    case PropertyKind::Duration: accepted += PropertyCheckTr::tr("milliseconds"); break;
-    case PropertyKind::HostName: accepted += PropertyCheckTr::tr("a host name or address"); break;
-    case PropertyKind::Folder: accepted += PropertyCheckTr::tr("a directory path"); break;
-    case PropertyKind::File: accepted += PropertyCheckTr::tr("a file path"); break;
-    case PropertyKind::Flag: accepted += PropertyCheckTr::tr("on, off"); break;
+    case PropertyKind::NumberList: accepted += PropertyTextTr::tr("whole numbers"); break;
+    case PropertyKind::Duration: accepted += PropertyTextTr::tr("milliseconds"); break;
+    case PropertyKind::HostName: accepted += PropertyTextTr::tr("a host name or address"); break;
+    case PropertyKind::Folder: accepted += PropertyTextTr::tr("a directory path"); break;
+    case PropertyKind::File: accepted += PropertyTextTr::tr("a file path"); break;
+    case PropertyKind::Flag: accepted += PropertyTextTr::tr("on, off"); break;
     case PropertyKind::ElementChoice:
     case PropertyKind::ChoiceSet:
     case PropertyKind::Choice:
         for (const PropertyChoice &choice : spec.choices)
             accepted += specText(choice.label);
         break;
-    case PropertyKind::Encoding: accepted += PropertyCheckTr::tr("a character set name"); break;
-    case PropertyKind::Script: accepted += PropertyCheckTr::tr("JavaScript"); break;
-    case PropertyKind::CronJobs: accepted += PropertyCheckTr::tr("cron expressions"); break;
-    case PropertyKind::Channel: accepted += PropertyCheckTr::tr("a channel, or none"); break;
-    case PropertyKind::WeekDays: accepted += PropertyCheckTr::tr("days"); break;
+    case PropertyKind::Encoding: accepted += PropertyTextTr::tr("a character set name"); break;
+    case PropertyKind::Script: accepted += PropertyTextTr::tr("JavaScript"); break;
+    case PropertyKind::CronJobs: accepted += PropertyTextTr::tr("cron expressions"); break;
+    case PropertyKind::Channel: accepted += PropertyTextTr::tr("a channel, or none"); break;
+    case PropertyKind::WeekDays: accepted += PropertyTextTr::tr("days"); break;
     case PropertyKind::StringMap:
-    case PropertyKind::NameValues: accepted += PropertyCheckTr::tr("names and values"); break;
+    case PropertyKind::NameValues: accepted += PropertyTextTr::tr("names and values"); break;
     case PropertyKind::Hidden:
     case PropertyKind::Records:
     case PropertyKind::Text:
     case PropertyKind::MultiLine:
     case PropertyKind::Password:
-    case PropertyKind::TextList: accepted += PropertyCheckTr::tr("text"); break;
+    case PropertyKind::TextList: accepted += PropertyTextTr::tr("text"); break;
     }
 
     if (spec.use == PropertyUse::Template)
@@ -70,18 +70,18 @@ QString acceptedText(const PropertySpec &spec)
 QString valueText(const PropertySpec &spec, const QByteArray &value)
 {
     if (spec.kind == PropertyKind::Flag)
-        return value.trimmed() == "true" ? PropertyCheckTr::tr("on") : PropertyCheckTr::tr("off");
+        return value.trimmed() == "true" ? PropertyTextTr::tr("on") : PropertyTextTr::tr("off");
     if (spec.kind == PropertyKind::Password)
-        return value.isEmpty() ? PropertyCheckTr::tr("empty") : u"•••"_s;
+        return value.isEmpty() ? PropertyTextTr::tr("empty") : u"•••"_s;
     for (const PropertyChoice &choice : spec.choices) {
         if (choice.value == value.trimmed())
             return specText(choice.label);
     }
     if (value.trimmed().isEmpty())
-        return PropertyCheckTr::tr("empty");
+        return PropertyTextTr::tr("empty");
     QString text = QString::fromUtf8(value).simplified();
     if (spec.kind == PropertyKind::Duration)
-        text += PropertyCheckTr::tr(" ms");
+        text += PropertyTextTr::tr(" ms");
     return text;
 }
 
