@@ -4,14 +4,15 @@
 #include "engine/api/storage_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/theme/fonts.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QHBoxLayout>
 #include <QLabel>
-#include <QVBoxLayout>
 
 namespace millrace::ui {
 
@@ -22,27 +23,25 @@ KeyLocationLine::KeyLocationLine(StorageService &storage, QWidget *parent)
     auto *place = new QLabel(this);
     place->setObjectName(u"keyLocation"_s);
     place->setTextFormat(Qt::PlainText);
-    place->setWordWrap(true);
     auto *link = new LinkButton(tr("Export key…"), this);
     link->setObjectName(u"exportKey"_s);
     connect(link, &LinkButton::clicked, this, &KeyLocationLine::chooseKeyFile);
+    link->setToolTip(tr(
+        "Without a copy of the key, you can't open the channels elsewhere or restore a backup."));
 
-    auto *layout = new QVBoxLayout(this);
+    auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    layout->setSpacing(scaled(8, this));
     layout->addWidget(place);
-    layout->addWidget(link, 0, Qt::AlignLeft);
+    layout->addWidget(link);
+    layout->addStretch();
 
     whenReady(this, storage.keyFile(), [place](const Result<QString> &file) {
         if (!file)
-            return place->setText(file.error().message);
+            return place->setText(tr("Unknown"));
         place->setToolTip(*file);
-        place->setText(
-            file->isEmpty()
-                ? tr("The key is only in this desktop's keyring. Without a copy, you can't open "
-                     "the channels elsewhere.")
-                : tr("The key is in the file %1. Without it, you can't open the channels.")
-                      .arg(QFileInfo(*file).fileName()));
+        place->setText(file->isEmpty() ? tr("In the desktop's keyring")
+                                       : tr("In %1").arg(QFileInfo(*file).fileName()));
     });
 }
 

@@ -12,6 +12,7 @@
 #include <QBoxLayout>
 #include <QDateTime>
 #include <QDir>
+#include <QLabel>
 #include <QPushButton>
 
 namespace millrace::ui {
@@ -39,7 +40,11 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_buttons);
-    layout->addWidget(m_key);
+    auto *keyRow = new QHBoxLayout;
+    keyRow->setSpacing(scaled(8, this));
+    keyRow->addWidget(new QLabel(tr("Key for restoring:"), this));
+    keyRow->addWidget(m_key, 1);
+    layout->addLayout(keyRow);
 }
 
 template<typename Report, typename OnSuccess>

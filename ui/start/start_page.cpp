@@ -297,7 +297,7 @@ QBoxLayout *StartPage::makeFacts(StorageService &storage)
     facts->addWidget(secondary(tr("Listens on"), parent), 3, 0);
     facts->addWidget(m_ports = new QLabel(parent), 3, 1);
     m_ports->setWordWrap(true);
-    facts->addWidget(secondary(tr("Encryption key"), parent), 4, 0, Qt::AlignTop);
+    facts->addWidget(secondary(tr("Encryption key"), parent), 4, 0);
     facts->addWidget(new KeyLocationLine(storage, parent), 4, 1);
     facts->setColumnStretch(1, 1);
     facts->setRowStretch(5, 1);
