@@ -20,6 +20,7 @@
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/messages/browser/reprocess_form.h"
 #include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/viewer/attachments_page.h"
@@ -97,6 +98,7 @@ private Q_SLOTS:
     void initTestCase();
     void init() { startEngine(); }
     void cleanup() { stopEngine(); }
+    void theFormFollowsANewSelection();
     void reprocessesAsNewMessages();
     void newOnesAreThoseOfThisRun();
     void reprocessesInPlace();
@@ -228,6 +230,31 @@ void tst_MessageActions::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
     QTest::keyClick(QApplication::focusWidget() ? QApplication::focusWidget() : m_browser.get(),
                     key, modifiers);
+}
+
+void tst_MessageActions::theFormFollowsANewSelection()
+{
+    send(1, 4);
+    open();
+    QVERIFY(waitForIdle());
+    select({1, 3});
+    press(Qt::Key_R, Qt::ControlModifier);
+    QVERIFY(waitForIdle());
+    select({0});
+    QCOMPARE(scopeText(), u"The 2 messages selected earlier"_s);
+
+    select({0, 2, 3});
+    QVERIFY(waitForIdle());
+    QCOMPARE(scopeText(), u"The 3 selected messages"_s);
+    choose("group-delivered");
+    std::vector<MessageId> requested;
+    connect(m_browser->messageActions()->form(), &ReprocessForm::reprocessRequested, this,
+            [&](const std::vector<ReprocessRequest> &requests) {
+                requested = *requests.back().messages.ids;
+            });
+    choose("jobStart");
+    std::ranges::sort(requested);
+    QCOMPARE(requested, (std::vector<MessageId>{1, 2, 4}));
 }
 
 void tst_MessageActions::reprocessesAsNewMessages()

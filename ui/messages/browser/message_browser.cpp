@@ -4,6 +4,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/run_record.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
@@ -654,6 +655,8 @@ void MessageBrowser::connectActions()
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         if (m_table->hasFocus())
             m_actions->panel()->dismiss();
+        if (ReprocessForm *form = m_actions->form(); form && m_table->hasFocus())
+            form->followSelection(jobScope());
     });
     connect(m_actions->panel(), &JobPanel::dismissed, m_table, [this] {
         if (view() == View::Errors)

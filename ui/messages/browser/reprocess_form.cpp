@@ -213,6 +213,31 @@ void ReprocessForm::setSameCause(const MessageQuery &query)
         scopeChanged();
 }
 
+void ReprocessForm::followSelection(const JobScope &current)
+{
+    constexpr auto selected = JobScope::Extent::Selected;
+    const int row = m_extent->findData(int(selected));
+    if (row < 0)
+        return;
+
+    const bool isNewChoice = current.selected != m_scope.selected && current.selectedCount() > 1
+        && !isEditing();
+    if (isNewChoice) {
+        m_scope.selected = current.selected;
+        m_scope.isSelectionAutomatic = false;
+        m_scope.isSelectionOnlyWaiting = current.isSelectionOnlyWaiting;
+    }
+
+    // The label of a single message has its ID.
+    const bool isEarlier = current.selected != m_scope.selected && m_scope.selectedCount() > 1;
+    m_extent->setItemText(
+        row,
+        isEarlier ? tr("The %1 messages selected earlier").arg(grouped(m_scope.selectedCount()))
+                  : m_scope.label(selected));
+    if (isNewChoice && extent() == selected)
+        scopeChanged();
+}
+
 // What the user has decided for some messages need not be right for others.
 void ReprocessForm::scopeChanged()
 {

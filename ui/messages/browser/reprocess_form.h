@@ -27,7 +27,7 @@ class ReprocessWays;
 
 /// The form beside the Message Browser in which the user sends stored messages again.
 ///
-/// It keeps the scope that it was created with, and makes a new plan after each choice. It can be
+/// It keeps the search that it was created with, and makes a new plan after each choice. It can be
 /// submitted only while it shows that plan; an error appears in the plan's place. The form changes
 /// nothing itself: MessageActions carries out its requests. UI thread only.
 class ReprocessForm : public QFrame
@@ -43,6 +43,10 @@ public:
     bool isEditing() const;
     /// Replaces JobScope::sameCause, if the form offers it.
     void setSameCause(const MessageQuery &query);
+    /// Takes the rows that the user has selected in the list, if there are several. A single row is
+    /// only being looked at, so the form keeps its messages and says that they are the earlier
+    /// ones.
+    void followSelection(const JobScope &current);
     /// Makes a new plan, as is needed when messages or channels have changed.
     void plan();
     /// Emits sendRequested() if the plan that the user has submitted still holds.
