@@ -78,6 +78,10 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
 {
     auto *page = new StartPage(context.channels, context.services.storage, context.services.dataDir,
                                parent);
+    page->showAttention(context.undelivered.attention());
+    QObject::connect(
+        &context.undelivered, &UndeliveredFeed::changed, page,
+        [page, &feed = context.undelivered] { page->showAttention(feed.attention()); });
     QObject::connect(page, &StartPage::exampleRequested, &context.maker,
                      &ChannelMaker::makeExample);
     QObject::connect(page, &StartPage::channelRequested, &context.maker,

@@ -88,11 +88,10 @@ StartPage::StartPage(const ChannelList &channels, StorageService &storage,
     titleRow->addWidget(m_title, 1);
     layout->addLayout(titleRow);
     layout->addSpacing(scaled(4, this));
-    QLabel *lead = secondary(
-        tr("The engine is running, so a channel can receive messages as soon as it is deployed."),
-        column);
-    lead->setWordWrap(true);
-    layout->addWidget(lead);
+    m_lead = secondary({}, column);
+    m_lead->setWordWrap(true);
+    showAttention({});
+    layout->addWidget(m_lead);
     layout->addSpacing(scaled(24, this));
     layout->addWidget(makeChoices());
     layout->addSpacing(scaled(16, this));
@@ -120,6 +119,13 @@ StartPage::StartPage(const ChannelList &channels, StorageService &storage,
             refresh();
     });
     refresh();
+}
+
+void StartPage::showAttention(const Attention &attention)
+{
+    m_lead->setText(attention.isHeld ? tr("Nothing runs in this workspace until you release it.")
+                                     : tr("The engine is running, so a channel can receive "
+                                          "messages as soon as it is deployed."));
 }
 
 NavigationTarget StartPage::tutorial()
@@ -333,7 +339,7 @@ void StartPage::refresh()
     QStringList ports;
     for (const ChannelSnapshot &channel : m_channels.all()) {
         received += channel.statistics.lifetime.received;
-        if (channel.state != ChannelState::Undeployed && !channel.connectors.empty()
+        if (channel.state == ChannelState::Started && !channel.connectors.empty()
             && channel.connectors.front().endpoint.contains(QLatin1Char(':')))
             ports << channel.connectors.front().endpoint;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/attention.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/page.h"
@@ -35,6 +36,8 @@ public:
     void goTo(const NavigationTarget &location) override;
     /// Hides the form after the channel has been created.
     void closeForm();
+    /// Says whether the workspace is held after a restore.
+    void showAttention(const Attention &attention);
     QString title() const override;
     QString iconName() const override;
 
@@ -67,6 +70,7 @@ private:
     const ChannelList &m_channels;
     QString m_folder;
     QLabel *m_title = nullptr;
+    QLabel *m_lead = nullptr;
     QLabel *m_messages = nullptr;
     QLabel *m_ports = nullptr;
     StartChoice *m_example = nullptr;
