@@ -2,8 +2,13 @@
 #include "engine/channel/validation/content_check.h"
 
 #include "engine/channel/validation/channel_check.h"
+#include "engine/model/script_text.h"
+#include "engine/script/analysis/element_check.h"
+#include "engine/script/step_generator.h"
 #include "engine/settings/connector_content.h"
 #include "engine/settings/property_values.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -51,6 +56,41 @@ std::optional<Diagnostic> dataTypeMismatch(const ChannelConfig &config,
     return std::nullopt;
 }
 
+bool hasOneRowPerMessage(const ChannelConfig &config)
+{
+    const DataTypeConfig &type = config.source.transformer.inbound;
+    return type.name == u"DELIMITED"
+        && config.source.properties.flag("sourceConnectorProperties/processBatch", false)
+        && type.properties.trimmed("batchProperties/splitType", u"Record"_s) == u"Record"
+        && isEmptyScript(config.scripts.preprocessing);
+}
+
+// A field that was dragged from a whole file keeps the number of its row, as in msg['row'][1].
+// The search ends at a step of another kind, which may add rows.
+void findMissingRows(const ConnectorConfig &source, std::vector<ChannelProblem> &problems)
+{
+    static const QRegularExpression laterRow(uR"(\bmsg(\.row|\[['"]row['"]\])\[[1-9]\d*\])"_s);
+    const auto check = [&](const std::vector<ScriptElement> &elements, ElementList list,
+                           ProblemPart part, const char *field) {
+        for (size_t index = 0; index < elements.size(); ++index) {
+            const ScriptElement &element = elements[index];
+            if (!element.enabled)
+                continue;
+            if (elementKind(element) != "MapperStep" && elementKind(element) != "RuleBuilderRule")
+                return;
+            const QString row = laterRow.match(element.properties.string(field)).captured();
+            if (!row.isEmpty()) {
+                problems.push_back(
+                    {diagnostic("missing-row"_code, {row}),
+                     {sourceMetaDataId, part, element.sequenceNumber, 0, field},
+                     describeConnector(source) + u", "_s + elementName(list, index, elements)});
+            }
+        }
+    };
+    check(source.filter.rules, ElementList::Rules, ProblemPart::Filter, "field");
+    check(source.transformer.steps, ElementList::Steps, ProblemPart::Transformer, "mapping");
+}
+
 } // namespace
 
 std::vector<ChannelProblem> checkConnectorContent(const ChannelConfig &config,
@@ -59,6 +99,9 @@ std::vector<ChannelProblem> checkConnectorContent(const ChannelConfig &config,
     const ConnectorType *source = connectors.find(config.source.transportName,
                                                   ConnectorMode::Source);
     std::vector<ChannelProblem> problems;
+    if (hasOneRowPerMessage(config))
+        findMissingRows(config.source, problems);
+
     for (const ConnectorConfig *connector : runningConnectors(config)) {
         const ConnectorType *type = connectors.find(connector->transportName, connector->mode);
         const PropertyTree *element = elementOfConnector(config, *connector);

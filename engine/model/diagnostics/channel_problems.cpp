@@ -343,6 +343,13 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "no exchange profile names this channel, so it refuses every message. "
                     "Choose the channel in a profile on the AS4 page."}}},
+        {.code = "missing-row",
+         .meaning = "A step or rule reads a later row of a file, but Process Batch makes a message "
+                    "of each row.",
+         .remedy = "Read the first row.",
+         .texts = {{"",
+                    "%1 is always empty, because Process Batch makes a message of each row. "
+                    "Read msg['row'][0] instead."}}},
         {.code = "omitted-pixel-data",
          .meaning = "A destination sends a DICOM message whose pixel data the attachment handler "
                     "has extracted.",

@@ -249,6 +249,16 @@ private Q_SLOTS:
         QVERIFY(!hasProblem("binary-as-text"_code));
     }
 
+    void aDraggedRowIsMissingOnceTheFileIsSplit()
+    {
+        changeInbound(u"DELIMITED"_s);
+        addStep(source, StepKind::Mapper, "mapping",
+                "XMLList(msg['row'][1])['column2'].toString()");
+        QVERIFY(!hasProblem("missing-row"_code));
+        set(0, "properties/sourceConnectorProperties/processBatch", "true");
+        QVERIFY(hasProblem("missing-row"_code));
+    }
+
     void appendingTurnsTheTemporaryFileOff()
     {
         changeConnector(1, u"File Writer"_s);
