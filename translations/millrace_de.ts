@@ -14155,14 +14155,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Schlüssel exportieren…</translation>
     </message>
     <message>
-        <source>The key is only in this desktop&apos;s keyring. Without a copy, you can&apos;t open the channels elsewhere.</source>
-        <translation>Der Schlüssel liegt nur im Schlüsselbund dieses Desktops. Ohne Kopie lassen sich die Kanäle anderswo nicht öffnen.</translation>
-    </message>
-    <message>
-        <source>The key is in the file %1. Without it, you can&apos;t open the channels.</source>
-        <translation>Der Schlüssel liegt in der Datei %1. Ohne ihn lassen sich die Kanäle nicht öffnen.</translation>
-    </message>
-    <message>
         <source>Export key</source>
         <translation>Schlüssel exportieren</translation>
     </message>
@@ -14177,6 +14169,22 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>The key was not exported.</source>
         <translation>Der Schlüssel wurde nicht exportiert.</translation>
+    </message>
+    <message>
+        <source>Without a copy of the key, you can&apos;t open the channels elsewhere or restore a backup.</source>
+        <translation>Ohne eine Kopie des Schlüssels lassen sich die Kanäle anderswo nicht öffnen und Sicherungen nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>In the desktop&apos;s keyring</source>
+        <translation>Im Schlüsselbund</translation>
+    </message>
+    <message>
+        <source>In %1</source>
+        <translation>In %1</translation>
     </message>
 </context>
 <context>
@@ -18701,6 +18709,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, uncheck the failures, and choose Options &gt; Copy messages whose output differs.</source>
         <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Damit eine Änderung vor diesem Kanal wirkt, die Fehler abwählen und Optionen &gt; Nachrichten mit abweichender Ausgabe kopieren wählen.</translation>
     </message>
+    <message>
+        <source>The %1 messages selected earlier</source>
+        <translation>Die %1 zuvor ausgewählten Nachrichten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReprocessGroups</name>
@@ -22106,6 +22118,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Encryption key</source>
         <translation>Schlüssel</translation>
     </message>
+    <message>
+        <source>Nothing runs in this workspace until you release it.</source>
+        <translation>In diesem Arbeitsbereich läuft nichts, bis er freigegeben wird.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StatePanel</name>
@@ -22688,6 +22704,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Nothing runs in that workspace until you open and release it.</source>
         <translation>In diesem Arbeitsbereich läuft nichts, bis er geöffnet und freigegeben wird.</translation>
+    </message>
+    <message>
+        <source>Key for restoring:</source>
+        <translation>Schlüssel zum Wiederherstellen:</translation>
     </message>
 </context>
 <context>
