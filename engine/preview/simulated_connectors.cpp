@@ -4,6 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/channel/simulated_peer.h"
 
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
@@ -18,7 +20,17 @@ public:
         : DestinationConnector(context), m_peer(context.config(), type, dataTypes),
           m_complete(type.completeSimulatedResponse), m_replies(replies), m_real(std::move(real)),
           m_validates(DestinationSettings::from(properties()).validateResponse)
-    {}
+    {
+        const auto target = std::ranges::find(type.properties, PropertyKind::Channel,
+                                              &PropertySpec::kind);
+        if (target != type.properties.end())
+            m_channelKey = target->key;
+    }
+
+    bool discards(const PropertyTree &settings) const override
+    {
+        return !m_channelKey.isEmpty() && settings.trimmed(m_channelKey, u"none"_s) == u"none";
+    }
 
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
@@ -58,6 +70,7 @@ private:
     const SimulatedReplies &m_replies;
     const std::unique_ptr<DestinationConnector> m_real;
     const bool m_validates;
+    QByteArray m_channelKey; ///< The setting with the target of a Channel Writer.
 };
 
 ConnectorType sourceType(const ConnectorConfig &source)
