@@ -188,9 +188,9 @@ def old_algorithms_and_other_options(box, server):
 
 
 def a_restored_workspace_knows_the_host_key(box, server):
-    def millrace(command, data):
+    def millrace(command, data, *options):
         return subprocess.run(
-            [box.options.millrace, command, "--data-dir", data, box.folder / "backup"],
+            [box.options.millrace, command, *options, "--data-dir", data, box.folder / "backup"],
             capture_output=True,
             text=True,
             timeout=120,
@@ -205,7 +205,7 @@ def a_restored_workspace_knows_the_host_key(box, server):
     server.new_key("host")
     server.start()
     box.data = box.folder / "restored"
-    expect(millrace("restore", "--release", box.data).returncode, 0)
+    expect(millrace("restore", box.data, "--release").returncode, 0)
     box.serve(server.writer())
     box.send("writer", b"b=2")
     files.stays_queued(box, "has changed")
