@@ -62,16 +62,20 @@ def bad_values_name_the_setting(box):
 
 @check
 def missing_addresses_are_reported(box):
+    empty = "this setting is required, but it is empty"
     for name, properties, texts in [
-        ("HTTP Sender", "HttpDispatcher", ["host: this is empty"]),
-        ("SMTP Sender", "SmtpDispatcher", ["smtpHost: this is empty"]),
-        ("Web Service Sender", "WebServiceDispatcher", ["wsdlUrl: this is empty"]),
-        ("Database Writer", "DatabaseDispatcher", ["url: this is empty", "no driver is selected"]),
+        ("HTTP Sender", "HttpDispatcher", [f"URL: {empty}"]),
+        ("SMTP Sender", "SmtpDispatcher", [f"SMTP host: {empty}"]),
+        ("Web Service Sender", "WebServiceDispatcher", [f"WSDL URL: {empty}"]),
+        ("Database Writer", "DatabaseDispatcher", [f"URL: {empty}"]),
     ]:
         code, output = run(
             box, "import", box.channel(properties, destination=(name, properties, {}))
         )
         assert code == 0 and all(text in output for text in texts), output
+
+    # Only OIE needs a driver, so this is said where portability matters.
+    assert "no driver is selected" in run(box, "export", "--channel", "DatabaseDispatcher")[1]
 
 
 @check

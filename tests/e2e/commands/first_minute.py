@@ -94,7 +94,8 @@ def examples_and_templates_have_no_problems(box):
         options = [f"{key}={value}" for key, value in values.items() if key in help]
         box.run("create-channel", name, "--name", name, *options)
     found = [(each["channel"], each["code"]) for each in box.json("validate")]
-    expect(found, [("blank", "no-destination")])
+    # These two templates leave a step to the user.
+    expect(found, [("as4-to-file", "no-exchange-profile"), ("blank", "no-destination")])
     assert b"OIE has no AS4" in box.run("export", "--channel", "file-to-as4").stderr
 
 
