@@ -149,6 +149,9 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
             warn(spec.key, diagnostic("oie-setting-variable"_code));
         else if (spec.key == "url" && element->text.trimmed().startsWith("jdbc:odbc:"))
             warn(spec.key, diagnostic("oie-no-driver/odbc"_code));
+        else if (spec.key == "driver" && element->text.trimmed() == spec.defaultValue
+                 && !properties.flag("useScript", false))
+            warn(spec.key, diagnostic("oie-no-driver/unselected"_code));
     }
     return problems;
 }

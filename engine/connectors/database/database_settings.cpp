@@ -124,16 +124,6 @@ std::optional<JdbcSettings> jdbcSettingsOf(const PropertyTree &properties)
     return JdbcSettings{properties.trimmed("driver"), properties.trimmed("url"), "url"};
 }
 
-std::vector<SettingProblem> connectionWarnings(const PropertyTree &properties)
-{
-    if (properties.flag("useScript", false))
-        return {};
-    std::vector<SettingProblem> warnings;
-    if (properties.value("driver").trimmed() == noDriver)
-        warnings.push_back({"driver", diagnostic("oie-no-driver/unselected"_code)});
-    return warnings;
-}
-
 // Returns whether a URL that no built-in driver accepts is wrong for the vendor's driver too.
 bool isMistypedUrl(const QString &url, const QString &driver)
 {
@@ -206,12 +196,6 @@ void addDatabaseFeatures(ConnectorType &type)
     type.externalResources = databaseResources;
     type.jdbcSettings = jdbcSettingsOf;
     type.settingRules = {{.keys = {"driver"}, .values = driverForUrl, .completesKeys = {"url"}}};
-    type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
-        std::vector<SettingProblem> problems = connectionWarnings(properties);
-        if (others)
-            std::ranges::move(others(properties), std::back_inserter(problems));
-        return problems;
-    };
 
     type.addAction(
         {.id = "insert-url-template",
