@@ -525,7 +525,8 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
     with Session(box.data) as session:
         entries = [{"key": "api.url", "value": "a&b"}]
         session.call("configuration.saveConfigurationMap", entries, None)
-    said = box.run("import", Case(None, template="${api.url}").file(box, "bad")).stderr
+    sender = "HTTP Sender", "HttpDispatcher", {"host": "${api.url}"}
+    said = box.run("import", box.channel("bad", destination=sender)).stderr
     assert b"${maps.get('api.url')}" in said, said
     template = "${maps.get('api.url')} ${XmlUtil.encode($maps.get('api.url'))}"
     box.serve(Case(None, template=template).file(box, "c"))
