@@ -120,7 +120,7 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
 
     expect(run(box, "backup", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
-    expect(run(box, "restore", box.folder / "backup")[0], 0)
+    expect(run(box, "restore", "--release", box.folder / "backup")[0], 0)
     expect(run(box, "rotate-key")[0], 0)
     expect(lines(box, "outbound-store")[0]["storedDocuments"], 1)
     expect(

@@ -321,7 +321,8 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
 }
 
 // Raw says nothing about the format, so it suits any other type.
-void checkInboundTypes(const ChannelConfig &config, ProblemReport &report)
+void checkInboundTypes(const ChannelConfig &config, const DataTypeRegistry &types,
+                       ProblemReport &report)
 {
     const auto formatOf = [](const QString &type) { return type == u"HL7V3" ? u"XML"_s : type; };
     const QString &passed = config.source.transformer.outbound.name;
@@ -329,6 +330,8 @@ void checkInboundTypes(const ChannelConfig &config, ProblemReport &report)
         const QString &read = destination.transformer.inbound.name;
         if (!destination.enabled || formatOf(read) == formatOf(passed) || read == u"RAW"
             || passed == u"RAW")
+            continue;
+        if (!types.find(passed) || !types.find(read)) // That is an error of its own.
             continue;
         report.add(
             diagnostic("inbound-type-mismatch"_code, {read, passed}),
@@ -644,7 +647,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
     checkStarts(build, services, outside);
     checkExternalResources(config, services.connectors, validation, outside);
     outside.merge(checkEnabledDestinations(config));
-    checkInboundTypes(config, outside);
+    checkInboundTypes(config, services.dataTypes, outside);
     checkDataTypePairs(config, outside);
     if (services.hasDatabaseServer)
         checkQueuesForOutages(config, services.connectors, outside);

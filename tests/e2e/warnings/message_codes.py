@@ -526,7 +526,8 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
         entries = [{"key": "api.url", "value": "a&b"}]
         session.call("configuration.saveConfigurationMap", entries, None)
     sender = "HTTP Sender", "HttpDispatcher", {"host": "${api.url}"}
-    said = box.run("import", box.channel("bad", destination=sender)).stderr
+    listener = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": reserve_port()}
+    said = box.run("import", box.channel("bad", listener, sender)).stderr
     assert b"${maps.get('api.url')}" in said, said
     template = "${maps.get('api.url')} ${XmlUtil.encode($maps.get('api.url'))}"
     box.serve(Case(None, template=template).file(box, "c"))

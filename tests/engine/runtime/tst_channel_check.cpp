@@ -606,8 +606,12 @@ void TestChannelCheck::finds_data()
                                       "typeof missing == 'undefined'",
                                       "[1, 'b'].indexOf('b')",
                                       "typeof tmp == 'xml' ? tmp['PID'] : 'b'",
-                                      "Math.max(1, 2)"})
-                add(*c.find("sourceConnector/transformer/elements"), mapper(value, value));
+                                      "Math.max(1, 2)"}) {
+                PropertyTree &steps = *c.find("sourceConnector/transformer/elements");
+                PropertyTree step = mapper(value, value);
+                step.set("variable", "v" + QByteArray::number(steps.children.size()));
+                add(steps, step);
+            }
             c.set("preprocessingScript",
                   "var own = 1; function mine(x) { return ''; } return message;");
             add(*c.find("sourceConnector/transformer/elements"),
@@ -841,13 +845,16 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                 missingKeys << problem.text().section(u'"', 1, 1);
                 continue;
             }
+            if (problem.is("empty-setting"_code)) {
+                emptySettings << problem.where.section(u'"', 1, 1);
+                continue;
+            }
             if (problem.is("operator-precedence/pattern"_code)) {
                 comparedPatterns << problem.where.section(u'"', 1, 1);
                 continue;
             }
             static const QByteArrayList alarming{"ambiguous-target",
                                                  "cannot-append",
-                                                 "empty-setting",
                                                  "file-name-not-unique",
                                                  "file-read-again",
                                                  "inbound-type-mismatch",
@@ -885,6 +892,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
     QCOMPARE(comparedPatterns, QStringList(u"rb_equals_regex_text"_s)); // It never matches.
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
     QCOMPARE(missingKeys, QStringList{u"nokey"_s}); // script_maps reads it on purpose.
+    QCOMPARE(emptySettings, QStringList{u"no_recipient"_s}); // It fails on purpose.
     literalWords.sort(); // OIE sent these as text in template_vars.
     QCOMPARE(literalWords.join(u' '), u"$nope $str-x $str_y $strx"_s);
 }
