@@ -15,9 +15,9 @@
 #include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/db/sql_dialect.h"
 #include "engine/model/column_names.h"
 #include "engine/settings/property_values.h"
+#include "engine/store/column_limits.h"
 
 #include <set>
 
@@ -64,9 +64,9 @@ void checkNames(const ChannelConfig &config, ProblemReport &report)
 void checkColumns(const ChannelConfig &config, const ChannelServices &services,
                   ProblemReport &report)
 {
-    const SqlDialect &dialect = services.hasDatabaseServer ? SqlDialect::postgres()
-                                                           : SqlDialect::sqlite();
-    if (const auto problem = columnNameProblem(config.metaDataColumns, dialect.maxColumnNameBytes))
+    const int limit = maxColumnNameBytesOn(services.hasDatabaseServer ? StoreDatabase::Postgres
+                                                                      : StoreDatabase::Sqlite);
+    if (const auto problem = columnNameProblem(config.metaDataColumns, limit))
         report.add(*problem, {{}, ProblemPart::Summary, u"metaDataColumns"_s}, {});
 }
 
