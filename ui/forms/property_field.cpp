@@ -114,8 +114,9 @@ PropertyField *makePropertyField(const PropertySpec &spec,
             return new QueueField(spec, *sendFirst, parent);
     }
 
-    if (spec.key.endsWith("outputAppend")) {
-        const QByteArray errorKey = QByteArray(spec.key).replace("outputAppend", "errorOnExists");
+    if (spec.kind == PropertyKind::Flag && spec.columns.size() == 2) {
+        const QByteArray errorKey = spec.key.chopped(spec.columns[0].key.size())
+            + spec.columns[1].key;
         return new ExistingFileField(spec, errorKey, parent);
     }
     if (spec.target == TemplateTarget::RemoteFolder && !spec.protocolKey.isEmpty())
