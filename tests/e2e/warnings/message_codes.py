@@ -10,7 +10,7 @@ import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from driver import Mllp
+from driver import Mllp, reserve_port
 from harness import DESTINATION, QUEUED, SOURCE, TESTS, check, expect, main
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
@@ -526,8 +526,8 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
         entries = [{"key": "api.url", "value": "a&b"}]
         session.call("configuration.saveConfigurationMap", entries, None)
     sender = "HTTP Sender", "HttpDispatcher", {"host": "${api.url}"}
-    listener = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": reserve_port()}
-    said = box.run("import", box.channel("bad", listener, sender)).stderr
+    source = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": reserve_port()}
+    said = box.run("import", box.channel("bad", source, sender)).stderr
     assert b"${maps.get('api.url')}" in said, said
     template = "${maps.get('api.url')} ${XmlUtil.encode($maps.get('api.url'))}"
     box.serve(Case(None, template=template).file(box, "c"))

@@ -434,7 +434,7 @@ private Q_SLOTS:
         QCOMPARE(split("mrn,last name\n1,a\n"), "1?");
         QCOMPARE(split("1,a,b\n2,a,b\n"), "1! 2?");
         QCOMPARE(split("1,MRN,b\n2,a,b\n"), "1! 2?");
-        QCOMPARE(split("mrn;last name;größe\n1;a;b\n"), "m! 1?");
+        QCOMPARE(split("mrn;last name;größe\n1;a;b\n"), "m! 1!");
         QCOMPARE(split("mrn,last name,größe\r1,a,b\r"), "m!");
         QCOMPARE(split("mrn,last name,größe\n"), "");
         QCOMPARE(split("sep=,\nmrn,last name,größe\n1\nlast name,mrn,größe\n2\n"), "s! 1 2?");
@@ -610,9 +610,13 @@ private Q_SLOTS:
         transformer = *channel.find("sourceConnector/transformer");
         const Table split = readTable(transformer, Arrival::Split);
         QCOMPARE(split.inbound.columnNames, u"mrn last_name _2nd"_s.split(u' '));
-        QCOMPARE(TransformerRunner().run(transformer, {u"7,Doe\n"_s, u"7\n"_s, u",\n"_s}),
+        QCOMPARE(TransformerRunner().run(transformer, {u"7,Doe\n"_s, u"7,\n"_s, u",\n"_s}),
                  (QStringList{header + u"PID|||Doe\r"_s, header,
                               u"PID-3: The message has only blank rows."_s}));
+        QVERIFY(TransformerRunner()
+                    .run(transformer, {u"7\n"_s})
+                    .at(0)
+                    .contains(u"one column instead of 3"_s));
         Table misspelled = split;
         misspelled.rows = {{copy("row/lastname", "PID/PID.3")}};
         need(writeTable(transformer, misspelled));

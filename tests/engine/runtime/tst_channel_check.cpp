@@ -820,7 +820,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                        QDir::Files, QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
         QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
-    QStringList alarms, literalWords, missingKeys, comparedPatterns;
+    QStringList alarms, literalWords, missingKeys, comparedPatterns, emptySettings;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
