@@ -565,9 +565,7 @@ bool ConnectorPane::eventFilter(QObject *, QEvent *event)
     if (event->type() == QEvent::KeyPress) {
         static const QList<int> movingKeys{Qt::Key_Up,       Qt::Key_Down, Qt::Key_PageUp,
                                            Qt::Key_PageDown, Qt::Key_Home, Qt::Key_End};
-        const auto *press = static_cast<QKeyEvent *>(event);
-        const bool isLetter = !press->text().isEmpty() && press->text().front().isLetterOrNumber();
-        if (!isLetter && !movingKeys.contains(press->key()))
+        if (!movingKeys.contains(static_cast<QKeyEvent *>(event)->key()))
             return false;
         m_type->showPopup();
         return true;
