@@ -4776,7 +4776,7 @@
     </message>
     <message>
         <source>Choose what the SOAP envelope should contain.</source>
-        <translation>Was soll der SOAP-Envelope enthalten?</translation>
+        <translation>Den Inhalt des SOAP-Envelopes wählen.</translation>
     </message>
     <message>
         <source>Reads the WSDL and fills in the service, port, operation and SOAP action, and an empty envelope.</source>
