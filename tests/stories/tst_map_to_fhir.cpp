@@ -136,7 +136,8 @@ private Q_SLOTS:
         QVERIFY(m_user->enter(QString::fromLatin1(server.url("/Patient"))));
         QVERIFY(counted(2, m_user->chooseFromMenu("addDestination", {u"Database Writer"_s})));
         QVERIFY(write("field.properties/url", u"jdbc:sqlite:"_s + registry));
-        QVERIFY(write("field.properties/query", u"INSERT INTO patients VALUES (${idNumber})"_s));
+        QVERIFY(write("field.properties/query",
+                      u"INSERT INTO patients VALUES (${patientIdentifierListIdNumber})"_s));
         m_user->keepScreen("fhir-1-database");
 
         QVERIFY(open({u"Destinations"_s, u"D1"_s, u"Transformer"_s}));
