@@ -298,13 +298,13 @@ QBoxLayout *StartPage::makeFacts(StorageService &storage)
         show->hide();
     folderRow->addStretch();
     facts->addLayout(folderRow, 1, 1);
-    facts->addWidget(secondary(tr("Messages"), parent), 2, 0);
-    facts->addWidget(m_messages = new QLabel(parent), 2, 1);
-    facts->addWidget(secondary(tr("Listens on"), parent), 3, 0);
-    facts->addWidget(m_ports = new QLabel(parent), 3, 1);
+    facts->addWidget(secondary(tr("Encryption key"), parent), 2, 0);
+    facts->addWidget(new KeyLocationLine(storage, parent), 2, 1);
+    facts->addWidget(secondary(tr("Messages"), parent), 3, 0);
+    facts->addWidget(m_messages = new QLabel(parent), 3, 1);
+    facts->addWidget(secondary(tr("Listens on"), parent), 4, 0);
+    facts->addWidget(m_ports = new QLabel(parent), 4, 1);
     m_ports->setWordWrap(true);
-    facts->addWidget(secondary(tr("Encryption key"), parent), 4, 0);
-    facts->addWidget(new KeyLocationLine(storage, parent), 4, 1);
     facts->setColumnStretch(1, 1);
     facts->setRowStretch(5, 1);
 
