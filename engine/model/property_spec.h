@@ -154,7 +154,8 @@ struct PropertySpec
     QByteArray scriptWhenKey = {};
     QByteArray itemName = {}; ///< The name of the child elements of Records and ChoiceSet.
     /// For Records, the children of each item. A StringMap may have two, whose keys are unused. A
-    /// TextList may name itself and sibling lists, which are then edited as one table.
+    /// TextList may name itself and sibling lists, which are then edited as one table. A Flag that
+    /// appends to a file names itself and the flag that refuses one, and both become one choice.
     std::vector<PropertyColumn> columns = {};
     /// For a Folder, the setting that selects how it is reached. Unless that has its default value,
     /// the target is RemoteFolder.
