@@ -139,7 +139,10 @@ Result<std::unique_ptr<SqlMessageStore>> openWorkspaceStore(const EngineOptions 
                                                             const QString &database)
 {
     const auto open = [&](DatabaseAccess access) {
-        return SqlMessageStore::open({database, access, keyLocationOf(options)});
+        SqlStoreOptions store{database, access, keyLocationOf(options)};
+        if (options.lifetime != EngineOptions::Lifetime::Session)
+            store.indexing = SqlStoreOptions::Indexing::OnRequest;
+        return SqlMessageStore::open(store);
     };
     if (options.access == EngineOptions::Access::Run)
         return open(DatabaseAccess::ReadWrite);

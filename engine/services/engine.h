@@ -19,8 +19,8 @@ struct EngineOptions
     /// another engine is running. It writes nothing but audit events.
     enum class Access { Run, ReadOnly };
     /// How long the engine will run. OneCommand omits the background work of a Session: AS4
-    /// transfers, periodic checks that the database is writable, and scheduled pruning. Maintenance
-    /// also sends no alerts, and keeps the publisher from connecting to its broker.
+    /// transfers, periodic checks that the database is writable, indexing and scheduled pruning.
+    /// Maintenance also sends no alerts, and keeps the publisher from connecting to its broker.
     enum class Lifetime { Session, OneCommand, Maintenance };
     /// Takeover means that a standby replaces another engine. That engine used another folder, so
     /// the local lock file does not show whether it crashed.

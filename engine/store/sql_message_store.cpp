@@ -323,7 +323,8 @@ Result<std::unique_ptr<SqlMessageStore>> SqlMessageStore::open(const SqlStoreOpt
         store->m_journal = std::make_unique<Journal>(options.database, position, *store->m_writers,
                                                      options.journalAfterMessages,
                                                      std::move(server));
-        store->m_indexer->start();
+        if (options.indexing == SqlStoreOptions::Indexing::InBackground)
+            store->m_indexer->start();
     }
     if (inspected.hasLostLog) {
         reportLogProblem(*store, u"Write-ahead log missing"_s, EventLevel::Warning,

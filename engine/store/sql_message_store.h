@@ -33,6 +33,9 @@ struct SqlStoreOptions
     KeyLocation key = {}; ///< For SQLite, its folder defaults to that of the database.
     /// The Journal is used after this many messages in quick succession.
     int journalAfterMessages = 32;
+    /// Whether a thread keeps the search index up to date. A search is complete either way.
+    enum class Indexing { InBackground, OnRequest };
+    Indexing indexing = Indexing::InBackground;
 };
 
 /// Implements MessageStore on SQLite or PostgreSQL, and owns the workspace's write connections.
