@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/queue/queued_rows.h"
+#include "engine/model/original.h"
 
 #include <algorithm>
 
@@ -22,6 +23,16 @@ ConnectorMessageQuery queryAfterPlace(const ChannelId &channelId, MetaDataId con
             .after = place / queuePlacesPerId,
             .limit = 1,
             .afterPlace = place};
+}
+
+QString fateOfQueuedRow(const std::optional<ConnectorSummary> &row)
+{
+    if (!row)
+        return u"has been deleted"_s;
+    const QString status = u"has the status "_s + statusName(row->status);
+    if (row->status != MessageStatus::Error)
+        return status;
+    return status + u" with the result "_s + sendResultName(row->sendResult);
 }
 
 } // namespace
@@ -75,10 +86,19 @@ Result<ConnectorMessage> QueueCorrection::readReplaced(MessageReader &reader,
     ASSIGN_OR_RETURN(auto row, readQueuedRow(reader, m_compiled.config.id, destination, id));
     if (row)
         return std::move(*row);
+
+    MessageQuery query;
+    query.channelId = m_compiled.config.id;
+    query.ids = {id};
+    ASSIGN_OR_RETURN(const MessagePage found, reader.find(query));
+    const std::optional<ConnectorSummary> now = found.messages.empty()
+        ? std::nullopt
+        : findItemBy(found.messages.front().connectors, &ConnectorSummary::metaDataId, destination);
     return Error{ErrorCode::Conflict,
-                 u"Message %1 has left the queue of \"%2\" in the meantime, and may have been "
-                 "delivered. It was not sent again."_s.arg(
-                     QString::number(id), m_compiled.config.connector(destination)->name)};
+                 u"Message %1 has left the queue of \"%2\" in the meantime, and %3. It was not "
+                 "sent again."_s.arg(QString::number(id),
+                                     m_compiled.config.connector(destination)->name,
+                                     fateOfQueuedRow(now))};
 }
 
 Result<void> QueueCorrection::replace(MessageReader &reader, ConnectorMessage row,
