@@ -79,8 +79,7 @@ public:
     virtual QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) = 0;
     /// A job that resolves or reopens failures, and returns how many messages it has changed. Fails
-    /// with Invalid if the note is missing. It can take messages that are named by ID out of their
-    /// queue, or fail with Invalid because they wait there; see docs/reference/queues.md.
+    /// with Invalid if the note is missing. Waiting messages stay in their queues.
     virtual QFuture<Result<qint64>> resolve(const ResolveRequest &request) = 0;
     /// A job that takes messages out of their destinations' queues, after any send that is under
     /// way has ended. The result has an entry for each queue that had one of them.

@@ -226,9 +226,6 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 
-    ASSIGN_OR_RETURN(const QueuedIds queued, selectQueuedToResolve(*reader, request));
-    RETURN_IF_ERROR(failQueued(request.messages.query.channelId, queued, control));
-
     ASSIGN_OR_RETURN(const auto causes, namedWarningCauses(*reader, request.messages.query, ids));
     const bool includesWarnings = request.includesWarnings() && !(causes && causes->isEmpty());
     if (includesWarnings)

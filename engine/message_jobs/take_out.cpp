@@ -30,38 +30,6 @@ QueueBuffer *queueBufferOf(const Channel &channel, MetaDataId id)
     return nullptr;
 }
 
-bool isInDestinationQueue(const ConnectorSummary &row)
-{
-    return row.status == MessageStatus::Queued || row.status == MessageStatus::Pending;
-}
-
-std::optional<MetaDataId> queueToResolve(const MessageSummary &message,
-                                         const MessageSelection &selection)
-{
-    std::vector<MetaDataId> waiting;
-    std::vector<MetaDataId> retrying;
-    for (const ConnectorSummary &row : message.connectors) {
-        if (!isInDestinationQueue(row))
-            continue;
-        waiting.push_back(row.metaDataId);
-        if (row.sendAttempts > 0 || row.errorCode != 0)
-            retrying.push_back(row.metaDataId);
-    }
-
-    // Otherwise, resolving a failure twice would discard the message at another destination.
-    const bool hasResolvedFailure =
-        std::ranges::count(message.connectors, MessageStatus::Error, &ConnectorSummary::status) > 0;
-    const bool isOnlyMessage = selection.ids->size() == 1;
-    const std::vector<MetaDataId> &meant = retrying.empty() && isOnlyMessage ? waiting : retrying;
-    if (hasResolvedFailure || meant.size() != 1)
-        return std::nullopt;
-
-    const std::vector<MetaDataId> &named = selection.query.connectors;
-    if (!named.empty() && std::ranges::count(named, meant.front()) == 0)
-        return std::nullopt;
-    return meant.front();
-}
-
 } // namespace
 
 QueuedIds selectQueued(const QueuedIds &queues, const TakeOutRequest &request,
@@ -79,40 +47,6 @@ QueuedIds selectQueued(const QueuedIds &queues, const TakeOutRequest &request,
             if (std::ranges::binary_search(ids, id))
                 selected[destination].push_back(id);
         }
-    }
-    return selected;
-}
-
-Result<QueuedIds> selectQueuedToResolve(MessageReader &reader, const ResolveRequest &request)
-{
-    const MessageSelection &selection = request.messages;
-    if (!selection.ids || request.action != ResolveRequest::Action::Resolve
-        || request.reach != ResolveRequest::Reach::Path || !request.includesFailures())
-        return QueuedIds();
-
-    QueuedIds selected;
-    bool isAnyQueued = false;
-    for (size_t start = 0; start < selection.ids->size(); start += takenOutPerPage) {
-        const auto page = takeOutPage(*selection.ids, start);
-        MessageQuery query;
-        query.channelId = selection.query.channelId;
-        query.ids.assign(page.begin(), page.end());
-        query.limit = int(page.size());
-        ASSIGN_OR_RETURN(const MessagePage found, reader.find(query));
-
-        for (const MessageSummary &message : found.messages) {
-            if (message.outcome() == MessageOutcome::Failed)
-                return QueuedIds();
-            isAnyQueued |= std::ranges::any_of(message.connectors, isInDestinationQueue);
-            if (const std::optional<MetaDataId> destination = queueToResolve(message, selection))
-                selected[*destination].push_back(message.messageId);
-        }
-    }
-
-    if (isAnyQueued && selected.empty()) {
-        return Error{ErrorCode::Invalid,
-                     u"Nothing was resolved, because the messages are still waiting. First take "
-                     "them out of the queue that should not send them."_s};
     }
     return selected;
 }

@@ -15,14 +15,6 @@ class Channel;
 QueuedIds selectQueued(const QueuedIds &queues, const TakeOutRequest &request,
                        const std::vector<MessageId> &ids);
 
-/// Returns what resolving the messages that `request` names by ID takes out of their queues.
-///
-/// A message that is resolved in its queue is never sent, so this is limited to what the user can
-/// only have meant. If any of the messages has failed, that is nothing. Otherwise, it is each that
-/// exactly one queue has failed to send, or a single message that waits in a single queue. Fails
-/// with Invalid if messages are queued, and yet there is nothing to resolve.
-Result<QueuedIds> selectQueuedToResolve(MessageReader &reader, const ResolveRequest &request);
-
 /// Fails the messages `ids` at `destination`, and returns those that were still queued. `channel`
 /// is null if it is not deployed. Call on the channel's task thread. Also fails with Stopped.
 Result<std::vector<MessageId>> failQueuedMessages(MessageStore &store, const ChannelConfig &config,

@@ -475,6 +475,20 @@ Result<ExitCode> resolveMessages(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(request.messages, inNamedChannel(line, services, *selection));
     ASSIGN_OR_RETURN(const qint64 count,
                      resultWithProgress("Marking", services.messages.resolve(request)));
+    if (request.action == Resolve && request.messages.ids) {
+        const TakeOutRequest counting{request.messages, {}, TakeOutRequest::Action::OnlyCount};
+        ASSIGN_OR_RETURN(const auto queues,
+                         awaitResult(services.messages.takeOutOfQueue(counting)));
+        for (const TakenOut &queue : queues) {
+            printError(u"warning: the queue of \"%1\" keeps %2; to stop the attempts, use "
+                       "\"millrace take-out\""_s.arg(queue.destinationName,
+                                                     counted(queue.messages, u"message"_s)),
+                       LogLevel::Warning);
+        }
+        if (count == 0 && !queues.empty())
+            return Error{ErrorCode::Invalid,
+                         u"Nothing was resolved, because the messages are still waiting"_s};
+    }
     printDone(line, u"Changed"_s, count, u"message"_s);
     return ExitCode::Done;
 }

@@ -158,18 +158,41 @@ def a_send_in_progress_decides(box):
     box.receiver.answers.set()
     expect(taken.result(), [])
     assert "has left the queue" in str(edited.exception())
+    assert "has the status SENT" in str(edited.exception()), edited.exception()
     box.expect_received("1")
 
 
 @check
-def resolving_takes_out_only_the_blocking_message(box):
+def a_correction_names_the_refusal_that_ended_the_wait(box):
+    box.receiver.answers.clear()
+    box.start("bad", **plugins(GiveUp={"refusals": 1}))
+    until(lambda: box.receiver.attempts, "the send")
+    edited = box.background(box.edit, 1, "again")
+    for _ in range(5):  # See the previous check.
+        expect(box.take_out("--id", 1, "--dry-run"), [(1, 1, 0)])
+    box.receiver.answers.set()
+    assert "status ERROR with the result refused" in str(edited.exception()), edited.exception()
+
+
+@check
+def resolving_takes_nothing_out(box):
     box.block()
     box.resolve("--all")
-    box.resolve("--id", 2, "--id", 3, code=1)
+    for ids in [1], [2, 3], [1, 2, 3]:
+        named = [word for each in ids for word in ("--id", each)]
+        said = box.run("resolve", "--channel", "lab", "--note", "By hand", *named, code=1).stderr
+        assert b"millrace take-out" in said, said
     expect(box.having("Waiting"), [1, 2, 3])
-    box.resolve("--id", 1, "--id", 2, "--id", 3)
-    box.expect_received("2", "3")
-    expect(box.having("Resolved"), [1])
+
+
+@check
+def resolving_a_warning_keeps_the_message_in_its_queue(box):
+    box.start("bad", content="${text} ${unset}")
+    until(lambda: box.row(1).get("sendAttempts"), "the refusal")
+    done = box.run("resolve", "--channel", "lab", "--note", "Seen", "--id", 1)
+    expect(json.loads(done.stdout), {"done": 1})
+    assert b"millrace take-out" in done.stderr, done.stderr
+    expect(box.having("Waiting"), [1])
 
 
 @check
