@@ -156,15 +156,21 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(accepted(), admissions(2, 4) + admissions(1, 4), pollTimeoutMs);
     }
 
-    void resolvesIt()
+    void resolvesItOnlyOnceItIsTakenOut()
     {
         block(3);
         QVERIFY(openFromQueues());
-        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Mark as resolved…"_s}));
+        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Take out of queue…"_s}));
         QVERIFY(text("jobOvertaking").endsWith(u"overtake: 2."));
-        QVERIFY(m_person->write("jobNote", u"Phoned"_s) && m_person->click("jobStart"));
+        QVERIFY(m_person->click("jobStart"));
         QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
         QCOMPARE(accepted(), admissions(2, 3));
+
+        browser()->setFilterText(u"id:1"_s);
+        QVERIFY(waitForIdle());
+        QVERIFY(m_person->chooseFromMenu("moreActions", {u"Mark as resolved…"_s}));
+        m_person->keepScreen("queue-7-resolve");
+        QVERIFY(m_person->write("jobNote", u"Phoned"_s) && m_person->click("jobStart"));
         QVERIFY(waitForIdle());
         QCOMPARE(need(await(engine().messages().loadMessage(m_id, 1))).outcome(),
                  MessageOutcome::Resolved);

@@ -858,7 +858,7 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     QCOMPARE(model()->rowCount(), 3);
     select({0});
     press(Qt::Key_X, Qt::ControlModifier | Qt::ShiftModifier);
-    click("which1");
+    find<QComboBox>("jobScope")->setCurrentIndex(1);
     const QString path = m_folder->filePath(u"all.messages"_s);
     find<QLineEdit>("jobPath")->clear();
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
@@ -885,7 +885,7 @@ void tst_MessageActions::exportsAndImportsWholeMessages()
     QVERIFY(waitForIdle());
 
     press(Qt::Key_Delete, Qt::ControlModifier);
-    click("which1");
+    find<QComboBox>("jobScope")->setCurrentIndex(1);
     QVERIFY2(meaning().contains(u"stopped and restarted"_s), qPrintable(meaning()));
     click("jobStart");
     QVERIFY(waitForIdle());
@@ -919,8 +919,8 @@ void tst_MessageActions::exportsOneContentByteForByte()
             - first->mapTo(m_browser.get(), QPoint(0, first->height())).y();
     };
     QVERIFY(waitForIdle());
-    QVERIFY(gap("which0", "how0") > 0);
-    QVERIFY(gap("how0", "jobArchive") < 2 * gap("which0", "how0"));
+    QVERIFY(gap("jobScope", "how0") > 0);
+    QVERIFY(gap("how2", "jobArchive") < 2 * gap("jobScope", "how0"));
     click("how1");
     const QString folder = m_folder->filePath(u"raws"_s);
     QFile taken(m_folder->filePath(u"taken"_s));
@@ -952,6 +952,9 @@ void tst_MessageActions::deletesSelection()
     select({1, 2});
     press(Qt::Key_Delete, Qt::ControlModifier);
     QVERIFY(m_browser->messageActions()->panel()->isVisible());
+    QVERIFY(m_browser->panes()->isVisible());
+    QVERIFY(m_browser->messageActions()->panel()->mapTo(m_browser.get(), QPoint()).x()
+            >= m_browser->panes()->width());
     QVERIFY(!find<QPushButton>("jobStart")->hasFocus()); // Enter alone deletes nothing
     QCOMPARE(startText(), u"Delete 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-delete"_s);
@@ -1012,8 +1015,8 @@ void tst_MessageActions::deletesAllThatMatch()
     QVERIFY(!model()->isLoading());
     focusTable();
     press(Qt::Key_Delete, Qt::ControlModifier);
-    click("which1");
-    QCOMPARE(find<QRadioButton>("which1")->text(), u"The one that matches"_s);
+    find<QComboBox>("jobScope")->setCurrentIndex(1);
+    QCOMPARE(find<QComboBox>("jobScope")->currentText(), u"The one that matches"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(),
@@ -1037,7 +1040,7 @@ void tst_MessageActions::deletesOneQueueAndSaysSo()
     QVERIFY(waitForIdle());
     focusTable();
     press(Qt::Key_Delete, Qt::ControlModifier);
-    click("which1");
+    find<QComboBox>("jobScope")->setCurrentIndex(1);
     QVERIFY(waitForIdle());
     const QLabel *undelivered = find<QLabel>("jobUndelivered");
     QCOMPARE(undelivered->text(), u"This deletes undelivered messages: 3 for D2 To Billing."_s);

@@ -38,6 +38,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         search_results_model.cpp
         search_scope_button.cpp
         search_status.cpp
+        side_panel.cpp
         stage_comparison.cpp
         status_legend.cpp
         ticket_report.cpp

@@ -7,6 +7,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_jobs.h"
+#include "ui/messages/browser/side_panel.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -36,7 +37,6 @@ namespace millrace::ui {
 namespace {
 
 // Button IDs of the radio groups.
-enum Which { Selected, Matching, SameCause }; // As in JobScope::Extent.
 enum Resolution { Resolved, Reopened };
 enum ResolutionSubject { OfFailures, OfWarnings };
 enum ExportScope { WholeMessages, SingleContent, OieMessages }; // Export.
@@ -98,6 +98,7 @@ JobPanel::JobPanel(MessageService &messageService, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
     hide();
 }
 
@@ -106,7 +107,8 @@ void JobPanel::clear()
     m_counting.reset();
     delete m_body;
     m_body = nullptr;
-    m_which = m_how = m_subject = nullptr;
+    m_which = nullptr;
+    m_how = m_subject = nullptr;
     m_clearCounters = m_entireMessages = m_includeCredentials = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = m_note = nullptr;
@@ -114,22 +116,18 @@ void JobPanel::clear()
     m_start = nullptr;
 }
 
-QVBoxLayout *JobPanel::createBody(const QString &title)
+void JobPanel::createBody(const QString &title)
 {
     clear();
     setAccessibleName(title);
     m_body = new QWidget(this);
     layout()->addWidget(m_body);
-    auto *frame = new QVBoxLayout(m_body);
-    frame->setContentsMargins(0, 0, 0, 0);
-    frame->setSpacing(0);
-    return frame;
 }
 
 void JobPanel::openEarlierJobs(const JobScope &scope)
 {
     setProperty("helpKeyword", u"Jobs"_s);
-    QVBoxLayout *frame = createBody(tr("Earlier jobs"));
+    createBody(tr("Earlier jobs"));
     auto *jobs = new EarlierJobs(m_messageService, scope);
     auto *close = new LinkButton(tr("Close"));
     close->setObjectName(u"jobCancel"_s);
@@ -141,8 +139,10 @@ void JobPanel::openEarlierJobs(const JobScope &scope)
         Q_EMIT resumeRequested(job);
     });
 
-    frame->addWidget(jobs);
-    frame->addStretch(1);
+    jobs->layout()->setAlignment(Qt::AlignTop);
+    auto *column = new QVBoxLayout(m_body);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(createPanelScrollArea(jobs));
     show();
     Q_EMIT opened();
     close->setFocus(Qt::OtherFocusReason);
@@ -150,11 +150,12 @@ void JobPanel::openEarlierJobs(const JobScope &scope)
 
 void JobPanel::setSameCause(const MessageQuery &query)
 {
-    const bool isOffered = !isHidden() && m_which && !m_which->button(SameCause)->isHidden();
+    constexpr auto sameCause = JobScope::Extent::SameCause;
+    const bool isOffered = !isHidden() && m_which && m_which->offers(sameCause);
     if (!isOffered || !m_scope.replaceSameCause(query))
         return;
 
-    m_which->button(SameCause)->setText(m_scope.label(JobScope::Extent::SameCause));
+    m_which->setLabel(sameCause, m_scope.label(sameCause));
     describe();
 }
 
@@ -172,18 +173,14 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
         QT_TR_NOOP("Export messages"), QT_TR_NOOP("Import messages"),
         QT_TR_NOOP("Mark as resolved")};
     const QString title = tr(titles[int(job)]);
-    QVBoxLayout *frame = createBody(title);
-    frame->addWidget(new PaneHeader(title));
-    auto *column = new QVBoxLayout;
-    frame->addLayout(column);
-    column->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this),
-                               scaled(10, this));
-    column->setSpacing(scaled(8, this));
+    createBody(title);
     m_rows = new QGridLayout;
-    m_rows->setHorizontalSpacing(scaled(16, this));
-    m_rows->setVerticalSpacing(scaled(6, this));
+    m_rows->setHorizontalSpacing(scaled(20, this));
+    m_rows->setVerticalSpacing(scaled(8, this));
     m_rows->setColumnStretch(1, 1);
-    column->addLayout(m_rows);
+    QVBoxLayout *choices = createPanelLayout(this);
+    choices->addLayout(m_rows);
+    choices->addStretch();
     m_meaning = new ColorLabel(Token::Text);
     m_meaning->setObjectName(u"jobMeaning"_s);
     m_meaning->setWordWrap(true);
@@ -198,11 +195,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     case Job::Resolve: addResolve(); break;
     }
 
-    m_rows->addWidget(m_meaning, m_rows->rowCount(), 1);
-    if (m_undelivered)
-        addRow({}, m_undelivered);
-    addButtons();
-    frame->addStretch(1);
+    layOutSidePanel(m_body, title, choices, createFooter());
     describe();
     show();
     Q_EMIT opened();
@@ -213,7 +206,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
     else if (m_note)
         m_note->setFocus(Qt::OtherFocusReason);
     else if (job == Job::Delete || !m_start->isEnabled())
-        m_which->checkedButton()->setFocus(Qt::OtherFocusReason);
+        m_which->setFocus(Qt::OtherFocusReason);
     else
         m_start->setFocus(Qt::OtherFocusReason);
 }
@@ -221,22 +214,24 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 void JobPanel::addRow(const QString &label, QWidget *widget)
 {
     const int row = m_rows->rowCount();
+    if (label.isEmpty()) // An empty label would keep the row's height when the widget is hidden.
+        return m_rows->addWidget(widget, row, 0, 1, 2);
+
     m_rows->addWidget(widget, row, 1);
-    if (label.isEmpty())
-        return; // An empty label would keep the row's height when the widget is hidden.
     auto *name = new QLabel(label);
     name->setForegroundRole(QPalette::PlaceholderText);
     name->setBuddy(widget);
-    m_rows->addWidget(name, row, 0);
+    const bool hasSeveralLines = qobject_cast<QVBoxLayout *>(widget->layout()) != nullptr;
+    m_rows->addWidget(name, row, 0, hasSeveralLines ? Qt::AlignTop : Qt::Alignment());
 }
 
 QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectName,
                                    const QStringList &choices)
 {
     auto *row = new QWidget;
-    auto *layout = new QHBoxLayout(row);
+    auto *layout = new QVBoxLayout(row);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(scaled(16, this));
+    layout->setSpacing(scaled(4, this));
     auto *group = new QButtonGroup(row);
     for (const QString &choice : choices) {
         auto *button = new QRadioButton(choice);
@@ -245,7 +240,6 @@ QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectNa
         group->addButton(button, int(group->buttons().size()));
         layout->addWidget(button);
     }
-    layout->addStretch();
     group->button(0)->setChecked(true);
     connect(group, &QButtonGroup::idToggled, this, &JobPanel::describe);
     addRow(label, row);
@@ -255,15 +249,18 @@ QButtonGroup *JobPanel::addChoices(const QString &label, const QString &objectNa
 void JobPanel::addScope()
 {
     using Extent = JobScope::Extent;
-    m_which = addChoices(tr("Scope"), u"which"_s,
-                         {m_scope.label(Extent::Selected), m_scope.label(Extent::Matching),
-                          m_scope.label(Extent::SameCause)});
-    const bool offersCause = m_scope.sameCause && m_job == Job::Resolve;
-    m_which->button(Selected)->setHidden(m_scope.selected.empty());
-    m_which->button(Matching)->setHidden(m_scope.hasSeveralChannels && m_job == Job::Delete);
-    m_which->button(SameCause)->setHidden(!offersCause);
-    if (m_scope.selected.empty())
-        m_which->button(offersCause ? SameCause : Matching)->setChecked(true);
+    std::vector<Extent> extents{Extent::Selected};
+    if (!m_scope.hasSeveralChannels || m_job != Job::Delete)
+        extents.push_back(Extent::Matching);
+    if (m_job == Job::Resolve)
+        extents.push_back(Extent::SameCause);
+
+    m_which = new ScopeBox(m_scope, extents);
+    m_which->setObjectName(u"jobScope"_s);
+    m_which->setAccessibleName(tr("Messages"));
+    connect(m_which, &QComboBox::currentIndexChanged, this, &JobPanel::describe);
+    addRow(tr("Messages"), m_which);
+    m_rows->setAlignment(m_which, Qt::AlignLeft);
 }
 
 void JobPanel::addQueueWarning()
@@ -278,8 +275,7 @@ void JobPanel::addResolve()
 {
     if (m_scope.mayHaveWarnings) {
         m_subject = addChoices(tr("Applies to"), u"appliesTo"_s, {tr("Failures"), tr("Warnings")});
-        const bool hasNothingElse = !m_scope.mayHaveFailures && !m_scope.isSelectionOnlyWaiting;
-        const bool prefersWarnings = hasNothingElse
+        const bool prefersWarnings = !m_scope.mayHaveFailures
             || (m_scope.isSelectionOnlyWarned && !m_scope.isSelectionAutomatic)
             || std::ranges::any_of(m_scope.matching, &MessageQuery::asksForWarnings);
         m_subject->button(prefersWarnings ? OfWarnings : OfFailures)->setChecked(true);
@@ -295,7 +291,6 @@ void JobPanel::addResolve()
             [this] { m_meaning->setText(describeResolve()); });
     connect(m_note, &QLineEdit::returnPressed, this, &JobPanel::start);
     addRow(tr("Note"), m_note);
-    addQueueWarning();
 }
 
 void JobPanel::addDelete()
@@ -344,6 +339,7 @@ void JobPanel::addExport()
     m_content = new QComboBox;
     m_content->setObjectName(u"jobContent"_s);
     m_content->setAccessibleName(tr("Content"));
+    m_content->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     std::vector<MetaDataId> connectors{sourceMetaDataId};
     for (const ConnectorConfig &destination : m_channel.destinations)
         connectors.push_back(destination.metaDataId);
@@ -363,18 +359,19 @@ void JobPanel::addExport()
     m_fileName->setToolTip(
         tr("May contain ${messageId}, ${connector}, ${channelId} and ${channelName}"));
     connect(m_fileName, &QLineEdit::textChanged, this, &JobPanel::describe);
-    auto *one = new QWidget;
-    auto *layout = new QHBoxLayout(one);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(scaled(8, this));
     connect(m_content, &QComboBox::currentIndexChanged, this, &JobPanel::describe);
-    layout->addWidget(m_content);
-    auto *called = new QLabel(tr("File pattern"));
-    called->setForegroundRole(QPalette::PlaceholderText);
-    layout->addWidget(called);
-    layout->addWidget(m_fileName, 1);
-    one->hide();
-    addRow({}, one);
+    addRow(tr("Content"), m_content);
+    addRow(tr("File pattern"), m_fileName);
+    const auto showContentRows = [this, last = m_rows->rowCount() - 1] {
+        for (const int row : {last - 1, last}) {
+            for (const int column : {0, 1})
+                m_rows->itemAtPosition(row, column)
+                    ->widget()
+                    ->setHidden(m_how->checkedId() != SingleContent);
+        }
+    };
+    showContentRows();
+
     m_archive = new QComboBox;
     m_archive->setObjectName(u"jobArchive"_s);
     m_archive->setAccessibleName(tr("Archive"));
@@ -386,7 +383,7 @@ void JobPanel::addExport()
     QWidget *packing = inRow(m_archive, createPassword(tr("Password (optional, zip only)")));
     auto *packingLayout = static_cast<QBoxLayout *>(packing->layout());
     packingLayout->setStretch(0, 0);
-    packingLayout->addStretch(1);
+    packingLayout->setStretch(1, 1);
     addRow(tr("Archive"), packing);
     addPath(tr("To"));
     m_includeCredentials = new QCheckBox(tr("Include credentials from HTTP headers"));
@@ -400,8 +397,8 @@ void JobPanel::addExport()
     addRow({}, privacy);
     suggestExportPath();
     connect(m_archive, &QComboBox::currentIndexChanged, this, &JobPanel::suggestExportPath);
-    connect(m_how, &QButtonGroup::idToggled, this, [this, one](int, bool isChecked) {
-        one->setVisible(m_how->checkedId() == SingleContent);
+    connect(m_how, &QButtonGroup::idToggled, this, [this, showContentRows](int, bool isChecked) {
+        showContentRows();
         if (isChecked)
             suggestExportPath();
     });
@@ -424,7 +421,6 @@ QLineEdit *JobPanel::createPassword(const QString &placeholder)
     m_password->setAccessibleName(tr("Password"));
     m_password->setPlaceholderText(placeholder);
     m_password->setEchoMode(QLineEdit::Password);
-    m_password->setFixedWidth(scaled(260, this));
     connect(m_password, &QLineEdit::textChanged, this, &JobPanel::describe);
     return m_password;
 }
@@ -436,27 +432,32 @@ void JobPanel::addImport()
     addRow(tr("Password"), createPassword(tr("For an encrypted zip file")));
 }
 
-void JobPanel::addButtons()
+QLayout *JobPanel::createFooter()
 {
-    auto *row = new QHBoxLayout;
-    row->setSpacing(scaled(12, this));
     m_start = new QPushButton;
     m_start->setObjectName(u"jobStart"_s);
     m_start->setProperty("primary", true);
     m_start->setAutoDefault(true);
-    auto *cancel = new LinkButton(tr("Cancel"));
+    auto *cancel = new QPushButton(tr("Cancel"));
     cancel->setObjectName(u"jobCancel"_s);
-    row->addWidget(m_start);
-    row->addWidget(cancel);
-    row->addStretch();
-    m_rows->addLayout(row, m_rows->rowCount(), 1);
     connect(m_start, &QPushButton::clicked, this, &JobPanel::start);
     connect(cancel, &QAbstractButton::clicked, this, &JobPanel::dismiss);
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_start);
+    buttons->addWidget(cancel);
+    buttons->addStretch();
+
+    QVBoxLayout *footer = createPanelLayout(this);
+    footer->addWidget(m_meaning);
+    if (m_undelivered)
+        footer->addWidget(m_undelivered);
+    footer->addLayout(buttons);
+    return footer;
 }
 
 bool JobPanel::worksOnSelection() const
 {
-    return m_which && m_which->checkedId() == Selected;
+    return m_which && extent() == JobScope::Extent::Selected;
 }
 
 QString JobPanel::messagesText() const
@@ -465,7 +466,7 @@ QString JobPanel::messagesText() const
         return m_scope.selectedCount() == 1
             ? tr("message %1").arg(grouped(m_scope.selected.begin()->second.front()))
             : counted(m_scope.selectedCount());
-    if (m_which->checkedId() == SameCause)
+    if (extent() == JobScope::Extent::SameCause)
         return m_scope.isCauseOfWarning() ? tr("all with this warning")
                                           : tr("all that failed this way");
     if (m_scope.filter.isEmpty())
@@ -475,7 +476,7 @@ QString JobPanel::messagesText() const
 
 JobScope::Extent JobPanel::extent() const
 {
-    return JobScope::Extent(m_which->checkedId());
+    return m_which->extent();
 }
 
 void JobPanel::describe()
@@ -485,10 +486,7 @@ void JobPanel::describe()
     m_start->setEnabled(true);
     switch (m_job) {
     case Job::TakeOut: m_meaning->setText(describeTakeOut()); break;
-    case Job::Resolve:
-        m_meaning->setText(describeResolve());
-        countQueued();
-        break;
+    case Job::Resolve: m_meaning->setText(describeResolve()); break;
     case Job::Delete: m_meaning->setText(describeDelete()); break;
     case Job::Export: m_meaning->setText(describeExport()); break;
     case Job::Import: m_meaning->setText(describeImport()); break;
@@ -503,8 +501,7 @@ std::vector<TakeOutRequest> JobPanel::takeOutRequests() const
         // In the list of one queue, a selected message stays in its other queues.
         const auto listed = std::ranges::find(m_scope.matching, messages.query.channelId,
                                               &MessageQuery::channelId);
-        if (m_job == Job::TakeOut && listed != m_scope.matching.end()
-            && !listed->connectors.empty())
+        if (listed != m_scope.matching.end() && !listed->connectors.empty())
             request.destinations = listed->connectors;
         requests.push_back(request);
     }
@@ -516,12 +513,6 @@ void JobPanel::countQueued()
 {
     m_counting = std::make_unique<QObject>();
     m_undelivered->hide();
-    const bool isOneWaiting = worksOnSelection() && m_scope.selectedCount() == 1
-        && m_scope.isSelectionOnlyWaiting;
-    if (m_job == Job::Resolve
-        && (m_how->checkedId() != Resolved || !isOneWaiting || resolvesWarnings()))
-        return;
-
     std::vector<TakeOutRequest> requests = takeOutRequests();
     const auto remaining = std::make_shared<size_t>(requests.size());
     const auto lines = std::make_shared<QStringList>();
@@ -542,10 +533,8 @@ void JobPanel::countQueued()
 
         m_undelivered->setText(lines->isEmpty() ? tr("None of them is in a destination's queue.")
                                                 : lines->join(u'\n'));
-        // Resolving never takes a message out of several queues.
-        m_undelivered->setVisible(m_job == Job::TakeOut || lines->size() == 1);
-        if (m_job == Job::TakeOut)
-            m_start->setEnabled(!lines->isEmpty());
+        m_undelivered->show();
+        m_start->setEnabled(!lines->isEmpty());
     };
 
     for (TakeOutRequest &request : requests) {
@@ -614,20 +603,16 @@ QString JobPanel::describeResolve()
                              "stay as they are.")
                         : tr("Warnings that a user has resolved are counted again.");
     }
-    if (resolves && worksOnSelection() && m_scope.isSelectionOnlyWaiting) {
-        if (m_scope.selectedCount() == 1)
-            return tr("The message is taken out of its queue, and is not sent there.");
-        return tr("A message that a queue is retrying is taken out, and is not sent there. Those "
-                  "that have not been tried stay in the queue.");
-    }
 
     QString meaning = resolves
         ? tr("Nothing is sent. These failures are no longer counted, and Reprocess "
              "can only copy them. Their statuses and statistics stay as they are.")
         : tr("Failures that a user has resolved count as failed again.");
     if (resolves && m_scope.mayHaveQueued)
-        meaning += u' ' + tr("Waiting messages stay in their queues.");
-    if (m_which->checkedId() != SameCause || m_scope.sameCauseElsewhere.empty())
+        meaning += u' '
+            + tr("Waiting messages stay in their queues. To stop their attempts, use Take out of "
+                 "queue.");
+    if (extent() != JobScope::Extent::SameCause || m_scope.sameCauseElsewhere.empty())
         return meaning;
     QStringList others;
     for (const MessageQuery &query : m_scope.sameCauseElsewhere)

@@ -14,9 +14,9 @@ class QCheckBox;
 class QComboBox;
 class QGridLayout;
 class QLabel;
+class QLayout;
 class QLineEdit;
 class QPushButton;
-class QVBoxLayout;
 
 namespace millrace {
 class MessageService;
@@ -25,9 +25,10 @@ class MessageService;
 namespace millrace::ui {
 
 class ColorLabel;
+class ScopeBox;
 
-/// An inline form in which the user sets up and confirms a job that resolves, deletes, exports or
-/// imports messages, or takes them out of their queues.
+/// The form beside the Message Browser in which the user sets up and confirms a job that resolves,
+/// deletes, exports or imports messages, or takes them out of their queues.
 ///
 /// The panel changes nothing: it emits a request and closes. MessageActions runs the job and
 /// reports its errors. The start button is disabled while the form is incomplete. UI thread only.
@@ -75,12 +76,12 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    /// Adds a row of radio buttons whose IDs count from 0.
+    /// Adds a column of radio buttons whose IDs count from 0.
     QButtonGroup *addChoices(const QString &label, const QString &objectName,
                              const QStringList &choices);
     void addRow(const QString &label, QWidget *widget);
-    /// Replaces the form with an empty one, and returns its layout.
-    QVBoxLayout *createBody(const QString &title);
+    /// Replaces the form with an empty one.
+    void createBody(const QString &title);
     void addScope();
     void addQueueWarning();
     void addResolve();
@@ -89,7 +90,7 @@ private:
     void addImport();
     void addPath(const QString &label);
     QLineEdit *createPassword(const QString &placeholder);
-    void addButtons();
+    QLayout *createFooter();
     void clear();
     void describe();
     std::vector<TakeOutRequest> takeOutRequests() const;
@@ -125,7 +126,7 @@ private:
     QStringList m_files;
     QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
     QGridLayout *m_rows = nullptr;
-    QButtonGroup *m_which = nullptr;
+    ScopeBox *m_which = nullptr;
     QButtonGroup *m_how = nullptr;
     QButtonGroup *m_subject = nullptr; ///< Null unless there may be warnings to resolve.
     QCheckBox *m_clearCounters = nullptr;

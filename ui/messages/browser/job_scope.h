@@ -45,7 +45,7 @@ public:
     bool mayHaveQueued = false;
     bool mayHaveFailures = false; ///< Likewise for open or resolved failures.
     bool mayHaveWarnings = false; ///< Likewise for open or resolved warnings.
-    /// Whether the selection has a warning, and has neither an open failure nor a queued message.
+    /// Whether the selection has a warning, and no open failure.
     bool isSelectionOnlyWarned = false;
     std::vector<MessageQuery> matching; ///< The table's queries, one for each channel.
     QString filter; ///< The filter text of `matching`; empty for all messages.

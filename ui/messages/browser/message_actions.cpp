@@ -112,10 +112,8 @@ void MessageActions::update(Message message)
     action(Command::Reprocess)->setEnabled(hasAny || scope.sameCause);
     action(Command::TakeOut)->setEnabled(hasAny && scope.mayHaveQueued);
     action(Command::Resolve)
-        ->setEnabled(
-            (hasAny
-             && (scope.mayHaveFailures || scope.mayHaveWarnings || scope.isSelectionOnlyWaiting))
-            || scope.sameCause);
+        ->setEnabled((hasAny && (scope.mayHaveFailures || scope.mayHaveWarnings))
+                     || scope.sameCause);
     const bool isInOneChannel = scope.selected.size() == 1 && scope.selected.contains(m_channel);
     action(Command::Export)->setEnabled(hasAny);
     action(Command::Delete)->setEnabled(scope.hasSeveralChannels ? isInOneChannel : hasAny);
@@ -144,29 +142,41 @@ void MessageActions::trigger(Command command)
     case Command::Export: openPanel(JobPanel::Job::Export); break;
     case Command::Import: openPanel(JobPanel::Job::Import); break;
     case Command::Delete: openPanel(JobPanel::Job::Delete); break;
-    case Command::Jobs: m_panel->openEarlierJobs(currentScope()); break;
+    case Command::Jobs:
+        if (makeRoomForForm())
+            m_panel->openEarlierJobs(currentScope());
+        break;
     case Command::Preview: break; // The page opens the editor.
     case Command::SaveAsTest: Q_EMIT testRequested(); break;
     case Command::Trace: Q_EMIT traceRequested(); break;
     }
 }
 
-void MessageActions::openPanel(JobPanel::Job job)
+bool MessageActions::makeRoomForForm()
 {
-    m_panel->open(job, currentScope(), m_channel);
-}
-
-void MessageActions::openForm()
-{
-    m_panel->dismiss();
     if (form() && m_form->isEditing()) {
-        return m_bar->show(MessageBar::Kind::Info, tr("A message is being edited."),
-                           tr("Send it or cancel the form first."));
+        m_bar->show(MessageBar::Kind::Info, tr("A message is being edited."),
+                    tr("Send it or cancel the form first."));
+        return false;
     }
 
     // The result of the last job would cover the form's buttons. A running job keeps its Cancel.
     if (m_bar->kind() != MessageBar::Kind::Info)
         m_bar->dismiss();
+    return true;
+}
+
+void MessageActions::openPanel(JobPanel::Job job)
+{
+    if (makeRoomForForm())
+        m_panel->open(job, currentScope(), m_channel);
+}
+
+void MessageActions::openForm()
+{
+    m_panel->dismiss();
+    if (!makeRoomForForm())
+        return;
 
     delete m_form;
     m_form = new ReprocessForm(m_messageService, currentScope(), m_browser);

@@ -104,6 +104,8 @@ private:
              std::function<void(const T &)> succeeded, std::function<void()> canceled = {},
              Effect effect = Effect::ChangesMessages);
     JobScope currentScope() const;
+    /// Returns false, and says why, if the open form has an edit that another one would hide.
+    bool makeRoomForForm();
     void openForm();
     void openPanel(JobPanel::Job job);
     void sendCopy(const ChannelId &channel, const RawMessage &copy);

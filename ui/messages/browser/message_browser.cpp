@@ -47,7 +47,6 @@
 #include <QItemSelectionModel>
 #include <QMenu>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
 #include <QShortcut>
@@ -138,7 +137,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_errorGroups = m_list->errorGroups();
     m_status = new SearchStatus(messageService, *m_model, *m_searchBar, this);
     m_splitter->addWidget(m_list);
-    m_splitter->addWidget(buildViewer());
+    m_splitter->addWidget(m_panes);
     layout->addWidget(m_searchBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
@@ -225,7 +224,7 @@ void MessageBrowser::followChanges()
 MessageBrowser::~MessageBrowser()
 {
     // These emit signals while they are destroyed, when this is only a QWidget.
-    for (const QObject *part : std::initializer_list<QObject *>{m_body, m_viewer, m_list, m_panes})
+    for (const QObject *part : std::initializer_list<QObject *>{m_body, m_list, m_panes})
         part->disconnect(this);
     m_table->selectionModel()->disconnect(this);
     m_table->disconnect(this);
@@ -270,49 +269,43 @@ void MessageBrowser::setSearchKey(const SecretKey &key)
     m_searchBar->setSearchKey(key);
 }
 
-// The panel of a job takes the place of the panes, so that opening it moves nothing else.
-QWidget *MessageBrowser::buildViewer()
-{
-    JobPanel *panel = m_actions->panel();
-    auto *area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidgetResizable(true);
-    area->setWidget(panel);
-    panel->hide();
-    m_viewer = new QStackedWidget;
-    m_viewer->addWidget(m_panes);
-    m_viewer->addWidget(area);
-    connect(panel, &JobPanel::opened, this, [this, area] {
-        closeForm();
-        if (view() == View::Fields)
-            setView(View::List);
-        m_viewer->setCurrentWidget(area);
-    });
-    connect(panel, &JobPanel::dismissed, this, [this] { m_viewer->setCurrentWidget(m_panes); });
-    return m_viewer;
-}
-
-// The Reprocess form opens beside the messages, so that the user can read them meanwhile.
+// The form of a job opens beside the messages, so that the user can read them meanwhile.
 QWidget *MessageBrowser::buildFormArea()
 {
     auto *area = new QSplitter;
     area->setChildrenCollapsible(false);
     area->addWidget(m_body);
     area->setStretchFactor(0, 1);
-    connect(m_actions, &MessageActions::formOpened, this, [this, area](ReprocessForm *form) {
+    const auto makeRoomFor = [this, area](QWidget *form) {
+        QList<int> sizes(area->count(), 0);
+        const int formWidth = std::max(scaled(450, this), width() * 3 / 10);
+        sizes.first() = width() - formWidth;
+        sizes[area->indexOf(form)] = formWidth;
+        area->setSizes(sizes);
+    };
+    const auto focusList = [this] {
+        if (view() == View::Errors)
+            m_errorGroups->setFocus(Qt::OtherFocusReason);
+        else
+            m_table->setFocus(Qt::OtherFocusReason);
+    };
+
+    JobPanel *panel = m_actions->panel();
+    area->addWidget(panel);
+    connect(panel, &JobPanel::opened, this, [this, panel, makeRoomFor] {
+        closeForm();
+        if (view() == View::Fields)
+            setView(View::List);
+        makeRoomFor(panel);
+    });
+    connect(panel, &JobPanel::dismissed, this, focusList);
+    connect(m_actions, &MessageActions::formOpened, this, [=, this](ReprocessForm *form) {
         m_formLine = m_ranLine;
         area->addWidget(form);
         form->show();
-        const int formWidth = std::max(scaled(450, this), width() * 3 / 10);
-        area->setSizes({width() - formWidth, formWidth});
+        makeRoomFor(form);
         form->setFocus(Qt::OtherFocusReason);
-        connect(form, &ReprocessForm::dismissed, this, [this] {
-            if (view() == View::Errors)
-                m_errorGroups->setFocus(Qt::OtherFocusReason);
-            else
-                m_table->setFocus(Qt::OtherFocusReason);
-        });
+        connect(form, &ReprocessForm::dismissed, this, focusList);
     });
     return area;
 }
@@ -658,12 +651,6 @@ void MessageBrowser::connectActions()
         if (ReprocessForm *form = m_actions->form(); form && m_table->hasFocus())
             form->followSelection(jobScope());
     });
-    connect(m_actions->panel(), &JobPanel::dismissed, m_table, [this] {
-        if (view() == View::Errors)
-            m_errorGroups->setFocus(Qt::OtherFocusReason);
-        else
-            m_table->setFocus(Qt::OtherFocusReason);
-    });
 }
 
 void MessageBrowser::connectFieldColumns()
@@ -823,7 +810,7 @@ void MessageBrowser::addViewCommands()
             hidden->setHidden(isOn);
             updateSplit();
             Q_EMIT statusTextChanged();
-            if (losesFocus && hidden == m_viewer)
+            if (losesFocus && hidden == m_panes)
                 m_table->setFocus();
             else if (losesFocus)
                 m_panes->focusPane(m_panes->activePane());
@@ -833,12 +820,9 @@ void MessageBrowser::addViewCommands()
     add(createCommand("messages.maximizeViewer", tr("Maximize viewer"), {}, Qt::Key_F7,
                       tr("Give the table's room to the message"), this),
         m_splitter->widget(0));
-    QAction *onlyTable = add(createCommand("messages.maximizeTable", tr("Maximize table"), {},
-                                           Qt::SHIFT | Qt::Key_F7,
-                                           tr("Give the message's room to the table"), this),
-                             m_viewer);
-    connect(m_actions->panel(), &JobPanel::opened, onlyTable,
-            [onlyTable] { onlyTable->setChecked(false); });
+    add(createCommand("messages.maximizeTable", tr("Maximize table"), {}, Qt::SHIFT | Qt::Key_F7,
+                      tr("Give the message's room to the table"), this),
+        m_panes);
 
     QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
     columns->setObjectName(u"columnMenu"_s);
@@ -915,8 +899,7 @@ void MessageBrowser::connectState()
     connect(m_model, &QAbstractItemModel::rowsInserted, this, update);
     connect(m_model, &QAbstractItemModel::rowsRemoved, this, update);
     connect(m_panes, &MessagePanes::statusTextChanged, this, &MessageBrowser::statusTextChanged);
-    for (QStackedWidget *stack : {m_body, m_viewer})
-        connect(stack, &QStackedWidget::currentChanged, this, &MessageBrowser::statusTextChanged);
+    connect(m_body, &QStackedWidget::currentChanged, this, &MessageBrowser::statusTextChanged);
     updateActions();
 }
 
@@ -1061,7 +1044,7 @@ void MessageBrowser::addOutcomesTo(JobScope &scope) const
     if (const Message *shown = m_panes->message(); shown && rows.isEmpty())
         add(shown->connectorMessages, shown->outcome());
     scope.isSelectionOnlyWaiting = scope.mayHaveQueued && !hasOpenFailure;
-    scope.isSelectionOnlyWarned = scope.mayHaveWarnings && !scope.mayHaveQueued && !hasOpenFailure;
+    scope.isSelectionOnlyWarned = scope.mayHaveWarnings && !hasOpenFailure;
     if (!scope.selected.empty() && !scope.isSelectionAutomatic)
         return;
 

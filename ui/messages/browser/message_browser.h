@@ -135,7 +135,6 @@ private:
     void updateActions();
     JobScope jobScope();
     void addOutcomesTo(JobScope &scope) const;
-    QWidget *buildViewer();
     QWidget *buildFormArea();
     void closeForm();
     void leaveSearch(const QString &next);
@@ -197,7 +196,6 @@ private:
     MessageListModel *m_model = nullptr;
     MessageTableView *m_table = nullptr;
     MessagePanes *m_panes = nullptr;
-    QStackedWidget *m_viewer = nullptr; ///< Holds m_panes and the panel of a job.
     QSplitter *m_splitter = nullptr;
     QStackedWidget *m_body = nullptr; ///< Holds m_splitter and m_fields.
     QTabBar *m_views = nullptr;
