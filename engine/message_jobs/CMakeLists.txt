@@ -24,6 +24,7 @@ millrace_add_module(millrace_message_jobs
         message_tracer.cpp
         newer_deliveries.cpp
         next_run.cpp
+        order_numbers.cpp
         possible_replacements.cpp
         prune_scheduler.cpp
         reprocess_decision.cpp

@@ -56,6 +56,7 @@ struct MessageFacts
     bool isImported = false;
     bool hasPostprocessor = false;
     DownstreamFacts downstream = {}; ///< Of the source and the postprocessor.
+    std::set<MessageId> newerIds = {}; ///< The messages that DestinationFacts::hasNewer is about.
 };
 
 /// Where a message goes, and what the user should know about that.

@@ -2,7 +2,6 @@
 #include "engine/message_jobs/reprocess_planner.h"
 
 #include "engine/model/storage_settings.h"
-#include "engine/search/list_columns.h"
 #include "engine/store/message_relatives.h"
 
 #include <set>
@@ -450,9 +449,8 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
         return QString();
 
     const auto column = std::ranges::find_if(
-        m_channel.metaDataColumns, [&wanted](const MetaDataColumn &each) {
-            return wanted ? each.name.compare(*wanted, Qt::CaseInsensitive) == 0
-                          : isPatientColumn(each);
+        m_channel.metaDataColumns, [name = wanted.value_or(u"MRN"_s)](const MetaDataColumn &each) {
+            return each.name.compare(name, Qt::CaseInsensitive) == 0;
         });
     const bool hasColumn = column != m_channel.metaDataColumns.end();
     if (!hasColumn && wanted && *wanted != patientField) {
@@ -461,9 +459,11 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
             u"Channel \"%1\" has no custom metadata column %2"_s.arg(m_channel.name, *wanted)};
     }
 
-    // Without their Raw content, nothing says whom the delivered messages were about.
+    // Without their Raw content, only a column says whom the delivered messages were about.
     const bool keepsRaw = StorageSettings::forMode(m_channel.storageMode).storeRaw
         && (!m_channel.removeContentOnCompletion || m_channel.removeOnlyFilteredOnCompletion);
+    const NewerDeliveries::Key key{.readsRaw = keepsRaw && !(wanted && hasColumn),
+                                   .column = hasColumn ? column->name : QString()};
     if (!hasColumn && !keepsRaw)
         return QString();
     if (m_request.recipients == ReprocessRequest::Recipients::All) {
@@ -471,13 +471,12 @@ Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids
             m_copied.try_emplace(id);
     }
 
-    const QString key = hasColumn ? column->name : patientField;
     const MessageId oldest = ids.front();
     const Result<Subject> first = loadSubject(oldest); // plan() reports a failure.
     m_newer = std::make_unique<NewerDeliveries>(
         m_reader, m_channel.id, key, first ? std::min(first->firstId, oldest) : oldest, stop);
-    ASSIGN_OR_RETURN(const bool hasKeys, m_newer->prepareFor(ids));
-    return hasColumn || hasKeys ? key : QString();
+    ASSIGN_OR_RETURN(const bool hasIdentifiers, m_newer->prepareFor(ids));
+    return hasIdentifiers ? patientField : key.column;
 }
 
 Result<bool> ReprocessPlanner::isKeptByTarget(const ConnectorMessage &row,
@@ -642,11 +641,19 @@ Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &fa
 
     for (DestinationFacts &destination : facts.destinations) {
         // A message that keeps its place stays ahead of the queued ones.
-        const auto [sent, queued] = (*newest)[destination.id];
-        const bool keepsPlace = destination.state == DestinationFacts::State::Waiting
-            && replacesQueued();
-        const MessageId other = keepsPlace ? sent : std::max(sent, queued);
-        destination.hasNewer = other > subject.firstId && !copiesTo(other, destination.id);
+        const bool isWaiting = destination.state == DestinationFacts::State::Waiting;
+        const bool keepsPlace = isWaiting && replacesQueued();
+        MessageId newer = 0;
+        for (const auto &[sent, queued] : (*newest)[destination.id]) {
+            const MessageId other = keepsPlace ? sent : std::max(sent, queued);
+            if (other > subject.firstId && !copiesTo(other, destination.id))
+                newer = std::max(newer, other);
+        }
+
+        destination.hasNewer = newer > 0;
+        const bool mayGoThere = !m_request.isRepair() || destination.lacksMessage() || isWaiting;
+        if (destination.hasNewer && mayGoThere)
+            facts.newerIds.insert(newer);
     }
     return true;
 }
@@ -815,6 +822,7 @@ Result<ReprocessStep> ReprocessPlanner::plan(
         choices.destinations = destinations;
     ReprocessStep step{message.messageId, decideReprocessing(facts, choices)};
     step.isUnchecked = !isChecked;
+    step.newerIds = facts.newerIds;
     step.original = subject.original;
     step.firstId = subject.firstId;
     step.originalReceived = subject.originalReceived;

@@ -31,6 +31,7 @@ struct ReprocessStep
     // See the members of ReprocessPlan with these names.
     using Routes = std::map<ChannelId, qint64>;
     Routes routedAgain = {};
+    std::set<MessageId> newerIds = {};
     bool isUnchecked = false;
     bool isCorrected = false;
     bool isFiltered = false;

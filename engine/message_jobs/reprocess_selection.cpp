@@ -97,7 +97,7 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     for (const SendResult result : decision.groups)
         plan.groups[result].add(step.messageId);
     if (decision.isOutdated)
-        plan.outdated.add(step.messageId);
+        plan.outdated.add(step.messageId, step.newerIds);
     if (decision.isWaiting)
         plan.waiting.add(step.messageId);
     if (decision.isCopyable)
@@ -372,6 +372,7 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     plan.copies = std::ssize(own) - std::ssize(ids);
     if (!ids.empty()) {
         ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids, control.stop));
+        plan.outdated.offeredColumns = offeredKeyColumns(planner.channel());
     }
     DestinationsByMessage changed;
     if (compares && !ids.empty()) {

@@ -47,9 +47,9 @@ struct ReprocessRequest
 
     /// A destination that has failed gets the message only if its result is one of these.
     std::set<SendResult> results = {SendResult::NotSent, SendResult::Refused};
-    /// The custom metadata column that says whom a message is about. If unset, it is the first
-    /// whose name contains MRN or PATIENT, or else the identifier in `patientField`. If empty, no
-    /// message counts as outdated.
+    /// The custom metadata column that says whom a message is about. If unset, the patient's
+    /// identifier in Raw says that, or else a column named MRN. If empty, no message counts as
+    /// outdated.
     std::optional<QString> keyColumn = {};
     /// What to do if a destination has since sent a newer message with the same value there.
     enum class Outdated { Send, LeaveOut };
@@ -96,6 +96,25 @@ struct PlannedMessages
         ++count;
         if (ids.size() < maxIds)
             ids.push_back(id);
+    }
+};
+
+/// The messages of a ReprocessPlan that a newer one about the same patient has overtaken.
+struct OutdatedMessages
+{
+    qint64 count = 0;
+    std::vector<MessageId> ids = {}; ///< At most the first PlannedMessages::maxIds / 2.
+    std::set<MessageId> newerIds = {}; ///< Those that have overtaken `ids`.
+    /// The columns to offer as ReprocessRequest::keyColumn if messages cannot be checked.
+    QStringList offeredColumns = {};
+
+    void add(MessageId id, const std::set<MessageId> &newer)
+    {
+        ++count;
+        if (ids.size() >= PlannedMessages::maxIds / 2)
+            return;
+        ids.push_back(id);
+        newerIds.insert(newer.begin(), newer.end());
     }
 };
 
@@ -185,7 +204,7 @@ struct ReprocessPlan
     PlannedMessages corrected = {}; ///< For a resend: those that have a later, edited copy.
     QString keyColumn = {}; ///< The one that was used, or `patientField`, or empty.
     /// Those in the chosen groups that are outdated, whether or not they are left out.
-    PlannedMessages outdated = {};
+    OutdatedMessages outdated = {};
     qint64 unchecked = 0; ///< Those of `messages` for which that is not known.
 
     // These are left out.

@@ -510,6 +510,7 @@ STRUCT(FolderIssue, kind, itemKind, item, name, path, error, version, workspace,
        changedTests, canKeepWorkspace, canTakeFiles, changedFiles, channels);
 STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
+STRUCT(OutdatedMessages, count, ids, newerIds, offeredColumns);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, withoutDestination,
        endangeredQueues, stoppedDestinations);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId, oldest, parts);

@@ -145,6 +145,9 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<Reprocess
         {u"uncompared"_s, plannedMessagesJson(plan.uncompared)},
         {u"groups"_s, groups},
         {u"keyColumn"_s, plan.keyColumn},
+        {u"newer"_s,
+         QJsonArray::fromVariantList(
+             QVariantList(plan.outdated.newerIds.begin(), plan.outdated.newerIds.end()))},
         {u"outdated"_s, plan.keyColumn.isEmpty() ? QJsonValue() : QJsonValue(plan.outdated.count)},
         {u"destinations"_s, destinations},
         {u"unchecked"_s, plan.unchecked},
@@ -294,7 +297,12 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
                     + u" has been delivered or queued since; "_s
                     + (sendsOutdated ? u"--leave-out-outdated would leave {it|them} out"_s
                                      : u"{it is|they are} left out"_s));
-    if (!sendsOutdated)
+    if (plan.keyColumn.isEmpty() && !request.keyColumn && !plan.outdated.offeredColumns.isEmpty())
+        warnOfCount(plan.unchecked,
+                    u"%1 {message is|messages are} not checked for newer ones; --key-column names "
+                    "the column that identifies the patient, out of "_s
+                        + plan.outdated.offeredColumns.join(u", "_s));
+    else if (!sendsOutdated)
         warnOfCount(
             plan.unchecked,
             u"%1 {message is|messages are} sent without a check for newer ones, because {it names|they name} no patient"_s);

@@ -4,6 +4,7 @@
 import http.client
 import pathlib
 import sys
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from harness import check, expect, main
@@ -47,6 +48,89 @@ def only_the_plan_counts_what_could_not_be_checked(box):
     plan = reprocess(box, "--dry-run")
     expect((plan["outdated"], plan["unchecked"]), (None, 3))
     expect(warnings(box), "")
+
+
+def serve_with_columns(box, peer, step, *names):
+    """Serves a channel whose columns have the channel variables of the same names."""
+    file = box.channel("out", None, http_sender(peer), step=step)
+    channel = ET.parse(file)
+    for name in names:
+        channel.find("properties/metaDataColumns").append(
+            ET.XML(
+                f"<metaDataColumn><name>{name}</name><type>STRING</type>"
+                f"<mappingName>{name}</mappingName></metaDataColumn>"
+            )
+        )
+    channel.write(file)
+    box.serve(file)
+
+
+def fail_then_deliver(box, peer, failed, delivered):
+    box.send_all("out", failed)
+    accept(peer)
+    box.send_all("out", delivered)
+    accept(peer)
+
+
+@check
+def no_column_is_guessed_from_its_name(box):
+    peer = Peer(box, Http, reply(500))
+    step = "$c('PATIENT_NAME', String(msg).split('|')[9]); $c('MRN', 'the same');"
+    serve_with_columns(box, peer, step, "PATIENT_NAME", "MRN")
+    other = update("815", "Doe")
+    fail_then_deliver(box, peer, [update("4711", "Unknown"), other], [update("4711", "Doe")])
+    plan = reprocess(box, "--dry-run")
+    expect((plan["keyColumn"], plan["outdated"], plan["newer"]), ("Patient", 1, [3]))
+    expect(reprocess(box, "--dry-run", "--key-column", "mrn")["outdated"], 2)
+    reprocess(box, "--leave-out-outdated")
+    expect(peer.received, [other.encode()])
+
+
+@check
+def the_column_mrn_stands_in_where_raw_has_no_identifier(box):
+    peer = Peer(box, Http, reply(500))
+    serve_with_columns(box, peer, r"$c('MRN', String(msg).match(/\d{4}/)[0]);", "MRN")
+    failed = [update("1111", "a"), "2222,Doe", "3333,Roe"]
+    fail_then_deliver(box, peer, failed, ["1111,Poe", update("2222", "b")])
+    reprocess(box, "--leave-out-outdated")
+    expect(peer.received, [b"3333,Roe"])
+
+
+@check
+def without_either_the_command_asks_for_a_column(box):
+    peer = Peer(box, Http, reply(500))
+    serve_with_columns(box, peer, "$c('PATIENT_ID', String(msg).split(',')[0]);", "PATIENT_ID")
+    fail_then_deliver(box, peer, ["1,old", "2,old"], ["1,new"])
+    box.run("reprocess", "--channel", "out", "--all", "--leave-out-outdated", code=2)
+    expect(reprocess(box, "--dry-run", "--key-column", "PATIENT_ID")["outdated"], 1)
+    said = warnings(box)
+    assert "--key-column" in said and "PATIENT_ID" in said, said
+
+
+@check
+def only_a_message_about_another_order_is_ignored(box):
+    def message(patient, kind, segments):
+        return update(patient, 1).replace("ADT^A08", kind) + segments + "\r"
+
+    result = "ORU^R01", "OBR|1|P1|F1"
+    pairs = [  # The failed message, the newer one, and whether the first is still sent.
+        (result, ("ORU^R01", "OBR|1|P2|F2"), True),
+        (result, ("ORU^R01", "OBR|1|P2|F2\rOBR|2||F1^LAB"), False),
+        (result, ("ORU^R01", "OBR|1"), False),
+        (result, ("ADT^A08", "OBR|1|P2|F2"), False),
+        (result, ("DFT^P03", "FT1|1|T1"), True),
+        (("ADT^A08", "PV1|1"), result, False),
+        (("ORM^O01", "ORC|NW|P1"), ("ORU^R01", "OBR|1||F1"), False),
+        (("MDM^T02", "TXA" + "|" * 12 + "D1"), ("MDM^T02", "TXA" + "|" * 12 + "D2"), True),
+        (("MDM^T02", "TXA" + "|" * 12 + "D1"), ("MDM^T10", "TXA" + "|" * 12 + "D2|D1"), False),
+    ]
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("out", None, http_sender(peer)))
+    failed, newer = ([message(n, *pair[at]) for n, pair in enumerate(pairs, 1)] for at in (0, 1))
+    # The last message about the second patient does not hide the correction before it.
+    fail_then_deliver(box, peer, failed, newer + [message(2, "ORU^R01", "OBR|1|P3|F3")])
+    reprocess(box, "--leave-out-outdated")
+    expect(peer.received, [text.encode() for text, pair in zip(failed, pairs) if pair[2]])
 
 
 class RefusesFirstUpdate(Http):

@@ -50,6 +50,7 @@
 #include <QTest>
 #include <QTextBrowser>
 #include <QTimer>
+#include <QToolButton>
 
 namespace tst_message_actions {
 
@@ -475,14 +476,14 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QByteArray xml = adtChannel(m_folder->path());
     xml.replace(
         "<metaDataColumns>",
-        "<metaDataColumns><metaDataColumn><name>MRN</name><type>STRING</type></metaDataColumn>");
+        "<metaDataColumns><metaDataColumn><name>PAT</name><type>STRING</type></metaDataColumn>");
     QVERIFY(m_engine->channels().importXml(xml).result());
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     Message message;
     message.connectorMessages.resize(2);
     ConnectorMessage &source = message.connectorMessages[0];
     source.status = MessageStatus::Transformed;
-    source.metaData = {{u"MRN"_s, u"3A"_s}};
+    source.metaData = {{u"PAT"_s, u"3A"_s}};
     ConnectorMessage &destination = message.connectorMessages[1];
     destination.metaDataId = 1;
     destination.connectorName = u"Pharmacy"_s;
@@ -492,7 +493,8 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     for (const SendResult result :
          {NotSent, MayHaveArrived, Refused, MayHaveArrived, Accepted, NotSent}) {
         const bool isDelivered = ++message.messageId == 5;
-        source.raw = Content{adt(int(message.messageId)), u"HL7V2"_s};
+        const QByteArray identifier = QByteArray::number(1000 + message.messageId);
+        source.raw = Content{adt(int(message.messageId)).replace(identifier, ""), u"HL7V2"_s};
         source.sourceMap = {{MapKey::destinationSet, ValueList{qint32(1)}}};
         destination.status = isDelivered ? MessageStatus::Sent : MessageStatus::Error;
         destination.processingError = isDelivered ? QString() : u"It failed"_s;
@@ -521,11 +523,22 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(startText(), u"Reprocess 3 messages"_s);
     QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
+
+    // Raw has no identifier, and no column is named MRN.
+    QVERIFY(find<QLabel>("newerUnchecked")->isVisible());
+    QVERIFY(!find<QLabel>("outdatedWarning")->isVisible());
+    ui::test::keepScreen(*m_browser, u"messages-key-column"_s);
+    const QList<QAction *> columns = find<QToolButton>("keyColumn")->menu()->actions();
+    QCOMPARE(columns.first()->text(), u"PAT"_s);
+    columns.first()->trigger();
+    QVERIFY(waitForIdle());
     QCOMPARE(
         find<QLabel>("outdatedWarning")->text(),
-        u"For 2 of the chosen messages, a newer one with the same MRN was sent or queued since."_s);
+        u"For 2 of the chosen messages, a newer one with the same PAT was sent or queued since."_s);
     QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
+    QCOMPARE(startAfter("showOutdated"), u"Reprocess 3 messages"_s);
+    QCOMPARE(m_browser->filterText(), u"id:1,3,5"_s); // The last is the newer message.
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
     QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);

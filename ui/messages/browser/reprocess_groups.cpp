@@ -9,6 +9,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
@@ -246,7 +247,11 @@ void ReprocessGroups::createRemarks()
            "or sends with shared code that has changed."));
 
     m_newerUnchecked = createPlanLabel(u"newerUnchecked"_s, Token::Text2);
-    column->addWidget(m_newerUnchecked);
+    m_keyColumnButton = new DropDownButton(tr("The column that identifies the patient"),
+                                           new QMenu(this), nullptr);
+    m_keyColumnButton->setObjectName(u"keyColumn"_s);
+    m_uncheckedRow = packedRow({m_newerUnchecked, m_keyColumnButton});
+    column->addWidget(m_uncheckedRow);
 }
 
 void ReprocessGroups::Group::setNote(const QStringList &lines)
@@ -307,6 +312,7 @@ void ReprocessGroups::resetChoices(ReprocessRequest::Waiting waiting)
     m_replaced.box->setChecked(false);
     m_copies.box->setChecked(false);
     m_leavesOutResent = true;
+    m_keyColumn.reset();
     m_waiting.box->setChecked(waiting == ReprocessRequest::Waiting::Include);
 }
 
@@ -381,6 +387,7 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
     m_newerUnchecked->setText(
         tr("Not checked for a newer message about the same patient: %1.").arg(grouped(unchecked)));
     m_newerUnchecked->setHidden(unchecked == 0);
+    offerKeyColumns(plans);
 
     QStringList columns;
     for (const ReprocessPlan &plan : plans) {
@@ -388,11 +395,23 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
             columns += plan.keyColumn == patientField ? tr("patient ID") : plan.keyColumn;
     }
     columns.removeDuplicates();
-    QString warning = m_leavesOutOutdated
+    const QString warning = m_leavesOutOutdated
         ? tr("Left out where a newer message with the same %2 was sent or queued since: %1.")
         : tr("For %1 of the chosen messages, a newer one with the same %2 was sent or queued "
              "since.");
-    m_outdated.show(plans, &ReprocessPlan::outdated, warning.replace(u"%2"_s, columns.join(u'/')));
+    m_outdated.messages = messagesIn(plans, [](const ReprocessPlan &plan) {
+        return PlannedMessages{plan.outdated.count, plan.outdated.ids};
+    });
+    m_outdated.text->setText(
+        warning.arg(grouped(totalOf(m_outdated.messages)), columns.join(u'/')));
+    m_outdated.row->setHidden(m_outdated.messages.empty());
+    for (const ReprocessPlan &plan : plans) { // Show lists them too.
+        for (const MessageId id : plan.outdated.newerIds) {
+            std::vector<MessageId> &listed = m_outdated.messages[plan.channelId].ids;
+            if (std::ranges::count(listed, id) == 0)
+                listed.push_back(id);
+        }
+    }
     m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
     m_corrected.show(plans, &ReprocessPlan::corrected,
                      tr("Sent without the correction that an edited copy has made since: %1."));
@@ -405,6 +424,31 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
                    tr("Left out where they would now be filtered or fail: %1."));
     m_uncompared.show(plans, &ReprocessPlan::uncompared,
                       tr("Left out where their output cannot be compared: %1."));
+}
+
+void ReprocessGroups::offerKeyColumns(const std::vector<ReprocessPlan> &plans)
+{
+    QStringList columns;
+    for (const ReprocessPlan &plan : plans) {
+        if (plan.unchecked > 0 || m_keyColumn)
+            columns += plan.outdated.offeredColumns;
+    }
+    if (m_keyColumn)
+        columns += *m_keyColumn;
+    columns.removeDuplicates();
+
+    QMenu *menu = m_keyColumnButton->menu();
+    menu->clear();
+    for (const QString &column : std::as_const(columns)) {
+        menu->addAction(column, this, [this, column] {
+            m_keyColumn = column;
+            Q_EMIT changed();
+        });
+    }
+    m_keyColumnButton->setChoice(m_keyColumn ? tr("Patient in column %1").arg(*m_keyColumn)
+                                             : tr("Choose a column"));
+    m_keyColumnButton->setHidden(columns.isEmpty());
+    m_uncheckedRow->setHidden(columns.isEmpty() && m_newerUnchecked->isHidden());
 }
 
 void ReprocessGroups::showPossiblyReplaced(const std::vector<ReprocessPlan> &plans)
@@ -481,6 +525,7 @@ void ReprocessGroups::applyTo(ReprocessRequest &request) const
         request.waiting = ReprocessRequest::Waiting::Include;
     if (m_replaced.box->isChecked())
         request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
+    request.keyColumn = m_keyColumn;
     if (m_leavesOutOutdated)
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (!m_leavesOutResent)

@@ -12,6 +12,7 @@ class QVBoxLayout;
 
 namespace millrace::ui {
 
+class DropDownButton;
 class LinkButton;
 
 using MessagesByChannel = std::map<ChannelId, PlannedMessages>;
@@ -89,6 +90,7 @@ private:
     void createRemarks();
     void showCopies(const std::vector<ReprocessPlan> &plans);
     void showRemarks(const std::vector<ReprocessPlan> &plans);
+    void offerKeyColumns(const std::vector<ReprocessPlan> &plans);
     void showReplacements();
     void showPossiblyReplaced(const std::vector<ReprocessPlan> &plans);
     /// If `isLeftOut` is not null, the remark gets a link that toggles it.
@@ -121,6 +123,9 @@ private:
     QStringList m_fieldNames; ///< Those of `m_fields`, the most frequent first.
     std::vector<QCheckBox *> m_fields;
     QLabel *m_newerUnchecked = nullptr;
+    QWidget *m_uncheckedRow = nullptr;
+    DropDownButton *m_keyColumnButton = nullptr;
+    std::optional<QString> m_keyColumn; ///< Unset until the user chooses one.
     QLabel *m_moreFields = nullptr;
     QWidget *m_fieldRow = nullptr;
 };
