@@ -271,6 +271,71 @@ QByteArray urlOrigin(const QByteArray &url)
     return url.first(layout.authority) + url.sliced(layout.host, layout.path - layout.host);
 }
 
+QByteArray serverInUrl(const QByteArray &url)
+{
+    const UrlLayout layout(url);
+    const QByteArray server = url.sliced(layout.host, layout.path - layout.host);
+    const QByteArray scheme = url.first(layout.authority).toLower();
+    const bool hasPort = server.lastIndexOf(':') > server.lastIndexOf(']');
+    if (server.isEmpty() || hasPort || !scheme.startsWith("http"))
+        return server;
+    return server + (scheme.startsWith("https") ? ":443" : ":80");
+}
+
+// Returns whether a part of `text` names the server of a setting with this target.
+bool isInServerPart(const QByteArray &text, RenderedText::Span part, TemplateTarget target)
+{
+    if (target == TemplateTarget::RemoteFolder)
+        return !text.first(part.begin).contains('/');
+    if (target != TemplateTarget::Url)
+        return true;
+    const UrlLayout layout(text);
+    const bool isUserInfo = part.begin >= layout.authority && part.end < layout.host;
+    return part.begin < layout.path && !isUserInfo;
+}
+
+// Returns the parts of `url` that maskedUrl() replaces.
+QByteArrayList credentialsInUrl(const QByteArray &url)
+{
+    const QString masked = QString::fromLatin1(maskedUrl(url));
+    QStringList kept = masked.split(QLatin1String(credentialMask));
+    for (QString &part : kept)
+        part = QRegularExpression::escape(part);
+    const QRegularExpression pattern(
+        QRegularExpression::anchoredPattern(kept.join(u"((?s:.*?))"_s)));
+
+    QByteArrayList found;
+    for (const QString &part : pattern.match(QString::fromLatin1(url)).capturedTexts().mid(1))
+        found += part.toLatin1();
+    return found;
+}
+
+QByteArrayList credentialsInSetting(const PropertySpec &spec, const PropertyTree &element)
+{
+    const TemplateTarget target = targetOf(spec);
+    const bool isOption = spec.kind == PropertyKind::Flag || spec.kind == PropertyKind::Choice;
+    if (protectsData(spec) || isOption)
+        return {};
+    if (isSecuritySetting(spec)) {
+        if (!element.children.empty())
+            return {writeProperties(element)};
+        return element.text.isEmpty() ? QByteArrayList() : QByteArrayList{element.text};
+    }
+    if (target == TemplateTarget::Url)
+        return credentialsInUrl(element.text);
+
+    QByteArrayList found;
+    if (isTableTarget(target)) {
+        for (const PropertyTree &entry : element.children) {
+            if (isCredentialEntry(entry))
+                found += writeProperties(entry.children[1]);
+        }
+    } else if (const qsizetype token = element.text.indexOf("UsernameToken"); token >= 0) {
+        found += element.text.mid(token, element.text.lastIndexOf("UsernameToken") - token);
+    }
+    return found;
+}
+
 void clearTexts(PropertyTree &element)
 {
     element.text.clear();
@@ -749,6 +814,106 @@ Result<std::optional<OutgoingProperties::Readdressed>> OutgoingProperties::readd
         return std::optional<Readdressed>();
     return std::optional(
         Readdressed{toSent(updated), addressOf(stored), addressOf(updated), readsGlobalMap});
+}
+
+QString OutgoingProperties::serverOf(const PropertyTree &properties) const
+{
+    // A later URL overrides an earlier one, as a Location URI does a WSDL. A later host or port is
+    // that of a proxy or of the local end.
+    QByteArray ofUrl, host, port;
+    for (const PropertySpec &spec : effectiveSpecs(m_type.properties, properties)) {
+        const TemplateTarget target = targetOf(spec);
+        const QByteArray text = isServerTarget(target) ? properties.value(spec.key).trimmed()
+                                                       : QByteArray();
+        if (text.isEmpty() || isSecuritySetting(spec) || !isInUse(spec, m_type, properties))
+            continue;
+        if (target == TemplateTarget::Url)
+            ofUrl = serverInUrl(maskedUrl(text));
+        else if (target == TemplateTarget::RemoteFolder)
+            ofUrl = text.split('/').first();
+        else if (QByteArray &part = target == TemplateTarget::Host ? host : port; part.isEmpty())
+            part = text;
+    }
+
+    if (!ofUrl.isEmpty())
+        return QString::fromUtf8(ofUrl);
+    if (host.isEmpty() || port.isEmpty())
+        return QString::fromUtf8(host);
+    return QString::fromUtf8(host + ':' + port);
+}
+
+QByteArrayList OutgoingProperties::credentialsIn(const PropertyTree &properties) const
+{
+    QByteArrayList found;
+    for (const PropertySpec &spec : effectiveSpecs(m_type.properties, properties)) {
+        const PropertyTree *element = properties.find(spec.key);
+        if (!element || !isInUse(spec, m_type, properties))
+            continue;
+        for (const QByteArray &credential : credentialsInSetting(spec, *element))
+            found += spec.key + '=' + credential;
+    }
+    return found;
+}
+
+bool OutgoingProperties::hasNewCredentials(const OutgoingProperties &earlier) const
+{
+    return std::ranges::any_of(credentials(), [known = earlier.credentials()](const auto &each) {
+        return !known.contains(each);
+    });
+}
+
+bool OutgoingProperties::hasVariableServer() const
+{
+    return std::ranges::any_of(m_settings, [this](const Setting &setting) {
+        if (!isServerTarget(setting.target) || setting.templates.empty()
+            || !isInUse(setting.spec, m_type, m_configured))
+            return false;
+        const QByteArray &text = setting.templates.front().text.source();
+        const qsizetype first = text.indexOf('$');
+        return text.first(first).contains('#') // A directive hides the layout.
+            || isInServerPart(text, {first, text.size()}, setting.target);
+    });
+}
+
+QString OutgoingProperties::variableServerWithCredentials(const QByteArray *sent,
+                                                          TemplateScope scope) const
+{
+    // The global maps may have been emptied since the message was queued, and be filled again.
+    ValueMap globals;
+    for (const Setting &setting : m_settings) {
+        if (!isServerTarget(setting.target) || setting.templates.empty())
+            continue;
+        for (const QByteArray &name : setting.templates.front().text.variables()) {
+            if (const QString key = QString::fromUtf8(name); needsGlobalMap(key, scope))
+                globals.insert(key, u"1"_s);
+        }
+    }
+    if (!sent && !globals.isEmpty()) // The new version of the channel supplies them.
+        return {};
+    scope.variables = &globals;
+
+    PropertyTree properties = sent ? PropertyTree() : m_configured;
+    bool isSupplied = false;
+    for (const Setting &setting : m_settings) {
+        if (!isServerTarget(setting.target) || !isInUse(setting.spec, m_type, m_configured))
+            continue;
+        const RenderedText rendered = trace(setting, scope);
+        isSupplied |= std::ranges::any_of(rendered.data, [&](RenderedText::Span part) {
+            return isInServerPart(rendered.text, part, setting.target);
+        });
+        properties.set(setting.spec.key, rendered.text);
+    }
+    if (!isSupplied)
+        return {};
+
+    if (sent) {
+        QStringList unsetCredentials;
+        Result<PropertyTree> restored = fromSent(*sent, scope, unsetCredentials);
+        if (!restored) // The queue does not send it either.
+            return {};
+        properties = std::move(*restored);
+    }
+    return credentialsIn(properties).isEmpty() ? QString() : serverOf(properties);
 }
 
 } // namespace millrace

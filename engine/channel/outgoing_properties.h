@@ -65,6 +65,23 @@ public:
     Result<std::optional<Readdressed>> readdress(const QByteArray &sent,
                                                  const TemplateScope &scope) const;
 
+    /// Returns the server that rendered or stored `properties` go to, as "host:port", or without
+    /// the port if they name none. Returns an empty string if they have no server.
+    QString serverOf(const PropertyTree &properties) const;
+    /// Returns the credentials for the receiver, including those in headers and URLs, as they are
+    /// configured. They are only good for comparing, and are secret.
+    QByteArrayList credentials() const { return credentialsIn(m_configured); }
+    /// Like credentials(), for rendered `properties`.
+    QByteArrayList credentialsIn(const PropertyTree &properties) const;
+    /// Returns whether any of credentials() is new or has changed since the version `earlier`.
+    bool hasNewCredentials(const OutgoingProperties &earlier) const;
+    /// Returns whether a variable can supply the host or port.
+    bool hasVariableServer() const;
+    /// Returns the server that would get credentials with the message of `scope`, if the message or
+    /// a global map has supplied that server. It can be one that the channel no longer uses.
+    /// `sent` is the content to send, or null if the templates are rendered again.
+    QString variableServerWithCredentials(const QByteArray *sent, TemplateScope scope) const;
+
 private:
     class SpareTrees;
     /// A template that is reached from its setting's element through these child indexes.

@@ -33,10 +33,13 @@ struct DeploymentReview
     /// already.
     QStringList withoutDestination = {};
     /// One sentence for each queue whose messages would go to a destination of another name or,
-    /// if a folder is linked, stay unsent. It also has all of `stoppedDestinations`.
+    /// if a folder is linked, stay unsent. It also has all of the next two lists.
     QStringList endangeredQueues = {};
     /// One sentence for each destination that a user has stopped, and that would lose its queue.
     QStringList stoppedDestinations = {};
+    /// One sentence for each server that a variable has supplied for queued messages, and that
+    /// would get changed credentials.
+    QStringList exposedCredentials = {};
 
     bool isEmpty() const
     {

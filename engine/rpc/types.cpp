@@ -512,7 +512,7 @@ STRUCT(FolderStatus, folder, error, issues, possibleSecrets, trust, omissions);
 STRUCT(PendingChange, name, before, after);
 STRUCT(OutdatedMessages, count, ids, newerIds, offeredColumns);
 STRUCT(DeploymentReview, fileDifferences, imports, changes, lostRoutes, withoutDestination,
-       endangeredQueues, stoppedDestinations);
+       endangeredQueues, stoppedDestinations, exposedCredentials);
 STRUCT(UndeliveredItem, store, name, waiting, failed, channelId, metaDataId, oldest, parts);
 STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLater, failedLater);
 STRUCT(UndeliveredWork, items, problem, channels);

@@ -62,6 +62,7 @@ public:
     /// Returns what each of these channels uses, omitting those that need no review.
     std::vector<ChannelReview> review(const std::vector<ChannelId> &ids) const;
 
+    const ConnectorRegistry &connectors() const { return m_services.connectors; }
     /// Returns the global map and the current configuration map.
     ScriptMaps workspaceMaps() const;
     /// Returns the saved global scripts, and the saved libraries that are enabled for a channel.

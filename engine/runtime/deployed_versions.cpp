@@ -17,6 +17,7 @@ namespace {
 const QString deployedChannelsCategory = u"deployedChannels"_s; // XML by channel ID.
 const QString deployedCodeCategory = u"deployedCode"_s; // XML by its digest.
 const QString codeUsersCategory = u"deployedCodeUsers"_s; // Digests by user.
+const QString undeployedRevisionsCategory = u"undeployedRevisions"_s; // By channel ID.
 const QString globalCodeUser = u"global"_s;
 
 QString codeUserOf(const ChannelId &id)
@@ -72,7 +73,18 @@ Result<void> DeployedVersions::save(const DeployedVersion &version)
 
 Result<void> DeployedVersions::remove(const ChannelId &id)
 {
-    return commit(codeUserOf(id), nullptr, {{deployedChannelsCategory, id, std::nullopt}});
+    std::optional<QString> revision;
+    if (const auto version = find(id); version && *version)
+        revision = QString::number((*version)->channel.revision);
+    return commit(codeUserOf(id), nullptr,
+                  {{deployedChannelsCategory, id, std::nullopt},
+                   {undeployedRevisionsCategory, id, revision}});
+}
+
+Result<std::optional<qint64>> DeployedVersions::undeployedRevision(const ChannelId &id) const
+{
+    ASSIGN_OR_RETURN(const auto text, m_store.setting(undeployedRevisionsCategory, id));
+    return text ? std::optional(text->toLongLong()) : std::nullopt;
 }
 
 Result<std::optional<WorkspaceCode>> DeployedVersions::globalDeployCode() const

@@ -29,6 +29,8 @@ public:
     Result<std::optional<DeployedVersion>> find(const ChannelId &id) const;
     Result<void> save(const DeployedVersion &version);
     Result<void> remove(const ChannelId &id);
+    /// Returns the revision that a channel had when it was undeployed, if that is known.
+    Result<std::optional<qint64>> undeployedRevision(const ChannelId &id) const;
 
     /// Returns the global deploy script that ran last, if that is known.
     Result<std::optional<WorkspaceCode>> globalDeployCode() const;

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/channel/outgoing_properties.h"
+#include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/pending_changes.h"
 #include "engine/store/message_store.h"
@@ -34,24 +36,80 @@ QString dangerToQueue(const ChannelConfig &channel, MetaDataId queue, const QStr
     return u"would stay unsent, because that destination is missing"_s;
 }
 
-} // namespace
-
-QStringList DeploymentChecks::endangeredQueues(const std::vector<ChannelId> &ids) const
+// Returns the servers that variables have supplied for the queued messages of `destination`, and
+// that would get the credentials of `properties`.
+Result<std::set<QString>> variableServersOfQueue(MessageReader &reader, const ChannelId &channel,
+                                                 const ConnectorConfig &destination,
+                                                 const OutgoingProperties &properties,
+                                                 const ScriptMaps &maps)
 {
-    QStringList sentences;
-    for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
-        if (ids.empty() ? channel->enabled : std::ranges::count(ids, channel->id) > 0)
-            sentences += endangeredQueuesOf(*channel) + stoppedDestinationsOf(*channel);
+    const bool regenerates = DestinationSettings::from(destination.properties).regenerateTemplate;
+    std::set<QString> servers;
+    ConnectorMessageQuery query{.channelId = channel, .metaDataId = destination.metaDataId};
+    while (true) {
+        ASSIGN_OR_RETURN(const auto page, reader.connectorMessages(query));
+        if (page.empty())
+            break;
+        for (const ConnectorMessage &message : page) {
+            const QByteArray *sent = message.sent && !regenerates ? &message.sent->data : nullptr;
+            servers.insert(properties.variableServerWithCredentials(sent, {&message, maps}));
+        }
+        query.after = page.back().messageId;
     }
-    return sentences;
+    servers.erase(QString());
+    return servers;
 }
 
-QStringList DeploymentChecks::stoppedDestinations(const std::vector<ChannelId> &ids) const
+} // namespace
+
+void DeploymentChecks::reviewQueues(const std::vector<ChannelId> &ids,
+                                    DeploymentReview &review) const
 {
-    QStringList sentences;
     for (const ChannelRepository::ConfigPtr &channel : m_channels.all()) {
-        if (ids.empty() ? channel->enabled : std::ranges::count(ids, channel->id) > 0)
-            sentences += stoppedDestinationsOf(*channel);
+        if (ids.empty() ? !channel->enabled : std::ranges::count(ids, channel->id) == 0)
+            continue;
+        const QStringList stopped = stoppedDestinationsOf(*channel);
+        const QStringList exposed = exposedCredentialsOf(*channel);
+        review.endangeredQueues += endangeredQueuesOf(*channel) + stopped + exposed;
+        review.stoppedDestinations += stopped;
+        review.exposedCredentials += exposed;
+    }
+}
+
+// The queue itself keeps credentials from a server that the settings no longer name. It cannot tell
+// that for one behind a variable, such as a `${url}` that a step has set.
+QStringList DeploymentChecks::exposedCredentialsOf(const ChannelConfig &channel) const
+{
+    const ChannelStatistics statistics = m_store.statistics(channel.id);
+    QStringList sentences;
+    for (const ConnectorConfig &destination : channel.destinations) {
+        const MetaDataId id = destination.metaDataId;
+        if (!senderOfQueue(channel, id) || !statistics.connectors.contains(id))
+            continue;
+        const ConnectorType *type = m_compiler.connectors().find(destination.transportName,
+                                                                 destination.mode);
+        if (!type)
+            continue;
+        const OutgoingProperties properties(destination.properties, *type);
+        const std::optional<ChannelConfig> earlier = properties.hasVariableServer()
+            ? m_changes.lastDeployed(channel.id)
+            : std::nullopt;
+        if (!earlier)
+            continue;
+        const ConnectorConfig *before = earlier->connector(id);
+        if (!properties.hasNewCredentials({before ? before->properties : PropertyTree(), *type}))
+            continue;
+
+        const auto servers = variableServersOfQueue(*m_store.openReader(), channel.id, destination,
+                                                    properties, m_compiler.workspaceMaps());
+        if (!servers && servers.error().code != ErrorCode::NotFound) {
+            sentences << u"%1: the credentials of \"%2\" change, and its queue cannot be read. %3"_s
+                             .arg(channel.name, destination.name, servers.error().message);
+        }
+        for (const QString &server : servers ? *servers : std::set<QString>()) {
+            sentences << u"%1: messages queued for \"%2\" would go to %3 with the changed "
+                         "credentials"_s.arg(channel.name, destination.name, server);
+        }
     }
     return sentences;
 }
@@ -129,6 +187,9 @@ Result<void> DeploymentChecks::checkQueues(const ChannelConfig &channel,
     add(endangeredQueuesOf(channel),
         u"Deliver them with the version that queued them, or remove them"_s);
     add(stoppedDestinationsOf(channel), u"Keep its queue, or start it first"_s);
+    add(exposedCredentialsOf(channel),
+        u"If that is the wrong server, stop the destination before you deploy, and then process "
+        "the waiting messages again"_s);
     if (reasons.isEmpty())
         return {};
     return Error{

@@ -8,11 +8,13 @@
 
 namespace millrace {
 
+class ChannelCompiler;
 class ChannelRepository;
 class DeploymentRecord;
 class MessageStore;
 class PendingChanges;
 class WorkspaceRepository;
+struct DeploymentReview;
 
 /// What DeploymentChecks needs of the linked folder. Implementations are thread-safe.
 class FolderLink
@@ -33,18 +35,17 @@ public:
     /// The arguments must outlive this object.
     DeploymentChecks(const ChannelRepository &channels, const WorkspaceRepository &workspace,
                      const DeploymentRecord &record, const PendingChanges &changes,
-                     MessageStore &store)
+                     const ChannelCompiler &compiler, MessageStore &store)
         : m_channels(channels), m_workspace(workspace), m_record(record), m_changes(changes),
-          m_store(store)
+          m_compiler(compiler), m_store(store)
     {}
 
     /// `folder` may be null, and must stay valid until the next call.
     void setFolder(FolderLink *folder) { m_folder = folder; }
 
-    /// Returns DeploymentReview::endangeredQueues. Empty `ids` stand for all enabled channels.
-    QStringList endangeredQueues(const std::vector<ChannelId> &ids) const;
-    /// Likewise returns DeploymentReview::stoppedDestinations.
-    QStringList stoppedDestinations(const std::vector<ChannelId> &ids) const;
+    /// Adds DeploymentReview::endangeredQueues and the lists that it includes to `review`. Empty
+    /// `ids` stand for all enabled channels.
+    void reviewQueues(const std::vector<ChannelId> &ids, DeploymentReview &review) const;
     /// Fails with Conflict if `channel` endangers a queue in a way that is not among `accepted`.
     Result<void> checkQueues(const ChannelConfig &channel, const QStringList &accepted) const;
     /// Logs DeploymentReview::lostRoutes for exactly these channels.
@@ -60,11 +61,13 @@ public:
 private:
     QStringList endangeredQueuesOf(const ChannelConfig &channel) const;
     QStringList stoppedDestinationsOf(const ChannelConfig &channel) const;
+    QStringList exposedCredentialsOf(const ChannelConfig &channel) const;
 
     const ChannelRepository &m_channels;
     const WorkspaceRepository &m_workspace;
     const DeploymentRecord &m_record;
     const PendingChanges &m_changes;
+    const ChannelCompiler &m_compiler;
     MessageStore &m_store;
     std::atomic<FolderLink *> m_folder = nullptr;
 };

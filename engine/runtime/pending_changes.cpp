@@ -155,6 +155,22 @@ bool PendingChanges::wasReplacedFromOutside(const ChannelId &id, MetaDataId dest
     return false;
 }
 
+std::optional<ChannelConfig> PendingChanges::lastDeployed(const ChannelId &id) const
+{
+    if (const auto recorded = m_record.versions().find(id); recorded && *recorded)
+        return (*recorded)->channel;
+    const auto revision = m_record.versions().undeployedRevision(id);
+    if (!revision || !*revision)
+        return std::nullopt;
+    if (const auto saved = m_channels.find(id); saved && saved->revision == **revision)
+        return *saved;
+
+    const Result<PropertyTree> document = m_log.document({HistorySubject::Kind::Channel, id},
+                                                         **revision);
+    const Result<ReadChannel> read = document ? readChannel(*document) : document.error();
+    return read ? read->channel : ChannelConfig();
+}
+
 std::vector<PendingChange> PendingChanges::find(const std::vector<ChannelId> &ids) const
 {
     std::vector<PendingChange> all;

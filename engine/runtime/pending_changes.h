@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_config.h"
 #include "engine/model/deployment_review.h"
 #include "engine/workspace/revision_log.h"
 
@@ -32,6 +33,9 @@ public:
     /// of the destination `name` to one with another name and other settings.
     bool wasReplacedFromOutside(const ChannelId &id, MetaDataId destination,
                                 const QString &name) const;
+    /// Returns the version of a channel that is deployed, or else the one that was deployed last.
+    /// That has no connectors if its revision is no longer stored.
+    std::optional<ChannelConfig> lastDeployed(const ChannelId &id) const;
 
 private:
     std::vector<PendingChange> changesOf(const ChannelId &id) const;

@@ -493,8 +493,8 @@ struct Engine::Components
                              globalScripts};
     const PendingChanges pendingChanges{repository, deploymentRecord, compiler,
                                         store->configuration()};
-    DeploymentChecks deploymentChecks{repository, workspace, deploymentRecord, pendingChanges,
-                                      *store};
+    DeploymentChecks deploymentChecks{repository,     workspace, deploymentRecord,
+                                      pendingChanges, compiler,  *store};
     ChannelDeployer deployer{repository,       deployments,   deploymentRecord,   compiler,
                              deploymentChecks, globalScripts, connections,        *store,
                              events,           transitions,   options.haltTimeout};

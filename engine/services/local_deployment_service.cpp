@@ -71,13 +71,10 @@ DeploymentReview LocalDeploymentService::reviewWith(const QStringList &fileDiffe
     if (enabled.empty() && !ids.empty()) // An empty list would stand for all channels.
         return {fileDifferences, {}, {}};
 
-    return {fileDifferences,
-            m_compiler.review(enabled),
-            m_changes.find(enabled),
-            m_changes.lostRoutes(enabled),
-            m_changes.withoutDestination(enabled),
-            m_checks.endangeredQueues(enabled),
-            m_checks.stoppedDestinations(enabled)};
+    DeploymentReview review{fileDifferences, m_compiler.review(enabled), m_changes.find(enabled),
+                            m_changes.lostRoutes(enabled), m_changes.withoutDestination(enabled)};
+    m_checks.reviewQueues(enabled, review);
+    return review;
 }
 
 QFuture<Result<std::vector<ChannelSnapshot>>> LocalDeploymentService::relatedChannels(

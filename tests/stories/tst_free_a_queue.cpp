@@ -8,6 +8,7 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/core/command_registry.h"
 #include "ui/dashboard/attention_list.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/message_table_view.h"
@@ -15,6 +16,7 @@
 
 #include <QAbstractButton>
 #include <QLabel>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QTreeWidget>
 
@@ -176,6 +178,25 @@ private Q_SLOTS:
                  MessageOutcome::Resolved);
     }
 
+    void learnsWhichServerWouldGetANewToken()
+    {
+        block(1, "${url}");
+        need(await(
+            engine().channels().saveChannel(queuedChannel("${url}?token=new"), Unconditional())));
+        m_person->window()->navigateTo({PageId::Channel, m_id});
+        QVERIFY(waitForIdle());
+        m_person->window()->registry()->run(u"channel.deploy"_s);
+        const auto *servers = m_person->see<QListWidget>("reviewCredentials");
+        QVERIFY(servers && servers->count() == 1);
+        const QString server = QUrl(QString::fromUtf8(m_receiver->url())).authority();
+        QVERIFY2(servers->item(0)->text().contains(server), qPrintable(servers->item(0)->text()));
+        keepScreen(*servers->window(), u"queue-8-credentials"_s);
+        QCOMPARE(m_receiver->requests().size(), 1);
+
+        QVERIFY(m_person->click("reviewDeploy"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_receiver->requests().size(), 2, pollTimeoutMs);
+    }
+
     void asksAgainIfTheOriginalHasLeftTheQueue()
     {
         block(2);
@@ -216,7 +237,7 @@ private Q_SLOTS:
     }
 
 private:
-    void block(int count)
+    void block(int count, const QByteArray &urlTemplate = {})
     {
         m_receiver = std::make_unique<HttpPeer>([](const HttpPeer::Request &request) {
             return request.body.contains(wrongDate)
@@ -224,12 +245,13 @@ private:
                 : HttpPeer::reply("200 OK", {}, {});
         });
         m_workspace = std::make_unique<Workspace>();
-        need(await(
-            engine().channels().saveChannel(queuedChannel(m_receiver->url()), Unconditional())));
+        const QByteArray url = urlTemplate.isEmpty() ? m_receiver->url() : urlTemplate;
+        need(await(engine().channels().saveChannel(queuedChannel(url), Unconditional())));
         need(await(engine().deployment().apply(ChannelAction::Deploy, m_id)));
         for (int number = 1; number <= count; ++number) {
             RawMessage message;
             message.content = number == 1 ? admission(1, wrongDate) : admission(number);
+            message.sourceMap.insert(u"url"_s, QString::fromUtf8(m_receiver->url()));
             need(engine().messages().send(m_id, message).result());
         }
 

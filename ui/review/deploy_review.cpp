@@ -72,7 +72,9 @@ public:
         const bool endangersQueues = review && !review->endangeredQueues.isEmpty();
         const QStringList stopped = review ? review->stoppedDestinations : QStringList();
         QStringList mismatched = review ? review->endangeredQueues : QStringList();
-        mismatched.removeIf([&stopped](const QString &each) { return stopped.contains(each); });
+        const QStringList exposed = review ? review->exposedCredentials : QStringList();
+        mismatched.removeIf(
+            [&](const QString &each) { return stopped.contains(each) || exposed.contains(each); });
         if (!mismatched.isEmpty()) {
             const QString text = tr("Queued messages do not match this version. Deliver them with "
                                     "the version that queued them, or remove them:");
@@ -83,6 +85,14 @@ public:
             const QString text = tr("This version removes the queue of a stopped destination:");
             column->addWidget(makeText(text));
             column->addWidget(makeList(stopped, u"reviewStopped"_s, text));
+        }
+        if (!exposed.isEmpty()) {
+            column->addWidget(makeText(
+                tr("This version changes credentials, and waiting messages keep the server that a "
+                   "variable has given them. If that is the wrong server, stop the destination "
+                   "before you deploy, and then process the waiting messages again.")));
+            column->addWidget(makeList(exposed, u"reviewCredentials"_s,
+                                       tr("Servers that would get the credentials")));
         }
 
         const bool losesRoutes = review && !review->lostRoutes.isEmpty();

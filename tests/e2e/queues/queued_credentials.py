@@ -1,0 +1,131 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that a deployment names the servers that would get changed credentials from a queue."""
+import http.client
+import pathlib
+import socketserver
+import sys
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from harness import Sandbox, check, expect, main, until
+from scripted_peers import Peer, http_sender, reply
+
+
+class Recorder(socketserver.StreamRequestHandler):
+    """Records the request line and the headers."""
+
+    def handle(self):
+        line = self.rfile.readline().decode()
+        headers = http.client.parse_headers(self.rfile)
+        self.rfile.read(int(headers["Content-Length"]))
+        self.server.received.append(line + str(headers))
+        self.wfile.write(self.server.answer)
+
+
+class Site(Sandbox):
+    def __init__(self, options):
+        super().__init__(options)
+        self.old, self.new = Peer(self, Recorder, reply(503)), Peer(self, Recorder, reply(200))
+
+    def version(self, peer, token, put="$c", **settings):
+        """Returns the file of a channel whose step supplies the URL of `peer`."""
+        headers = ET.XML(
+            '<headers class="linked-hash-map"><entry><string>Authorization</string>'
+            f"<list><string>Bearer {token}</string></list></entry></headers>"
+        )
+        queue = {"host": "${url}", "queueEnabled": True, "retryIntervalMillis": 3600000}
+        sender = http_sender(peer, **queue | {"headers": headers} | settings)
+        step = f"{put}('url', '{peer.url}'); {put}('port', '{peer.port}'); $c('id', 7);"
+        return self.channel("out", None, sender, step=step)
+
+    def queue_one(self, **settings):
+        self.serve(self.version(self.old, "old-token", **settings))
+        self.send_all("out", ["result"])
+        until(lambda: self.old.received, "the first attempt")
+
+    def deploy(self, file, *options, code=0):
+        self.run("import", file)
+        return self.run("deploy", "--channel", "out", *options, code=code).stderr.decode()
+
+    def expect_refusal(self, file):
+        said = self.deploy(file, code=1)
+        assert f"would go to 127.0.0.1:{self.old.port} with the changed credentials" in said, said
+        assert "-token" not in said, said
+
+    def expect_only_the_old_token(self):
+        attempts = len(self.old.received)
+        self.run("retry", "--channel", "out", "--destination", 1)
+        until(lambda: len(self.old.received) > attempts, "another attempt")
+        assert all("old-token" in each for each in self.old.received), self.old.received
+
+
+@check
+def a_changed_header_needs_a_confirmation(box):
+    box.queue_one()
+    changed = box.version(box.new, "new-token")
+    box.expect_refusal(changed)
+    box.run("redeploy", code=1)
+    box.expect_only_the_old_token()
+
+    assert f"127.0.0.1:{box.old.port}" in box.deploy(changed, "--accept-queues")
+    until(lambda: "new-token" in box.old.received[-1], "the confirmed attempt")
+    box.run("deploy", "--channel", "out")
+
+
+@check
+def the_advice_keeps_the_token_from_the_old_server(box):
+    box.queue_one()
+    box.run("stop", "--channel", "out", "--destination", 1)
+    box.deploy(box.version(box.new, "new-token"), "--accept-queues")
+    box.run("reprocess", "--channel", "out", "--all", "--include", "waiting", "--process-again")
+    box.run("start", "--channel", "out", "--destination", 1)
+    box.wait_for("out", sent=1, queued=0)
+    expect(["new-token" in each for each in box.old.received + box.new.received], [False, True])
+
+
+@check
+def so_do_other_credentials_and_other_variables(box):
+    login = {"useAuthentication": True, "username": "me", "password": "one"}
+    for before, after in [
+        (login, login | {"password": "two"}),
+        ({"host": "${url}?token=one"}, {"host": "${url}?token=two"}),
+        ({"host": "http://127.0.0.1:${port}/"}, {"host": "http://127.0.0.1:${port}/"} | login),
+        ({"put": "$gc"}, {"put": "$gc"} | login),
+        ({"regenerateTemplate": True}, {"regenerateTemplate": True} | login),
+    ]:
+        box.old.received.clear()
+        box.queue_one(**before)
+        box.expect_refusal(box.version(box.new, "old-token", **after))
+        box.run("take-out", "--channel", "out", "--all")
+
+
+@check
+def undeploying_first_does_not_avoid_the_question(box):
+    box.queue_one()
+    box.run("undeploy", "--channel", "out")
+    box.serve()
+    box.expect_refusal(box.version(box.new, "new-token"))
+    box.deploy(box.version(box.new, "old-token"))
+
+
+@check
+def the_engine_starts_with_the_version_that_ran(box):
+    box.queue_one()
+    box.serve(box.version(box.new, "new-token"))
+    box.expect_only_the_old_token()
+
+
+@check
+def nothing_is_asked_without_a_risk(box):
+    box.queue_one()
+    box.deploy(box.version(box.new, "old-token"))
+    # The settings name the server of the waiting message, or one that keeps it from being sent.
+    box.deploy(box.version(box.new, "second-token", host=box.old.url + "${id}"))
+    box.deploy(box.version(box.new, "third-token", host=box.new.url + "${id}"))
+    box.run("take-out", "--channel", "out", "--all")
+    box.deploy(box.version(box.new, "fourth-token"))
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__, Site))
