@@ -152,7 +152,7 @@ void EarlierJobs::showJobs(const std::vector<ReprocessJob> &jobs)
 
 EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
 {
-    enum Column { Time, Title, Progress, Resume, Cancel, Show };
+    enum Column { Time, Text, Resume, Cancel, Show };
     const ReprocessJob &job = m_jobs[index];
     const QDateTime created = QDateTime::fromMSecsSinceEpoch(job.created);
     auto *time = new QLabel(created.toString(
@@ -182,14 +182,14 @@ EarlierJobs::Row EarlierJobs::addRow(QGridLayout *grid, size_t index)
                      [this](const QString &filter) { Q_EMIT filterRequested(filter); });
     });
 
-    grid->addWidget(time, int(index), Time);
-    grid->addWidget(title, int(index), Title);
-    grid->addWidget(row.progress, int(index), Progress);
-    grid->addWidget(row.resume, int(index), Resume);
-    grid->addWidget(row.cancel, int(index), Cancel);
-    grid->addWidget(row.show, int(index), Show);
-    grid->setColumnStretch(Title, 1);
-    grid->setColumnStretch(Progress, 2);
+    const int line = 2 * int(index);
+    grid->addWidget(time, line, Time, Qt::AlignTop);
+    grid->addWidget(title, line, Text, 1, -1);
+    grid->addWidget(row.progress, line + 1, Text);
+    grid->addWidget(row.resume, line + 1, Resume);
+    grid->addWidget(row.cancel, line + 1, Cancel);
+    grid->addWidget(row.show, line + 1, Show);
+    grid->setColumnStretch(Text, 1);
     return row;
 }
 

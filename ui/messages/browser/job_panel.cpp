@@ -139,10 +139,14 @@ void JobPanel::openEarlierJobs(const JobScope &scope)
         Q_EMIT resumeRequested(job);
     });
 
-    jobs->layout()->setAlignment(Qt::AlignTop);
+    auto *content = new QWidget;
+    auto *top = new QVBoxLayout(content);
+    top->setContentsMargins(0, 0, 0, 0);
+    top->addWidget(jobs);
+    top->addStretch(1);
     auto *column = new QVBoxLayout(m_body);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(createPanelScrollArea(jobs));
+    column->addWidget(createPanelScrollArea(content));
     show();
     Q_EMIT opened();
     close->setFocus(Qt::OtherFocusReason);
