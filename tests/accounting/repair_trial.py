@@ -314,6 +314,13 @@ class RepairTrial:
     def _resolve(self):
         channel, message_id, selection = self._choose_message()
         if message_id:
+            rows = self.oracle.rows[channel.name]
+            chosen = [rows[key] for key in self.oracle.rows_of(channel, message_id)]
+            is_queued = any("QUEUED" in row.statuses.values() for row in chosen)
+            if is_queued and not any(row.outcome == "failed" for row in chosen):
+                self.history.append(f"take {message_id} of {channel.name} out of its queues")
+                self.workspace.run("take-out", *selection)
+                self._observe()
             self.history.append(f"resolve {message_id} in {channel.name}")
             self.oracle.note_resolving(channel, message_id)
             self.workspace.run("resolve", *selection, "--note", "Sent by fax")

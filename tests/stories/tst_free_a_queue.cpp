@@ -180,7 +180,7 @@ private Q_SLOTS:
 
     void learnsWhichServerWouldGetANewToken()
     {
-        block(1, "${url}");
+        block(1, "${url}?token=old");
         need(await(
             engine().channels().saveChannel(queuedChannel("${url}?token=new"), Unconditional())));
         m_person->window()->navigateTo({PageId::Channel, m_id});
@@ -216,6 +216,7 @@ private Q_SLOTS:
         block(3);
         MessageSelection last{{}, std::vector<MessageId>{3}};
         last.query.channelId = m_id;
+        need(await(engine().messages().takeOutOfQueue({last})));
         need(await(engine().messages().resolve({.messages = last, .note = u"Phoned"_s})));
         QVERIFY(openFromQueues());
         browser()->setFilterText(u"id:2..3"_s);

@@ -45,7 +45,7 @@ class Site(Sandbox):
         until(lambda: self.old.received, "the first attempt")
 
     def deploy(self, file, *options, code=0):
-        self.run("import", file)
+        self.run("import", "--replace", file)
         return self.run("deploy", "--channel", "out", *options, code=code).stderr.decode()
 
     def expect_refusal(self, file):
