@@ -32,6 +32,11 @@ const std::vector<ScriptMember> &scriptMembers()
     return millrace::scriptMembers();
 }
 
+QString scriptResultType(const QString &function)
+{
+    return millrace::scriptResultType(function);
+}
+
 const QStringList &javaClassNames()
 {
     return millrace::javaClassNames();

@@ -30,6 +30,10 @@ const std::vector<ScriptName> &scriptNames();
 /// Returns the methods and properties of the types in ScriptName::type.
 const std::vector<ScriptMember> &scriptMembers();
 
+/// Returns the ScriptMember::type of what a function or class such as "db.executeCachedQuery" or
+/// "java.util.ArrayList" gives, or an empty string if that is not known.
+QString scriptResultType(const QString &function);
+
 /// Returns the sorted, fully qualified names of the built-in Java classes.
 const QStringList &javaClassNames();
 

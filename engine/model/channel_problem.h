@@ -51,6 +51,16 @@ struct ProblemLocation
     bool operator==(const ProblemLocation &) const = default;
 };
 
+/// The code that a problem is about, within the line of its ProblemLocation.
+struct CodeExcerpt
+{
+    int column = 0; ///< In characters, from 1. Zero if the problem has no excerpt.
+    QString code = {};
+    QString correction = {}; ///< What to write in its place. Empty if the user has to decide.
+
+    bool operator==(const CodeExcerpt &) const = default;
+};
+
 /// One error or warning about a channel, or about what channels share.
 struct ChannelProblem
 {
@@ -60,6 +70,7 @@ struct ChannelProblem
     /// Identifies a cause that several channels can have in common, and that has one remedy, such
     /// as a missing configuration key. Otherwise empty.
     QString cause = {};
+    CodeExcerpt excerpt = {};
 
     bool is(DiagnosticCode code) const { return diagnostic.is(code); }
     bool has(ProblemTrait trait) const { return diagnostic.type().traits.testFlag(trait); }

@@ -156,11 +156,18 @@ struct ChannelSnapshot
     Timestamp lastModified = 0; ///< When the saved version was last changed. Zero if unknown.
     bool hasSourceQueue = false; ///< Whether it is turned on.
     bool areStatisticsKnown = true; ///< See ChannelStatistics::isKnown.
+    /// Whether the saved revision is a later one with the same content as the deployed one.
+    bool isRevertedToDeployed = false;
 
+    /// Returns whether the saved channel differs from the deployed one, apart from shared code.
+    bool isEditedSinceDeployed() const
+    {
+        return deployedRevision > 0 && deployedRevision != revision && !isRevertedToDeployed;
+    }
     /// Returns whether the deployed version differs from the saved one.
     bool isChangedSinceDeployed() const
     {
-        return deployedRevision > 0 && (deployedRevision != revision || !changedCode.isEmpty());
+        return isEditedSinceDeployed() || (deployedRevision > 0 && !changedCode.isEmpty());
     }
     bool operator==(const ChannelSnapshot &) const = default;
 };

@@ -120,6 +120,14 @@ struct ScriptPosition
     bool operator==(const ScriptPosition &) const = default;
 };
 
+/// A value or one of its members, without its content.
+struct ValuePart
+{
+    /// The names that lead to it from the value. "[]" stands for the items of an array.
+    QStringList path;
+    QString type; ///< As DebugValue::type.
+};
+
 /// The values that one expression of a script had. Lines of steps other than JavaScript refer to
 /// the generated script.
 struct LineValues
@@ -128,6 +136,9 @@ struct LineValues
     QString name; ///< The variable that was assigned, "if", "return" and so on. May be empty.
     QStringList values; ///< The first few, each shortened to one line.
     int count = 0; ///< How often the expression was evaluated.
+    /// If `name` is that of a variable, the structure of its first value. That of a large value is
+    /// incomplete.
+    std::vector<ValuePart> parts = {};
 };
 
 /// A map entry that a rule or step set or removed.

@@ -351,7 +351,8 @@ STRUCT(ChannelWork, kind, messageId, metaDataId);
 STRUCT(ThreadActivity, state, work, sender, channelId, thread, milliseconds);
 STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, changedCode, enabled,
        needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
-       connectors, storageProblem, waitingFor, lastModified, hasSourceQueue, areStatisticsKnown);
+       connectors, storageProblem, waitingFor, lastModified, hasSourceQueue, areStatisticsKnown,
+       isRevertedToDeployed);
 STRUCT(PropertyTree, name, attributes, text, children);
 STRUCT(ScriptElement, className, name, sequenceNumber, enabled, ruleOperator, properties);
 STRUCT(DataTypeConfig, name, properties);
@@ -370,7 +371,8 @@ STRUCT(ChannelConfig, id, name, description, revision, enabled, nextMetaDataId, 
        encryption, metaDataColumns, attachmentHandler, dependencyIds, dependentIds, pruning,
        javaMode, resourceIds, document, lastModified);
 STRUCT(ProblemLocation, connector, part, item, line, field);
-STRUCT(ChannelProblem, diagnostic, location, where, cause);
+STRUCT(CodeExcerpt, column, code, correction);
+STRUCT(ChannelProblem, diagnostic, location, where, cause, excerpt);
 STRUCT(JavaChoice, usesJvm, reason, subject);
 STRUCT(WorkspaceNames, as4Profiles, documentTypes, certificates, privateKeys, as4Receivers);
 STRUCT(SettingChange, key, text, children);
@@ -546,7 +548,8 @@ STRUCT(OieDifference, diagnostic, position);
 STRUCT(BlockedCall, kind, target, position, reason, nearest);
 STRUCT(ListedCall, name, content, isWrite, handling, position);
 STRUCT(PreviewLogEntry, level, text, position);
-STRUCT(LineValues, position, name, values, count);
+STRUCT(ValuePart, path, type);
+STRUCT(LineValues, position, name, values, count, parts);
 STRUCT(MapChange, map, key, value);
 STRUCT(ElementOutcome, position, verdict, mapChanges, before, after);
 STRUCT(MissingKey, function, key);

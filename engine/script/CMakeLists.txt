@@ -91,6 +91,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         mistakes/call_checks.cpp
         mistakes/checked_script.cpp
         mistakes/condition_checks.cpp
+        mistakes/corrections.cpp
         mistakes/find_mistakes.cpp
         mistakes/literal_checks.cpp
         mistakes/message_checks.cpp

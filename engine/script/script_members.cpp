@@ -3,6 +3,12 @@
 
 #include "engine/script/script_reference.h"
 
+#include "engine/base/literals.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
 namespace millrace {
 
 namespace {
@@ -199,6 +205,108 @@ const std::vector<Type> &types()
              {"splice", "(start, count, item …)", "Removes and inserts items."},
              {"unshift", "(item …)", "Adds items at the beginning."},
          }},
+        {"DatabaseConnection",
+         {
+             {"executeCachedQuery", "(sql, parameters)",
+              "Runs a query and returns its rows. The Java list of parameters is optional."},
+             {"executeUpdate", "(sql, parameters)",
+              "Runs an INSERT, UPDATE or DELETE, and returns the number of changed rows."},
+             {"executeUpdateAndGetGeneratedKeys", "(sql, parameters)",
+              "Runs an INSERT, and returns its keys as rows."},
+             {"setAutoCommit", "(on)", "With false, the following statements form a transaction."},
+             {"commit", "()", "Ends the transaction and keeps its changes."},
+             {"rollback", "()", "Ends the transaction and discards its changes."},
+             {"close", "()", "Closes the connection."},
+         }},
+        {"CachedRowSet",
+         {
+             {"next", "()", "Moves to the next row. Returns false after the last."},
+             {"getString", "(column)",
+              "The text in a column, given by name or counted from 1; null for NULL."},
+             {"getInt", "(column)", "The whole number in a column; 0 for NULL."},
+             {"getLong", "(column)", "Likewise, for large numbers."},
+             {"getDouble", "(column)", "The number in a column."},
+             {"getBoolean", "(column)", "The truth value in a column."},
+             {"getDate", "(column)", "The date in a column."},
+             {"getTimestamp", "(column)", "The date and time in a column."},
+             {"getBytes", "(column)", "The bytes in a column."},
+             {"getObject", "(column)", "The value in a column, of its own type."},
+             {"wasNull", "()", "Whether the value that was read last is NULL."},
+             {"size", "()", "The number of rows."},
+             {"beforeFirst", "()", "Moves in front of the first row."},
+             {"getMetaData", "()",
+              "Describes the columns: getColumnCount(), getColumnLabel(column)."},
+         }},
+        {"SMTPConnection",
+         {
+             {"send", "(to, cc, from, subject, body)",
+              "Sends an email. Separate addresses with commas."},
+         }},
+        {"Serializer",
+         {
+             {"toXML", "(message)", "Converts a message to XML text."},
+             {"fromXML", "(xml)", "Converts XML to the text of a message."},
+         }},
+        {"Attachment",
+         {
+             {"getId", "()", "Its ID."},
+             {"getAttachmentId", "()", "The token that stands for it in a message."},
+             {"getContent", "()", "Its bytes."},
+             {"getContentString", "()", "Its content as text."},
+             {"getType", "()", "Its MIME type."},
+             {"setContent", "(bytes)", "Sets its bytes."},
+             {"setContentString", "(text)", "Sets its content as text."},
+             {"setType", "(type)", "Sets its MIME type."},
+         }},
+        {"List",
+         {
+             {"add", "(item)", "Adds an item at the end."},
+             {"get", "(index)", "The item at an index, counted from 0."},
+             {"size", "()", "The number of items."},
+             {"isEmpty", "()", "Whether the list is empty."},
+             {"contains", "(item)", "Whether the list has the item."},
+             {"remove", "(item)", "Removes an item."},
+             {"toArray", "()", "The items as an array."},
+         }},
+        {"SimpleDateFormat",
+         {
+             {"format", "(date)", "A date as text."},
+             {"parse", "(text)", "Parses text into a java.util.Date."},
+             {"setTimeZone", "(zone)", "Sets the java.util.TimeZone of the text."},
+             {"setLenient", "(on)", "With false, parse() refuses an impossible date."},
+             {"toPattern", "()", "Its pattern."},
+         }},
+        {"Calendar",
+         {
+             {"add", "(field, amount)", "Adds to a field such as java.util.Calendar.DATE."},
+             {"get", "(field)", "The value of a field. Months count from 0."},
+             {"set", "(field, value)", "Sets a field."},
+             {"getTime", "()", "Its time as a java.util.Date."},
+             {"setTime", "(date)", "Sets its time."},
+             {"getTimeInMillis", "()", "The milliseconds since 1970."},
+         }},
+        {"JavaDate",
+         {
+             {"getTime", "()", "The milliseconds since 1970."},
+             {"before", "(date)", "Whether it is earlier than another date."},
+             {"after", "(date)", "Whether it is later than another date."},
+         }},
+        {"Date",
+         {
+             {"getTime", "()", "The milliseconds since 1970."},
+             {"getFullYear", "()", "The year."},
+             {"getMonth", "()", "The month, counted from 0."},
+             {"getDate", "()", "The day of the month."},
+             {"getDay", "()", "The day of the week; 0 for Sunday."},
+             {"getHours", "()", "The hour."},
+             {"getMinutes", "()", "The minute."},
+             {"toISOString", "()", "The time in UTC, in the format of ISO 8601."},
+         }},
+        {"Number",
+         {
+             {"toFixed", "(decimals)", "The number as text, rounded to that many decimals."},
+             {"toString", "(base)", "The number as text."},
+         }},
         {"Math",
          {
              {"abs", "(x)", "The absolute value."},
@@ -242,6 +350,54 @@ const std::vector<ScriptMember> &scriptMembers()
         return result;
     }();
     return members;
+}
+
+QString scriptResultType(const QString &function)
+{
+    static const std::pair<QString, QStringList> results[] = {
+        {u"DatabaseConnection"_s, {u"createDatabaseConnection"_s}},
+        {u"CachedRowSet"_s,
+         u"executeCachedQuery executeUpdateAndGetGeneratedKeys MirthCachedRowSet"_s.split(u' ')},
+        {u"SMTPConnection"_s, {u"createSMTPConnection"_s}},
+        {u"Serializer"_s, {u"getSerializer"_s}},
+        {u"Attachment"_s, u"addAttachment getAttachment updateAttachment"_s.split(u' ')},
+        {u"Response"_s,
+         u"routeMessage routeMessageByChannelId getResponseData getProcessedResponseData "
+         "getSentResponse getErrorResponse getFilteredResponse getQueuedResponse"_s.split(u' ')},
+        {u"ConnectorMessage"_s, {u"getMergedConnectorMessage"_s}},
+        {u"Map"_s,
+         u"HashMap LinkedHashMap TreeMap ConcurrentHashMap Maps.map getSourceMap getConnectorMap "
+         "getChannelMap getResponseMap getConnectorMessages getDestinationIdMap"_s.split(u' ')},
+        {u"List"_s,
+         u"ArrayList LinkedList Lists.list getAttachments getAttachmentIds getChannelNames "
+         "getChannelIds getDeployedChannelNames getDeployedChannelIds"_s.split(u' ')},
+        {u"Calendar"_s,
+         u"Calendar.getInstance GregorianCalendar getReceivedDate getSendDate "
+         "getResponseDate"_s.split(u' ')},
+        {u"JavaDate"_s, u"DateUtil.getDate util.Date"_s.split(u' ')},
+        {u"XML"_s,
+         u"XMLList createSegment createSegmentAfter copy parent child children elements "
+         "descendants"_s.split(u' ')},
+        {u"Array"_s, u"split Object.keys Object.values Object.entries"_s.split(u' ')},
+        {u"Number"_s, u"parseInt parseFloat"_s.split(u' ')},
+        {u"String"_s,
+         u"toString toXMLString toUpperCase toLowerCase trim substring substr join stringify "
+         "getCurrentDate convertDate formatDate getRawData getEncodedData"_s.split(u' ')},
+    };
+
+    const auto isNamed = [&function](const QString &name) {
+        return function == name || function.endsWith(u'.' + name);
+    };
+    for (const auto &[type, functions] : results) {
+        if (std::ranges::any_of(functions, isNamed))
+            return type;
+    }
+    // A constructor.
+    for (const Type &type : types()) {
+        if (isNamed(QString::fromUtf8(type.name)))
+            return QString::fromUtf8(type.name);
+    }
+    return {};
 }
 
 } // namespace millrace

@@ -16,6 +16,9 @@ namespace millrace {
 const std::vector<ScriptName> &scriptNames();
 /// Returns the members of each ScriptName::type and of common JavaScript types.
 const std::vector<ScriptMember> &scriptMembers();
+/// Returns the ScriptMember::type of what a function or class such as "db.executeCachedQuery" or
+/// "java.util.ArrayList" gives, or an empty string if that is not known.
+QString scriptResultType(const QString &function);
 
 /// Returns a display name such as "Source filter and transformer".
 QString codeContextLabel(CodeContext context);

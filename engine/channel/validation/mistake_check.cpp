@@ -92,10 +92,11 @@ private:
         const mistakes::Findings found = mistakes::findMistakes(script.text.value_or(QByteArray()),
                                                                 around);
         around.earlier.add(found.effects);
-        for (const auto &[line, mistake] : found.mistakes) {
+        for (const auto &[line, mistake, excerpt] : found.mistakes) {
             ChannelProblem problem{mistake, script.location, script.where};
             if (script.location.field.isEmpty()) {
                 problem.location.line = line;
+                problem.excerpt = excerpt;
                 problem.where += u", line %1"_s.arg(line);
             }
             m_problems.push_back(std::move(problem));

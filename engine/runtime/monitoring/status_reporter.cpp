@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/spi/retrying_source.h"
+#include "engine/channel_xml/document_parts.h"
 #include "engine/model/engine_state.h"
 #include "engine/model/rules/attention_rules.h"
 #include "engine/runtime/connection_log.h"
@@ -98,6 +99,18 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
 
 } // namespace
 
+// Snapshots are taken several times a second, which is too often to compare the documents.
+bool StatusReporter::hasSameContent(const ChannelConfig &saved, const ChannelConfig &deployed) const
+{
+    const std::tuple versions(saved.revision, saved.lastModified, deployed.revision,
+                              deployed.lastModified);
+    const std::lock_guard lock(m_mutex);
+    Comparison &last = m_comparisons[saved.id];
+    if (last.versions != versions)
+        last = {versions, withoutRevisions(saved.document) == withoutRevisions(deployed.document)};
+    return last.isSame;
+}
+
 ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
 {
     const DeploymentRegistry::Entry entry = m_deployments.entry(saved.id);
@@ -118,6 +131,8 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.lastMessageDate = entry.lastMessageDate;
     result.deployedDate = entry.deployment.date;
     result.changedCode = entry.deployment.changedCode;
+    result.isRevertedToDeployed = channel && channel->config().revision != saved.revision
+        && hasSameContent(saved, channel->config());
     ChannelStatistics statistics = m_store.statistics(saved.id);
     result.statistics = statistics.channel;
     result.areStatisticsKnown = statistics.isKnown;

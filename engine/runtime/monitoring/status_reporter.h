@@ -4,6 +4,10 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/channel_state.h"
 
+#include <map>
+#include <mutex>
+#include <tuple>
+
 namespace millrace {
 
 class ChannelRepository;
@@ -40,6 +44,7 @@ public:
 
 private:
     ChannelSnapshot snapshot(const ChannelConfig &saved) const;
+    bool hasSameContent(const ChannelConfig &saved, const ChannelConfig &deployed) const;
 
     const ChannelRepository &m_repository;
     const DeploymentRegistry &m_deployments;
@@ -47,6 +52,15 @@ private:
     const ConnectorRegistry &m_connectors;
     MessageStore &m_store;
     const StoreMonitor &m_storeMonitor;
+
+    /// The last result of hasSameContent() for a channel, and the versions that it compared.
+    struct Comparison
+    {
+        std::tuple<int, Timestamp, int, Timestamp> versions;
+        bool isSame = false;
+    };
+    mutable std::mutex m_mutex; ///< No other lock is taken while it is held.
+    mutable std::map<ChannelId, Comparison> m_comparisons; ///< Guarded by m_mutex.
 };
 
 } // namespace millrace

@@ -277,6 +277,7 @@ void CheckedScript::report(const Node &node, DiagnosticCode code,
         return;
 
     Mistake mistake{e4x::lineOf(tree.source(), node.start), diagnostic(code)};
+    mistake.excerpt = excerptOf(tree.source(), node, mistake.diagnostic, arguments);
     for (const QByteArrayView argument : arguments)
         mistake.diagnostic.arguments += argument.size() > maxArgumentSize
             ? u"…"_s

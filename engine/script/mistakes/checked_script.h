@@ -102,6 +102,11 @@ bool isEquality(const Node &node);
 /// Returns whether two variables, literals or paths are the same, apart from their spelling.
 bool isSameExpression(const Node &a, const Node &b);
 
+/// Returns the place of a mistake at `node` and its correction, or nothing if `node` has several
+/// lines. `arguments` are those of CheckedScript::report().
+CodeExcerpt excerptOf(QByteArrayView source, const Node &node, const Diagnostic &mistake,
+                      const QList<QByteArrayView> &arguments);
+
 /// Each of these is called for every node.
 void checkMessageUse(CheckedScript &script, const Node &node);
 void checkConditions(CheckedScript &script, const Node &node);

@@ -5,6 +5,7 @@
 /// Finds code that cannot do what it says, whatever the message. The functions are reentrant, run
 /// nothing, and find nothing in a script that has a syntax error.
 
+#include "engine/model/channel_problem.h"
 #include "engine/model/code_template.h"
 #include "engine/model/diagnostics/diagnostic.h"
 
@@ -45,6 +46,7 @@ struct Mistake
 {
     int line = 0; ///< Starts at 1.
     Diagnostic diagnostic;
+    CodeExcerpt excerpt = {};
 };
 
 /// The result of findMistakes().

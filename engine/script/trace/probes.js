@@ -134,6 +134,8 @@ const __probe = {
         if (!isPaused && !isFunction(value) && trace.countValue(site)) {
             trace.beginInspection();
             trace.addValue(site, view.textOf(value));
+            if (trace.wantsParts(site))
+                trace.setParts(site, view.partsOf(value));
             trace.endInspection();
         }
         return value;

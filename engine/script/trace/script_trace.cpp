@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
 
 namespace {
@@ -145,6 +147,23 @@ void ScriptTrace::addValue(int site, MetaDataId connector, const QString &text)
     const std::lock_guard lock(m_mutex);
     if (const auto entry = m_lineIndexes.find({site, connector}); entry != m_lineIndexes.end())
         m_result.lines[entry->second].values << shortenedToLine(text);
+}
+
+bool ScriptTrace::wantsParts(int site, MetaDataId connector) const
+{
+    static const QRegularExpression variable(
+        uR"(^(?!(if|while|switch|return|throw|put)$)[A-Za-z_$][\w$]*$)"_s);
+    const std::lock_guard lock(m_mutex);
+    const auto entry = m_lineIndexes.find({site, connector});
+    return entry != m_lineIndexes.end() && m_result.lines[entry->second].parts.empty()
+        && m_result.lines[entry->second].name.contains(variable);
+}
+
+void ScriptTrace::setParts(int site, MetaDataId connector, std::vector<ValuePart> parts)
+{
+    const std::lock_guard lock(m_mutex);
+    if (const auto entry = m_lineIndexes.find({site, connector}); entry != m_lineIndexes.end())
+        m_result.lines[entry->second].parts = std::move(parts);
 }
 
 void ScriptTrace::reach(int site)

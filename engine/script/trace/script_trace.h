@@ -84,6 +84,10 @@ public:
     bool countValue(int site, MetaDataId connector);
     /// Adds a value after countValue() has returned true.
     void addValue(int site, MetaDataId connector, const QString &text);
+    /// Returns whether the expression at `site` is assigned to a variable and has no parts yet.
+    bool wantsParts(int site, MetaDataId connector) const;
+    /// Sets LineValues::parts after wantsParts() has returned true.
+    void setParts(int site, MetaDataId connector, std::vector<ValuePart> parts);
 
     /// Notes that the statement at `site` is about to run.
     void reach(int site);

@@ -13,6 +13,8 @@
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/debugging.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QScopeGuard>
 
 #include <limits>
@@ -102,6 +104,34 @@ JSValue addValue(JSContext *context, JSValueConst, int, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// wantsParts(site)
+JSValue wantsParts(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    return JS_NewBool(
+        context,
+        siteOf(host, argv[0])
+            && traceOf(host)->wantsParts(JS_VALUE_GET_INT(argv[0]), runningConnector(host)));
+}
+
+// setParts(site, json), where each item of the JSON array is [type, ...path].
+JSValue setParts(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    Host &host = Host::of(context);
+    QByteArray json;
+    if (!js::toUtf8(context, argv[1], json))
+        return JS_EXCEPTION;
+
+    std::vector<ValuePart> parts;
+    for (const QJsonValue item : QJsonDocument::fromJson(json).array()) {
+        const QStringList texts = item.toVariant().toStringList();
+        parts.push_back({texts.mid(1), texts.value(0)});
+    }
+    if (siteOf(host, argv[0]))
+        traceOf(host)->setParts(JS_VALUE_GET_INT(argv[0]), runningConnector(host), parts);
+    return JS_UNDEFINED;
+}
+
 // `site` is where the script caused the difference, if that is not the running line.
 void traceDifference(Host &host, const Diagnostic &note, const SiteTable::Site *site = nullptr)
 {
@@ -166,6 +196,8 @@ bool installProbes(Host &host, JSValueConst files)
                 {"reachStatement", reachStatement, 1},
                 {"countValue", countValue, 1},
                 {"addValue", addValue, 2},
+                {"wantsParts", wantsParts, 1},
+                {"setParts", setParts, 2},
                 {"noteDifferenceAt", noteDifferenceAt, 2},
                 {"beginInspection", callTrace<&ScriptTrace::beginInspection>, 0},
                 {"endInspection", callTrace<&ScriptTrace::endInspection>, 0},

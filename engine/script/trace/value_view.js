@@ -8,6 +8,8 @@ const {native, base, isXml, javaTag, JavaDate} = kit;
 const {Array, Date, Error, JSON, Map, Object, RegExp, Set, String} = kit.builtIns;
 const maxTextLength = 400; // More than is shown, so that the reader sees that it was cut.
 const maxChildren = 1000;
+const maxParts = 100;
+const maxPartDepth = 3;
 
 const isObject = (value) => typeof value === 'object' && value !== null;
 const isJava = (value) => native.isJava(value) || value[javaTag] !== undefined
@@ -23,11 +25,72 @@ const ownEntries = (object) => Object.keys(object).map((key) => {
     return [key, kit.hasMember(property, 'value') ? property.value : getter];
 });
 
+// Returns the text of an HL7 element whose children are numbered, as PID.3.1 is in PID.3, or null
+// for other XML. `separators` are those of its own level and of the levels below.
+const hl7Text = (xml, separators) => {
+    if (xml.hasSimpleContent())
+        return xml.toString().slice(0, maxTextLength);
+    const prefix = xml.localName() + '.';
+    let text = '';
+    let position = 1;
+    let isFirst = true;
+    for (const child of xmlItems(xml.children())) {
+        const name = String(child.localName());
+        const number = name.startsWith(prefix) ? Number(name.slice(prefix.length)) : NaN;
+        if (separators === '' || !(number >= position && number % 1 === 0 && number < 1000))
+            return null;
+        const isRepetition = number === position && !isFirst;
+        const part = hl7Text(child, separators.slice(1));
+        if (part === null || (isRepetition && separators[0] !== '|'))
+            return null;
+        text += (isRepetition ? '~' : separators[0].repeat(number - position)) + part;
+        [position, isFirst] = [number, false];
+        if (text.length > maxTextLength)
+            break;
+    }
+    return text;
+};
+
+// Returns a segment, or the segments of a message, as HL7 writes them. Returns null for other XML.
+const segmentText = (xml) => {
+    const name = String(xml.localName());
+    if (name === 'HL7Message') {
+        let text = '';
+        for (const segment of xmlItems(xml.children())) {
+            const line = segment.hasSimpleContent() ? segment.localName() : segmentText(segment);
+            if (line === null)
+                return null;
+            text += (text && ' ¶ ') + line;
+            if (text.length > maxTextLength)
+                break;
+        }
+        return text;
+    }
+    const fields = name.length === 3 ? hl7Text(xml, '|^&') : null;
+    if (fields === null)
+        return null;
+    // The first field of a header is the separator itself.
+    return ['MSH', 'BHS', 'FHS'].includes(name) ? name + fields.slice(1) : `${name}|${fields}`;
+};
+
+// Many Java classes have no text of their own.
+const hostText = (value) => {
+    const text = String(JavaDate.forReading(value));
+    if (text !== '[object Object]')
+        return text.slice(0, maxTextLength);
+    const name = typeOf(value).split('.').at(-1);
+    return typeof value.toPattern === 'function' ? `${name} ${quoted(String(value.toPattern()))}`
+                                                 : name;
+};
+
 const xmlText = (xml) => {
     if (isList(xml) && xml.length() !== 1)
         return xml.length() === 0 ? '(empty XMLList)' : `(${xml.length()}) ${xmlText(xml[0])}…`;
     if (xml.hasSimpleContent())
         return quoted(xml.toString());
+    const segment = segmentText(isList(xml) ? xml[0] : xml);
+    if (segment !== null)
+        return segment;
     const lines = xml.toXMLString().slice(0, 4 * maxTextLength).split('\n');
     return lines.map((line) => line.trim()).join('');
 };
@@ -59,7 +122,7 @@ const textOf = (value, depth = 2) => {
     if (value instanceof String || native.kindOfJava(value) === 'String')
         return quoted(String(value));
     if (isHostObject(value) || [Date, Error, RegExp].some((type) => value instanceof type))
-        return String(JavaDate.forReading(value)).slice(0, maxTextLength);
+        return hostText(value);
     if (Array.isArray(value) || value instanceof Set)
         return depth === 0 ? '[…]' : `[${joined(value, (item) => textOf(item, depth - 1))}]`;
     const entries = value instanceof Map ? value : ownEntries(value);
@@ -74,8 +137,14 @@ const typeOf = (value) => {
         return isList(value) ? 'XMLList' : 'XML';
     if (!isObject(value))
         return value === null ? 'null' : typeof value;
+    if (trace.isSkippedResponse(value))
+        return 'object';
     if (isJava(value) && typeof value.getClass === 'function')
         return String(value.getClass().getName());
+    if (value instanceof Date)
+        return 'Date';
+    if (value instanceof String)
+        return 'string';
     return Array.isArray(value) ? 'Array' : 'object';
 };
 
@@ -136,7 +205,34 @@ const firstEntries = (value, count) => attempt(() => {
     return entries;
 }, []);
 
+const hasProperties = (value) => isObject(value) && !trace.isSkippedResponse(value)
+    && !isHostObject(value) && !(value instanceof Map) && !(value instanceof Set);
+// Returns [type, ...path] for `value` and its members, level by level. The first item of an array
+// or a list of XML stands for all. Java objects have methods instead of members.
+const partsOf = (value) => {
+    const parts = [];
+    const waiting = [[value, []]];
+    for (const [part, path] of waiting) {
+        parts.push([attempt(() => typeOf(part), 'object'), ...path]);
+        if (path.length === maxPartDepth || waiting.length >= maxParts)
+            continue;
+        if (Array.isArray(part) && part.length > 0) {
+            waiting.push([firstEntries(part, 1)[0]?.[1], [...path, '[]']]);
+        } else if (isXml(part) || hasProperties(part)) {
+            const holder = isXml(part) && isList(part) && part.length() > 0 ? part[0] : part;
+            const names = new Set();
+            for (const [name, member] of firstEntries(holder, maxParts - waiting.length)) {
+                if (!names.has(name) && !name.startsWith('#'))
+                    waiting.push([member, [...path, name.toWellFormed()]]);
+                names.add(name);
+            }
+        }
+    }
+    return parts;
+};
+
 return {
+    partsOf: (value) => JSON.stringify(attempt(() => partsOf(value), [['object']])),
     textOf: (value) => attempt(() => textOf(value), '(unreadable)'),
     typeOf: (value) => attempt(() => typeOf(value), 'object'),
     hasChildren: (value) => firstEntries(value, 1).length > 0,
