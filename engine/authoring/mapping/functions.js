@@ -17,9 +17,9 @@ Mapping.fail = function(text) {
 };
 
 // Stores a warning with the message in Millrace, and logs it in OIE.
-Mapping.warn = function(code, text) {
+Mapping.warn = function(code, text, value) {
     text = (Mapping.row && Mapping.row + ': ') + text;
-    return typeof __steps === 'object' ? __steps.warn(text, code) : logger.warn(text);
+    return typeof __steps === 'object' ? __steps.warn(text, code, value) : logger.warn(text);
 };
 
 // A script reads HL7 with its escape sequences, but a row takes each value as text.
@@ -86,13 +86,14 @@ Mapping.trim = function(text) {
 };
 
 // Converts each repetition that is not empty. If `convert` returns undefined, it stays as it is.
-Mapping.each = function(text, problem, convert) {
+// The warning then names a code, which the user has to add to a table, but no other value.
+Mapping.each = function(text, problem, convert, isCode) {
     function convertOne(repetition) {
         if (repetition.indexOf('\ufdd5') >= 0)
             return repetition.split('\ufdd5').map(convertOne).join('\ufdd5');
         var converted = repetition === '' ? '' : convert(repetition);
         if (converted === undefined)
-            Mapping.warn('unconverted-value', 'A value ' + problem + ', and was not converted.');
+            Mapping.warn('unconverted-value', 'A value ' + problem + ', and was not converted.', isCode && Mapping.plain(repetition));
         return converted === undefined ? repetition : converted;
     }
     return text.indexOf('\ufdd0') < 0 ? convertOne(text)
@@ -138,7 +139,7 @@ Mapping.code = function(text, pairs, other) {
         if (typeof first === 'string')
             Mapping.warn('flattened-value', 'A code has further components, which were dropped.');
         return whole !== undefined ? whole : first !== undefined ? first : other;
-    });
+    }, true);
 };
 
 // Returns a JSON number, or the text if it is none or has more digits than a number holds.

@@ -69,7 +69,8 @@ QString Diagnostic::text() const
     if (!label.isEmpty() && usedArguments < arguments.size())
         result += u" %1: %2"_s.arg(label, arguments.mid(usedArguments).join(u", "_s));
 
-    if (origin == Origin::Script)
+    // The user of a mapping table sees its row, and not the script behind it.
+    if (origin == Origin::Script && variant != "row")
         result.prepend(u"Script: "_s);
     if (!connector.isEmpty())
         result += u" (%1)"_s.arg(connector);

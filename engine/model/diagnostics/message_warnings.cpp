@@ -236,6 +236,7 @@ std::vector<DiagnosticType> tableWarningRows()
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
          .failsWithWarningsAsErrors = true,
+         .confidentialLabel = "Code",
          .meaning = "A row of a [mapping table](mapping.md) cannot convert a value, and leaves "
                     "it as it is.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},

@@ -139,13 +139,15 @@ const __steps = Object.freeze({
     },
     next: native.nextStep,
     // For the functions of a mapping table, which are saved with the channel. `text` may begin
-    // with the row's target and a colon. Tables up to version 1.3 give no code.
-    warn(text, code = 'mapping-table') {
+    // with the row's target and a colon. Tables up to version 1.3 give no code. `value`, which
+    // is optional, comes from the message, and so is a confidential argument.
+    warn(text, code = 'mapping-table', value = '') {
+        const values = value ? [String(value).slice(0, 60)] : [];
         const [row, ...rest] = String(text).split(': ');
         if (rest.length > 0)
-            native.warn(code + '/row', row, rest.join(': '));
+            native.warn(code + '/row', row, rest.join(': '), ...values);
         else
-            native.warn(code, text);
+            native.warn(code, text, ...values);
     },
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
     // objects.

@@ -504,7 +504,7 @@ private Q_SLOTS:
         Conversion codes{.kind = Codes, .codes = {{u"F"_s, u"female"_s}}};
         QCOMPARE(convert(codes, u"F~F"_s), uR"({"v":"female\nfemale"})"_s);
         QCOMPARE(convert(codes, u"F~X"_s),
-                 u"v: A value is not in the table of codes, and was not converted."_s);
+                 u"v: A value is not in the table of codes, and was not converted. Code: X"_s);
         codes.fallback = u"other"_s;
         QCOMPARE(convert(codes, u"F^Female"_s),
                  u"v: A code has further components, which were dropped."_s);
