@@ -269,12 +269,12 @@ void ChannelHeader::showState(const ChannelSnapshot &snapshot)
     m_state->setText(channelStateLabel(snapshot.state));
     m_state->setAccessibleName(m_state->text());
     m_state->setIcon(channelStateIcon(snapshot.state, *this));
-    const bool isEdited = snapshot.revision != snapshot.deployedRevision
+    const bool isEdited = snapshot.isEditedSinceDeployed()
         || (m_channel.document() && m_channel.document()->isModified());
     if (snapshot.deployedRevision > 0 && isEdited)
         m_edited->setText(tr("Edited since deployment"));
     else if (snapshot.isChangedSinceDeployed())
-        m_edited->setText(tr("%1 changed since it was deployed", "names of code templates")
+        m_edited->setText(tr("Code changed since deployment: %1", "names of code templates")
                               .arg(snapshot.changedCode.join(u", "_s)));
     else
         m_edited->clear();

@@ -22,6 +22,7 @@
 #include <QHeaderView>
 #include <QSplitter>
 #include <QTreeWidget>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -32,6 +33,8 @@ namespace {
 // The entries of the "Compare with" list that are not revision numbers.
 constexpr qint64 previousRevision = -1;
 constexpr qint64 editedVersion = -2;
+
+constexpr int changeColumn = 2;
 
 QString causeText(const RevisionCause &cause)
 {
@@ -44,6 +47,19 @@ QString causeText(const RevisionCause &cause)
     case RevisionCause::Kind::Earlier: return HistoryPage::tr("Earlier version");
     }
     return HistoryPage::tr("Saved");
+}
+
+// Returns text such as "Source › Transformer, Name".
+QString changedPartsText(const std::vector<authoring::SettingDifference> &changes)
+{
+    constexpr qsizetype maxParts = 3;
+    QStringList parts;
+    for (const authoring::SettingDifference &change : changes)
+        parts << change.title.section(u" › "_s, 0, 1);
+    parts.removeDuplicates();
+    if (parts.size() > maxParts)
+        parts = parts.first(maxParts) << u"…"_s;
+    return parts.join(u", "_s);
 }
 
 QString revisionName(qint64 number)
@@ -228,6 +244,7 @@ void HistoryPage::showSubjects(const std::vector<HistoryEntry> &entries)
 
 void HistoryPage::chooseSubject(const HistorySubject &subject)
 {
+    m_descriptions.discard();
     m_subject = subject;
     m_bar->dismiss();
     m_other->setCurrentIndex(0);
@@ -269,6 +286,8 @@ void HistoryPage::showRevisions(const std::vector<Revision> &revisions)
             m_other->addItem(revisionName(revision.number), revision.number);
         }
         m_table->addTopLevelItems(rows);
+        m_descriptions.discard();
+        describeRevision(0);
         const auto wanted = std::ranges::find(m_revisions, m_wantedRevision, &Revision::number);
         const bool isKept = wanted != m_revisions.end();
         if (!isKept && m_wantedRevision > 0 && !m_revisions.empty())
@@ -281,6 +300,38 @@ void HistoryPage::showRevisions(const std::vector<Revision> &revisions)
 
     markDeployedRevision();
     showComparison();
+}
+
+// Says what the save in `row` has changed, and then goes on to the older ones.
+void HistoryPage::describeRevision(size_t row)
+{
+    constexpr size_t maxDescribed = 40; // Each one needs two documents and their comparison.
+    while (row < m_revisions.size() && m_revisions[row].cause.kind != RevisionCause::Kind::Saved)
+        ++row;
+    if (row + 1 >= m_revisions.size() || row >= maxDescribed)
+        return;
+
+    const auto ticket = m_descriptions.current();
+    const auto show = [this, row](const std::vector<authoring::SettingDifference> &changes) {
+        if (QTreeWidgetItem *item = m_table->topLevelItem(int(row)); item && !changes.empty()) {
+            item->setText(changeColumn, changedPartsText(changes));
+            item->setToolTip(changeColumn, item->text(changeColumn).toHtmlEscaped());
+        }
+        describeRevision(row + 1);
+    };
+    const auto compare = [=, this](const PropertyTree &before, const Result<PropertyTree> &after) {
+        if (after)
+            whenReady(this, QtConcurrent::run(authoring::compareDocuments, before, *after),
+                      ticket.guard(show));
+    };
+    whenReady(this, m_history.document(*m_subject, m_revisions[row + 1].number),
+              ticket.guard([=, this](const Result<PropertyTree> &before) {
+                  if (before)
+                      whenReady(this, m_history.document(*m_subject, m_revisions[row].number),
+                                ticket.guard([=](const Result<PropertyTree> &after) {
+                                    compare(*before, after);
+                                }));
+              }));
 }
 
 void HistoryPage::markDeployedRevision()

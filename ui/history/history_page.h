@@ -55,6 +55,7 @@ private:
     void chooseSubject(const HistorySubject &subject);
     void loadRevisions();
     void showRevisions(const std::vector<Revision> &revisions);
+    void describeRevision(size_t row);
     void markDeployedRevision();
     void showComparison();
     /// Calls `then` with a revision's content or, for a negative number, an empty tree.
@@ -75,6 +76,7 @@ private:
     std::vector<Revision> m_revisions; ///< Newest first.
     qint64 m_wantedRevision = 0; ///< Selected when the revisions arrive.
     LatestRequest m_latest; ///< Identifies the latest comparison.
+    LatestRequest m_descriptions; ///< Identifies the rows that describeRevision() works on.
     MessageBar *m_bar;
     QComboBox *m_subjects = nullptr;
     QComboBox *m_other = nullptr;

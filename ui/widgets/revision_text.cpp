@@ -32,7 +32,7 @@ QString changeTag(const ChannelSnapshot &channel)
 {
     if (!channel.isChangedSinceDeployed())
         return {};
-    return channel.revision == channel.deployedRevision
+    return !channel.isEditedSinceDeployed()
         ? RevisionTextTr::tr("code edited", "since the channel was deployed")
         : RevisionTextTr::tr("edited", "since the channel was deployed");
 }
@@ -42,7 +42,7 @@ QString changeText(const ChannelSnapshot &channel)
     if (!channel.isChangedSinceDeployed())
         return {};
     QStringList sentences;
-    if (channel.revision != channel.deployedRevision)
+    if (channel.isEditedSinceDeployed())
         sentences << RevisionTextTr::tr("Saved revision %1 is not the deployed revision %2.")
                          .arg(channel.revision)
                          .arg(channel.deployedRevision);
