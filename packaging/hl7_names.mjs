@@ -15,7 +15,7 @@ const packageVersion =
     JSON.parse(readFileSync('node_modules/hl7v2-dictionary/package.json', 'utf8')).version;
 // Some dashes in the package went through a wrong code page.
 const clean = text =>
-    (text ?? '').replaceAll('вЂ“', ' - ').replace(/[–]/g, '-').replace(/\s+/g, ' ').trim();
+    (text ?? '').replaceAll('вЂ“', ' - ').replace(/[–]/g, '-').replaceAll(' _ ', ' - ').replace(/\s+/g, ' ').trim();
 
 function lines(kind, name, part) {
     const fields = Object.entries(part.fields ?? {}).sort(([a], [b]) => a - b);

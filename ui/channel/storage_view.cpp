@@ -527,9 +527,12 @@ void StorageView::resizeEvent(QResizeEvent *event)
 void StorageView::layOutColumns()
 {
     // When space is short, hide the cost columns but never the modes.
-    const int width = this->width() - 2 * scaled(16, this) - 2 * m_table->frameWidth();
     const bool isOpen = m_fold->isChecked();
     const int modes = modesWidth(this);
+    const int available = this->width() - 2 * scaled(16, this) - 2 * m_table->frameWidth();
+    // In a wide window, the marks stay near their labels.
+    const int needed = modes + rowLabelWidth(*m_model, this) + scaled(costWidth + afterWidth, this);
+    const int width = std::min(available, needed);
     const int rest = width - modes - rowLabelWidth(*m_model, this);
     const bool hasCost = isOpen && m_meter->cost().measuredMessages > 0
         && rest >= scaled(costWidth, this);

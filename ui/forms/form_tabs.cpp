@@ -92,8 +92,12 @@ private:
             painter.drawText(box, int(Qt::AlignVCenter) | Qt::TextDontClip, mark.toString());
         }
 
+        // The line ends where the title or its mark does, and not with the room kept for a mark.
+        QRect line = place.adjusted(0, place.height() - 2, 0, 0);
+        if (mark.toString().isEmpty())
+            line.setRight(title.right() + scaled(6, this));
         if (isCurrent)
-            painter.fillRect(place.adjusted(0, place.height() - 2, 0, 0), tokens[Token::Accent]);
+            painter.fillRect(line, tokens[Token::Accent]);
         if (isCurrent && hasFocus())
             paintFocusRing(&painter, place, tokens[Token::Accent], 4);
     }

@@ -2,6 +2,7 @@
 #include "ui/forms/variable_completer.h"
 
 #include "ui/theme/fonts.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QCompleter>
 #include <QHeaderView>
@@ -86,6 +87,7 @@ private:
         list->setRootIsDecorated(false);
         list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
         m_completer->setPopup(list);
+        list->setItemDelegate(new SmallRowDelegate(list));
         list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         list->installEventFilter(this);
         connect(m_completer, qOverload<const QModelIndex &>(&QCompleter::activated), this,

@@ -66,6 +66,7 @@ ImportReviewDialog::ImportReviewDialog(const QString &fileName,
     auto *buttons = new QDialogButtonBox(this);
     QPushButton *apply = buttons->addButton(tr("Apply selected"), QDialogButtonBox::AcceptRole);
     apply->setObjectName(u"importApply"_s);
+    apply->setProperty("primary", true);
     apply->setEnabled(false);
     QPushButton *keep = buttons->addButton(tr("Apply none"), QDialogButtonBox::RejectRole);
     keep->setObjectName(u"importKeep"_s);

@@ -5,6 +5,7 @@
 #include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/original.h"
 #include "engine/model/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
@@ -79,20 +80,20 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     m_templateForm = new CodeTemplateForm(m_libraries, m_pages);
     for (QWidget *page : std::initializer_list<QWidget *>{m_empty, m_libraryForm, m_templateForm})
         m_pages->addWidget(page);
-    auto *splitter = new QSplitter(this);
-    splitter->addWidget(buildSide());
-    splitter->addWidget(m_pages);
-    splitter->setStretchFactor(1, 1);
-    splitter->setChildrenCollapsible(false);
-    splitter->setSizes({scaled(240, this), scaled(900, this)});
-    splitter->restoreState(QSettings().value(splitterKey).toByteArray());
-    connect(splitter, &QSplitter::splitterMoved, this,
-            [splitter] { QSettings().setValue(splitterKey, splitter->saveState()); });
+    m_splitter = new QSplitter(this);
+    m_splitter->addWidget(buildSide());
+    m_splitter->addWidget(m_pages);
+    m_splitter->setStretchFactor(1, 1);
+    m_splitter->setChildrenCollapsible(false);
+    m_splitter->setSizes({scaled(240, this), scaled(900, this)});
+    m_splitter->restoreState(QSettings().value(splitterKey).toByteArray());
+    connect(m_splitter, &QSplitter::splitterMoved, this,
+            [this] { QSettings().setValue(splitterKey, m_splitter->saveState()); });
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
-    layout->addWidget(splitter, 1);
+    layout->addWidget(m_splitter, 1);
     setFocusProxy(m_tree);
 
     connect(&m_libraries, &CodeLibraries::changed, this, &CodeTemplatesPage::showLibraries);
@@ -141,7 +142,8 @@ void CodeTemplatesPage::enablePreview(Previews &previews)
 
     // The libraries count as modified only after the signal for their first change.
     const auto share = [this, &previews] {
-        const bool isSaved = m_libraries.all() == m_configurationService.codeTemplateLibraries();
+        const bool isSaved = isSameVersion(m_libraries.all(),
+                                           m_configurationService.codeTemplateLibraries());
         previews.setUnsavedLibraries(isSaved ? std::nullopt : std::optional(m_libraries.all()));
         updateWorkbench();
     };
@@ -299,6 +301,7 @@ void CodeTemplatesPage::showLibraries()
     if (m_tree->currentIndex().isValid() && currentId() == id)
         return;
     m_tree->expandAll();
+    fitTree();
     for (const QString &candidate :
          {id, libraryId, m_libraries.all().empty() ? QString() : m_libraries.all().front().id}) {
         if (m_model->indexOf(candidate).isValid()) {
@@ -307,6 +310,24 @@ void CodeTemplatesPage::showLibraries()
         }
     }
     showCurrent();
+}
+
+// The names get the width that the code does not need, unless the user has chosen one.
+void CodeTemplatesPage::fitTree()
+{
+    if (QSettings().contains(splitterKey))
+        return;
+    const int least = scaled(240, this);
+    const int wanted = static_cast<QAbstractItemView *>(m_tree)->sizeHintForColumn(0)
+        + scaled(24, this);
+    const int side = std::clamp(wanted, least, std::max(least, width() - scaled(900, this)));
+    m_splitter->setSizes({side, std::max(least, width() - side)});
+}
+
+void CodeTemplatesPage::resizeEvent(QResizeEvent *event)
+{
+    Page::resizeEvent(event);
+    fitTree();
 }
 
 void CodeTemplatesPage::followWorkspace()

@@ -7,6 +7,7 @@
 #include "ui/core/page.h"
 #include "ui/scripts/code_libraries.h"
 
+class QSplitter;
 class QStackedWidget;
 class QToolButton;
 class QTreeView;
@@ -65,6 +66,9 @@ public:
     /// Exports the selected library, or the library of the selected template.
     void exportTo(const QString &path);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void writeExport(const QString &path, const Result<QByteArray> &xml);
     void makeCommands();
@@ -78,6 +82,7 @@ private:
     void showCurrent();
     void updateWorkbench();
     void showLibraries();
+    void fitTree();
     void followWorkspace();
 
     void newLibrary();
@@ -99,6 +104,7 @@ private:
     mutable CodeLibraries m_libraries;
     MessageBar *m_bar;
     CodeTemplateTree *m_model;
+    QSplitter *m_splitter = nullptr;
     QTreeView *m_tree = nullptr;
     QStackedWidget *m_pages = nullptr;
     QWidget *m_empty = nullptr;

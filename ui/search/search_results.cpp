@@ -106,6 +106,7 @@ SearchResults::SearchResults(QWidget *parent) : QTreeWidget(parent)
     header()->setSectionResizeMode(QHeaderView::Stretch);
     setFrameShape(QFrame::NoFrame);
     setUniformRowHeights(true);
+    setTextElideMode(Qt::ElideMiddle); // A location ends with its line number.
     setAllColumnsShowFocus(true);
     setItemDelegateForColumn(0, new HitDelegate(this));
     setItemDelegateForColumn(1, new TextDelegate(this));

@@ -202,11 +202,21 @@ void PageOutline::markLocation()
     QTreeWidgetItem *item = itemFor(m_location);
     if (item == currentItem())
         return;
-    // Only the current destination lists its filter and transformers.
+    // The current destination lists its filter and transformers. Others that do are folded only to
+    // make room.
+    QList<QTreeWidgetItem *> others;
+    int shownRows = 0;
     for (size_t at = 0; at < m_rows.size(); ++at) {
         QTreeWidgetItem *each = m_items[qsizetype(at)];
-        if (m_rows[at].depth == 1)
-            each->setExpanded(item && (each == item || each == item->parent()));
+        if (m_rows[at].depth == 1 && item && (each == item || each == item->parent()))
+            each->setExpanded(true);
+        else if (m_rows[at].depth == 1)
+            others << each;
+        shownRows += !each->parent() || each->parent()->isExpanded();
+    }
+    if (shownRows * sizeHintForRow(0) > viewport()->height()) {
+        for (QTreeWidgetItem *other : std::as_const(others))
+            other->setExpanded(false);
     }
     setCurrentItem(item);
 }

@@ -639,7 +639,7 @@ void SampleDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     style->drawControl(QStyle::CE_ItemViewItem, &row, painter, row.widget);
     const Tokens &tokens = Tokens::of(row.palette);
     const int padding = scaled(4, row.font);
-    QRect rect = row.rect.adjusted(padding, 0, -padding, 0);
+    QRect rect = row.rect.adjusted(padding, 0, -2 * padding, 0);
     painter->save();
     if (index.data(SampleTreeModel::MappedRole).toBool()) {
         const double radius = scaled(6, row.font) / 2.0;

@@ -7,15 +7,18 @@
 #include "engine/fhir/definitions.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/hl7/hl7_codes.h"
 #include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/small_rows.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QInputDialog>
-#include <QListWidget>
+#include <QListView>
+#include <QTreeWidget>
 
 #include <algorithm>
 
@@ -62,6 +65,14 @@ void replaceTemplate(PropertyTree &document, const StepList &list, const QString
     written = setTable(document, list, table);
 }
 
+// Returns "Register a patient" for "ADT^A04". The table has "ADT/ACK - Register a patient".
+QString hl7EventMeaning(const QString &messageType)
+{
+    constexpr int eventTypeTable = 3;
+    const QString meaning = hl7CodeMeaning(eventTypeTable, messageType.section(u'^', 1, 1));
+    return meaning.contains(u" - ") ? meaning.section(u" - "_s, 1).trimmed() : meaning;
+}
+
 // Puts the `common` ones of `all` first.
 QStringList commonFirst(QStringList common, const QStringList &all)
 {
@@ -95,7 +106,12 @@ void askForHl7Type(QWidget *parent,
     dialog->setObjectName(u"hl7TypeDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(TemplateChoices::tr("HL7 v2 message"));
-    auto *types = new QListWidget(dialog);
+    auto *types = new QTreeWidget(dialog);
+    types->setColumnCount(2);
+    types->setHeaderHidden(true);
+    types->setRootIsDecorated(false);
+    types->setUniformRowHeights(true);
+    types->setItemDelegate(new SmallRowDelegate(types));
     types->setObjectName(u"hl7Types"_s);
 
     // An item view does not take its name from its label.
@@ -104,28 +120,29 @@ void askForHl7Type(QWidget *parent,
     version->setObjectName(u"hl7Version"_s);
     version->addItems(mapping::hl7Versions());
     QObject::connect(version, &QComboBox::currentTextChanged, types, [types](const QString &text) {
-        const QString chosen = types->currentItem() ? types->currentItem()->text() : QString();
+        const QString chosen = types->currentItem() ? types->currentItem()->text(0) : QString();
         const QStringList names = commonFirst(
             u"ORU^R01 ADT^A01 ADT^A04 ADT^A08 ORM^O01 SIU^S12 MDM^T02 DFT^P03 VXU^V04"_s.split(
                 u' '),
             mapping::hl7MessageTypes(text));
         types->clear();
-        types->addItems(names);
-        types->setCurrentRow(std::max(0, int(names.indexOf(chosen))));
+        for (const QString &name : names)
+            new QTreeWidgetItem(types, QStringList{name, hl7EventMeaning(name)});
+        types->setCurrentItem(types->topLevelItem(std::max(0, int(names.indexOf(chosen)))));
     });
 
     version->setCurrentText(u"2.5.1"_s);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    QObject::connect(types, &QListWidget::doubleClicked, dialog, &QDialog::accept);
+    QObject::connect(types, &QTreeWidget::doubleClicked, dialog, &QDialog::accept);
     QObject::connect(dialog, &QDialog::accepted, parent,
-                     [=] { accept(version->currentText(), types->currentItem()->text()); });
+                     [=] { accept(version->currentText(), types->currentItem()->text(0)); });
     auto *layout = new QFormLayout(dialog);
     layout->addRow(types->accessibleName(), types);
     layout->addRow(TemplateChoices::tr("Version"), version);
     layout->addRow(buttons);
-    dialog->resize(scaled(340, dialog), scaled(380, dialog));
+    dialog->resize(scaled(600, dialog), scaled(440, dialog));
     dialog->open();
 }
 

@@ -12,6 +12,7 @@
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_menu.h"
 #include "ui/steps/template_choices.h"
+#include "ui/widgets/exclusive_choice.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
@@ -40,7 +41,11 @@ void TemplateCommands::fillTypeMenu(QMenu *menu)
                                   CsvHeader header) {
         QAction *action = menu->addAction(text, this,
                                           [this, &type, header] { setDataType(type, header); });
-        connect(menu, &QMenu::aboutToShow, action, [this, action, &type] {
+        showAsExclusiveChoice(action);
+        connect(menu, &QMenu::aboutToShow, action, [this, action, &type, header] {
+            const bool wantsHeader = header == CsvHeader::Yes;
+            action->setChecked(transformer() && dataType().name == type.name
+                               && wantsHeader == hasCsvHeader());
             action->setEnabled(mayChooseDataType(m_document.tree(), m_list, m_side, type.name));
         });
     };
@@ -85,6 +90,17 @@ void TemplateCommands::setDataType(const DataTypeDescription &type, CsvHeader he
         m_showText->trigger();
 }
 
+bool TemplateCommands::hasCsvHeader() const
+{
+    if (dataType().name != u"DELIMITED")
+        return false;
+    const mapping::Table formats = formatsOf(m_document.tree(), m_list);
+    if (m_side == TemplateSide::Outbound)
+        return formats.outbound.hasHeader;
+    return formats.inbound.hasHeader
+        || dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1;
+}
+
 bool TemplateCommands::maySplitRows() const
 {
     return m_side == TemplateSide::Inbound && m_list.part != StepPart::ResponseTransformer
@@ -94,9 +110,8 @@ bool TemplateCommands::maySplitRows() const
 
 std::function<Result<void>(PropertyTree &)> TemplateCommands::rowSplitter() const
 {
-    const bool hasHeader = formatsOf(m_document.tree(), m_list).inbound.hasHeader
-        || dataType().properties.number("batchProperties/batchSkipRecords", 0) == 1;
-    return [this, header = hasHeader ? CsvHeader::Yes : CsvHeader::No](PropertyTree &document) {
+    return [this,
+            header = hasCsvHeader() ? CsvHeader::Yes : CsvHeader::No](PropertyTree &document) {
         const bool isSplit = formatsOf(document, {}).arrival == mapping::Arrival::Split;
         return splitCsvRows(document, m_list, header, isSplit ? m_unsplitSample : treeContent());
     };

@@ -70,6 +70,7 @@ Q_SIGNALS:
     void inboundEdited();
 
 private:
+    bool hasCsvHeader() const;
     void fillTypeMenu(QMenu *menu);
     void fillTemplateMenu();
     void setDataType(const DataTypeDescription &type, CsvHeader header);

@@ -10,6 +10,7 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QDialogButtonBox>
 #include <QEvent>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -18,6 +19,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QSlider>
 #include <QStyleFactory>
 #include <QStyleOption>
@@ -66,6 +68,22 @@ int extraCellIndent(const QStyle &style, const QStyleOption *option, const QWidg
     return 0;
 }
 
+// A dialog's main action is its default button. If that is Cancel, as in a warning, it has none.
+bool isMainActionOfDialog(QPushButton *button)
+{
+    const auto *box = qobject_cast<const QDialogButtonBox *>(button->parentWidget());
+    if (!box)
+        return false;
+    const QList<QPushButton *> all = box->findChildren<QPushButton *>();
+    const auto accepts = [box](QPushButton *each) {
+        return box->buttonRole(each) == QDialogButtonBox::AcceptRole;
+    };
+    auto main = std::ranges::find_if(all, &QPushButton::isDefault);
+    if (main == all.end())
+        main = std::ranges::find_if(all, accepts);
+    return main != all.end() && *main == button && accepts(button);
+}
+
 } // namespace
 
 void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, double radius)
@@ -85,6 +103,8 @@ void Style::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (qobject_cast<QTabBar *>(widget))
         widget->setAttribute(Qt::WA_Hover);
+    if (auto *button = qobject_cast<QPushButton *>(widget); button && isMainActionOfDialog(button))
+        button->setProperty("primary", true);
     if (qobject_cast<QAbstractSpinBox *>(widget) || qobject_cast<QComboBox *>(widget)
         || qobject_cast<QSlider *>(widget)) {
         if (widget->focusPolicy() == Qt::WheelFocus)
@@ -216,6 +236,9 @@ QSize Style::sizeFromContents(ContentsType type, const QStyleOption *option, con
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
     if (type == CT_ItemViewItem)
         result.rwidth() += extraCellIndent(*this, option, widget);
+    // The list of a combo box has the rows of a menu.
+    if (type == CT_ItemViewItem && widget && widget->inherits("QComboBoxListView"))
+        result.setHeight(std::max(result.height(), scaled(26, widget)));
 
     const int controlHeight = scaled(28, widget);
     switch (type) {
