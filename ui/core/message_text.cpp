@@ -388,4 +388,17 @@ QString nextAttemptLabel(ReprocessWay way)
         : MessageTextTr::tr("Then processed again");
 }
 
+QString resultPartLabel(const QString &name)
+{
+    const QHash<QString, QString> labels{
+        {u"status"_s, QCoreApplication::translate("TestDisplay", "Status")},
+        {u"error"_s, QCoreApplication::translate("TestDisplay", "Error")},
+        {u"encoded"_s, contentLabel(ContentType::Encoded)},
+        {u"sent"_s, contentLabel(ContentType::Sent)},
+        {u"response"_s, contentLabel(ContentType::Response)},
+        {u"processedResponse"_s, contentLabel(ContentType::ProcessedResponse)},
+    };
+    return labels.value(name);
+}
+
 } // namespace millrace::ui

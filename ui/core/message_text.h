@@ -61,4 +61,8 @@ QString reprocessWayLabel(ReprocessWay way);
 /// Says how a message was sent again after an EarlierAttempt, as in "Then processed again".
 QString nextAttemptLabel(ReprocessWay way);
 
+/// Returns the label of a connector's result that a test calls `name`, such as "processedResponse",
+/// or an empty string if there is no such result.
+QString resultPartLabel(const QString &name);
+
 } // namespace millrace::ui

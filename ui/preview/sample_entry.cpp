@@ -47,8 +47,11 @@ QString shownProblemText(const SampleProblem &problem, const PatientMask *mask)
         return SampleEntry::tr("Invalid FHIR");
     if (!mask || problem.kind == Kind::Blocked)
         return masked(problem.text);
-    return problem.kind == Kind::Warning ? mask->withoutKnown(problem.text)
-                                         : mask->hidden(problem.text);
+    if (problem.kind != Kind::Warning)
+        return mask->hidden(problem.text);
+    const QLatin1String label(diagnosticNamed(problem.code).type().confidentialLabel);
+    return mask->withoutKnown(label.isEmpty() ? problem.text
+                                              : problem.text.section(u" %1: "_s.arg(label), 0, 0));
 }
 
 // Leaves out the name of the step, since the text behind it matters more.
@@ -124,7 +127,10 @@ QString changedFieldName(const QString &field)
     const QRegularExpressionMatch match = part.match(field);
     if (!match.hasMatch())
         return shownPartName(field);
-    return u"%1 %2"_s.arg(match.captured(1).toUpper(), shownPartName(match.captured(2))).trimmed();
+    const QString label = resultPartLabel(match.captured(2));
+    const bool isVariable = match.captured().contains(u"Map/");
+    const QString name = label.isEmpty() || isVariable ? shownPartName(match.captured(2)) : label;
+    return u"%1 %2"_s.arg(match.captured(1).toUpper(), name).trimmed();
 }
 
 QString firstFewOf(QStringList names)

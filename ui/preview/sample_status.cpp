@@ -2,6 +2,7 @@
 #include "ui/preview/sample_status.h"
 
 #include "ui/preview/preview_session.h"
+#include "ui/preview/previews.h"
 #include "ui/preview/sample_list.h"
 #include "ui/theme/icons.h"
 
@@ -10,6 +11,24 @@
 #include <QToolButton>
 
 namespace millrace::ui {
+
+namespace {
+
+bool reachesNoDestination(const SampleResult &result, const ChannelConfig &channel)
+{
+    std::set<MetaDataId> filtering;
+    for (const SampleProblem &problem : result.verdict) {
+        if (problem.kind == SampleProblem::Kind::Filtered)
+            filtering.insert(problem.position.connector);
+    }
+    const auto getsNothing = [&filtering](const ConnectorConfig &destination) {
+        return !destination.enabled || filtering.contains(destination.metaDataId);
+    };
+    return filtering.contains(sourceMetaDataId)
+        || (!filtering.empty() && std::ranges::all_of(channel.destinations, getsNothing));
+}
+
+} // namespace
 
 SampleStatus::SampleStatus(PreviewSession &session, QWidget *parent)
     : QWidget(parent), m_session(session), m_button(new QToolButton(this))
@@ -37,8 +56,10 @@ void SampleStatus::refresh()
 {
     const std::vector<SampleEntry> &entries = m_session.samples().entries();
     const int total = int(entries.size());
+    const ChannelConfig channel = m_session.previews().editedChannel(m_session.channelId());
     int failing = 0;
     int filtered = 0;
+    int rejected = 0;
     int warning = 0;
     int changed = 0;
     int checked = 0;
@@ -48,6 +69,7 @@ void SampleStatus::refresh()
             continue;
         failing += entry.result->fails();
         filtered += entry.result->isHarmful() && entry.result->effect.nowFiltered > 0;
+        rejected += reachesNoDestination(*entry.result, channel);
         warning += entry.result->warns();
         changed += entry.result->effect.different() > 0;
         checked += !entry.result->isUnchecked();
@@ -72,6 +94,9 @@ void SampleStatus::refresh()
         color = Token::Warning;
     } else if (warning > 0) {
         text = tr("%n of %1 warn", nullptr, warning).arg(total);
+        color = Token::Warning;
+    } else if (rejected > 0 && rejected == checked) {
+        text = tr("%1 of %2 filtered").arg(rejected).arg(total);
         color = Token::Warning;
     } else if (changed > 0 || stored.different() > 0) {
         text = tr("%1 changed").arg(stored.different() > 0 ? stored.different() : changed);

@@ -352,7 +352,9 @@ void HistoryCheckView::showCurrent()
     const QString before = text(difference.expected);
     const QString after = text(difference.actual);
     if (std::max(before.size(), after.size()) > longestCellValue) {
-        m_values->addDiff(tr("%1: before (-) and after (+)").arg(difference.path()), before, after);
+        m_values->addDiff(
+            tr("%1: before (-) and after (+)").arg(m_table->currentItem()->text(WhereColumn)),
+            before, after);
         m_values->show();
     }
 }

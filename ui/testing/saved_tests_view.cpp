@@ -438,6 +438,7 @@ TestDialog *SavedTestsView::edit(const ChannelId &channel, const ChannelTest &te
     auto *dialog = new TestDialog(m_service, m_lookup(channel), {test}, m_shown, this);
     connect(dialog, &TestDialog::saved, this,
             [this, channel](const QString &folder) { reloadAndRun({channel, folder}); });
+    m_list->setFocus(); // The focus returns there when the dialog closes.
     dialog->open();
     return dialog;
 }

@@ -19,23 +19,6 @@ struct TestDisplayTr
     Q_DECLARE_TR_FUNCTIONS(TestDisplay)
 };
 
-QString kindLabel(const QString &kind)
-{
-    const std::pair<QStringView, QString> labels[] = {
-        {u"status", TestDisplayTr::tr("Status")},
-        {u"error", TestDisplayTr::tr("Error")},
-        {u"encoded", contentLabel(ContentType::Encoded)},
-        {u"sent", contentLabel(ContentType::Sent)},
-        {u"response", contentLabel(ContentType::Response)},
-        {u"processedResponse", contentLabel(ContentType::ProcessedResponse)},
-    };
-    for (const auto &[name, label] : labels) {
-        if (kind == name)
-            return label;
-    }
-    return kind;
-}
-
 QString maskedUnlessStatus(const QString &part, const QString &text, PatientText shown)
 {
     const bool isStatus = part.endsWith(u"/status") && statusFromName(text);
@@ -59,8 +42,9 @@ QString partLabel(const QString &part, const ChannelConfig &channel)
     }
     const MetaDataId id = first.mid(1).toInt();
     const ConnectorConfig *connector = id == sourceMetaDataId ? nullptr : channel.connector(id);
+    const QString label = resultPartLabel(rest);
     return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
-                            kindLabel(rest));
+                            label.isEmpty() ? rest : label);
 }
 
 QString partText(const QString &part, const QByteArray &value, PatientText shown)

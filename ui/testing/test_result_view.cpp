@@ -49,6 +49,7 @@ void TestResultView::showTest(const ChannelTest &test, const std::optional<TestO
 {
     constexpr size_t maxRows = 300;
     const QString selected = currentDifference() ? currentDifference()->path() : QString();
+    m_channel = channel;
     m_expected = test.expected;
     m_outcome = outcome.value_or(TestOutcome());
     m_shown = shown;
@@ -94,7 +95,7 @@ void TestResultView::showContent()
     m_content->clear();
     if (const TestDifference *difference = currentDifference()) {
         const QString &part = difference->part;
-        m_content->addDiff(tr("%1: expected (-) and actual (+)").arg(part),
+        m_content->addDiff(tr("%1: expected (-) and actual (+)").arg(partLabel(part, m_channel)),
                            partText(part, m_expected.value(part), m_shown),
                            partText(part, m_outcome.actual.value(part), m_shown));
     } else {

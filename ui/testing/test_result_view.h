@@ -37,6 +37,7 @@ private:
     MessageBar *m_bar;
     QTreeWidget *m_table;
     DiffView *m_content;
+    ChannelConfig m_channel;
     TestResults m_expected;
     TestOutcome m_outcome;
     QString m_overview;

@@ -313,7 +313,10 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
             return {problem};
     }
     const auto first = std::ranges::find(outcome.differences, false, &TestDifference::isIgnored);
-    return {{Kind::Difference, {}, SampleVerdicts::tr("%1 is not as expected").arg(first->path())}};
+    const QString text = first->field.isEmpty()
+        ? SampleVerdicts::tr("The result is not as expected")
+        : SampleVerdicts::tr("%1 is not as expected").arg(first->field);
+    return {{Kind::Difference, {}, text}};
 }
 
 VariationAggregator::VariationAggregator(const SampleVerdict &original, DiagnosticLevels levels)
