@@ -143,9 +143,10 @@ Error renameRefusal(const QString &pattern, const QByteArray &name)
 Result<void> checkNameIsPrivate(const QByteArray &name, const ScriptNeighbors &neighbors)
 {
     if (neighbors.isLibrary)
-        return renameRefusal(
-            VariableRename::tr("Other scripts may use %1. Replace it with Search in workspace."),
-            name);
+        return Error{
+            ErrorCode::Conflict,
+            VariableRename::tr("Other scripts may use %1. Replace it with Search in workspace.")
+                .arg(QString::fromUtf8(name))};
 
     // The engine reads `msg` after a script, even if that has declared it again.
     const auto isSame = [&name](const ScriptName &known) {

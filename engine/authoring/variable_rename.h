@@ -26,8 +26,9 @@ struct ScriptReplacement
     QByteArray text;
 };
 
-/// Returns the name at the byte `position`. Fails with Invalid, and a translated reason, if it
-/// cannot be renamed.
+/// Returns the name at the byte `position`. If it cannot be renamed, this fails with a
+/// translated reason: with Conflict if any other script may use the name, and otherwise with
+/// Invalid.
 Result<QString> renamableName(const QByteArray &script, qsizetype position,
                               const ScriptNeighbors &neighbors);
 

@@ -219,7 +219,6 @@ Place readPlace(PageId page, const QStringList &segments)
             return TabPlace{*tab, second.toLongLong()};
         return {};
     case PageId::Dashboard:
-    case PageId::Search:
     case PageId::Servers:
     case PageId::Alerts:
     case PageId::Settings:

@@ -31,7 +31,7 @@ enum class PageId {
     TestPeer,
     History, ///< HistoryPlace.
     Files,
-    Search, ///< ItemPlace with a name whose usages to find.
+    Search,
     CodeTemplates, ///< ScriptPlace with the ID of a library or code template.
     GlobalScripts, ///< ScriptPlace.
     LookupTables,

@@ -114,6 +114,7 @@ QLayout *SearchPage::makeFields()
     grid->setColumnStretch(3, 1);
 
     connect(m_term, &QLineEdit::textChanged, this, &SearchPage::scheduleSearch);
+    connect(m_term, &QLineEdit::textEdited, this, &SearchPage::restoreOptions);
     connect(m_term, &QLineEdit::returnPressed, this, [this] {
         m_results->setCurrentIndex(
             m_results->model()->index(0, 0, m_results->model()->index(0, 0)));
@@ -121,7 +122,10 @@ QLayout *SearchPage::makeFields()
     });
     auto *down = new QShortcut(Qt::Key_Down, m_term, nullptr, nullptr, Qt::WidgetShortcut);
     connect(down, &QShortcut::activated, m_term, &QLineEdit::returnPressed);
-    connect(m_options, &SegmentedSwitch::toggled, this, &SearchPage::scheduleSearch);
+    connect(m_options, &SegmentedSwitch::toggled, this, [this] {
+        m_ownOptions.clear(); // The user has made these options their own.
+        scheduleSearch();
+    });
     connect(m_showReplace, &QPushButton::toggled, this, [this](bool isOn) {
         m_replacement->setVisible(isOn);
         m_replace->setVisible(isOn);
@@ -139,18 +143,38 @@ QLayout *SearchPage::makeFields()
     return grid;
 }
 
-NavigationTarget SearchPage::targetForUsages(const QString &name)
+void SearchPage::findUsages(const UsedName &name)
 {
-    return {PageId::Search, {}, ItemPlace{name}};
+    restoreOptions();
+    QList<bool> own;
+    for (const int segment : {CaseSegment, WordSegment, RegexSegment, CodeSegment}) {
+        own << m_options->isOn(segment);
+        m_options->setOn(segment,
+                         segment == CodeSegment ? !name.isQuoted : segment != RegexSegment);
+    }
+    m_ownOptions = own;
+    m_term->setText(name.text);
+    m_term->selectAll();
+    scheduleSearch();
 }
 
-void SearchPage::goTo(const NavigationTarget &location)
+void SearchPage::startReplacing()
 {
-    if (const auto *usages = location.at<ItemPlace>()) {
-        for (const int segment : {CaseSegment, WordSegment, RegexSegment, CodeSegment})
-            m_options->setOn(segment, segment != RegexSegment);
-        m_term->setText(usages->id);
-    }
+    m_showReplace->setChecked(true);
+    m_replacement->setText(m_term->text());
+    m_replacement->selectAll();
+    m_replacement->setFocus(Qt::OtherFocusReason);
+}
+
+void SearchPage::restoreOptions()
+{
+    const QList<bool> own = std::exchange(m_ownOptions, {});
+    for (int segment = 0; segment < own.size(); ++segment)
+        m_options->setOn(segment, own[segment]);
+}
+
+void SearchPage::goTo(const NavigationTarget &)
+{
     m_term->selectAll();
     m_term->setFocus(Qt::OtherFocusReason);
     scheduleSearch();

@@ -6,6 +6,7 @@
 #include "engine/base/literals.h"
 #include "ui/core/page.h"
 #include "ui/search/workspace_edits.h"
+#include "ui/search/workspace_search.h"
 
 class QLabel;
 class QLineEdit;
@@ -36,8 +37,10 @@ public:
                ChannelDocuments &documents, const std::shared_ptr<SharedCodeEditors> &editors,
                QWidget *parent = nullptr);
 
-    /// Returns the target that lists where the code uses the identifier `name`.
-    static NavigationTarget targetForUsages(const QString &name);
+    /// Lists the usages of `name`. The user's own options return with the next search.
+    void findUsages(const UsedName &name);
+    /// Opens the field for a replacement, and gives it the focus.
+    void startReplacing();
 
     NavigationTarget location() const override { return {PageId::Search}; }
     void goTo(const NavigationTarget &location) override;
@@ -55,6 +58,7 @@ protected:
 private:
     QLayout *makeFields();
     SearchOptions options() const;
+    void restoreOptions();
     void scheduleSearch();
     void search();
     void showHits(std::vector<SearchHit> hits, const QString &error = {});
@@ -69,6 +73,7 @@ private:
     MessageBar *m_bar;
     QLineEdit *m_term = nullptr;
     SegmentedSwitch *m_options = nullptr;
+    QList<bool> m_ownOptions; ///< Those of the user, while findUsages() has set others.
     QPushButton *m_showReplace = nullptr;
     QLineEdit *m_replacement = nullptr;
     QPushButton *m_replace = nullptr;

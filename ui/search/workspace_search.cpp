@@ -166,6 +166,22 @@ QString identifierAt(const QString &script, TextPosition position)
     return {};
 }
 
+UsedName usedNameAt(const QString &script, TextPosition position)
+{
+    static const QRegularExpression string(uR"((['"])((?:\\.|(?!\1).)*+)\1)"_s);
+    static const QRegularExpression key(uR"(^[\w$.-]+$)"_s,
+                                        QRegularExpression::UseUnicodePropertiesOption);
+    const QString line = script.split(lineBreakExpression()).value(position.line - 1);
+    const QString identifier = identifierAt(script, position);
+    for (const TextMatch &found : findAll(line, string)) {
+        const int start = positionAfter(line.left(found.match.capturedStart()), {}).column;
+        const QString content = found.match.captured(2);
+        if (start < position.column && position.column < start + found.match.capturedLength())
+            return {content.contains(key) ? content : identifier, true};
+    }
+    return {identifier};
+}
+
 QRegularExpression definitionExpression(const QString &name)
 {
     return QRegularExpression(

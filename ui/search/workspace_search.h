@@ -44,6 +44,15 @@ std::vector<SearchHit> searchWorkspace(const TextOwners &owners,
 
 /// Returns the JavaScript identifier at or just before `position`, or an empty string.
 QString identifierAt(const QString &script, TextPosition position);
+/// A name whose usages can be found.
+struct UsedName
+{
+    QString text;
+    bool isQuoted = false; ///< It is a key, which scripts use in strings and settings as `${key}`.
+};
+/// Returns the string at `position` if that is a single word such as 'order.id', and otherwise the
+/// identifierAt() it.
+UsedName usedNameAt(const QString &script, TextPosition position);
 /// Returns an expression that matches `name` where a function is declared or assigned to it.
 QRegularExpression definitionExpression(const QString &name);
 /// Returns the position of the last definition of the function `name` in `script`.

@@ -42,6 +42,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
                            "-",
                            "edit.definition",
                            "edit.usages",
+                           "edit.replaceUsages",
                            "edit.history"});
     EditCommands::showKeysIn(edit);
     QMenu *view = addMenu(tr("&View"),
@@ -144,7 +145,8 @@ void WindowMenus::fillPageMenu()
         if (id.contains(clipboard))
             continue;
 
-        const bool isOfDebugging = own == u"debug" || own == u"preview";
+        const bool isOfLayout = id == u"preview.reference" || id == u"preview.maximize";
+        const bool isOfDebugging = own == u"debug" || (own == u"preview" && !isOfLayout);
         QMenu *menu = isOfDebugging ? m_debugMenu : m_pageMenu;
         const bool beginsGroup = std::exchange(group, own) != own || id == u"debug.breakpoint";
         if (beginsGroup && !menu->isEmpty())
@@ -152,8 +154,7 @@ void WindowMenus::fillPageMenu()
         menu->addAction(action);
     }
     fold(m_debugMenu, tr("Show"),
-         {"preview.values", "preview.pane", "preview.input", "preview.sent", "preview.reference",
-          "preview.maximize"});
+         {"preview.values", "preview.pane", "preview.input", "preview.sent"});
     fold(m_pageMenu, tr("Show"),
          {"messages.showList", "messages.showErrors", "messages.showFields", "messages.rawAndSent",
           "messages.details", "messages.differences", "messages.indent", "messages.wrap",

@@ -37,10 +37,14 @@ WorkspaceCommands::WorkspaceCommands(const EngineServices &services, CommandRegi
                   {},
                   u"Shift+F12"_s,
                   tr("List all code that uses the name at the cursor")},
-                 [this] {
-                     if (const QString name = nameAtCaret(); !name.isEmpty())
-                         Q_EMIT navigationRequested(SearchPage::targetForUsages(name));
-                 });
+                 [this] { findUsages(); });
+    registry.add(
+        u"edit.replaceUsages"_s,
+        {tr("Replace usages…"), {}, {}, tr("Replace the name at the cursor in all scripts")},
+        [this] {
+            if (SearchPage *page = findUsages())
+                page->startReplacing();
+        });
     registry.add(u"edit.history"_s,
                  {tr("Show re&visions"),
                   {},
@@ -96,6 +100,20 @@ QString WorkspaceCommands::nameAtCaret()
     if (name.isEmpty())
         m_notice.show(MessageBar::Kind::Info, tr("Place the cursor on a name in a script first."));
     return name;
+}
+
+// Returns the page that lists them, or null.
+SearchPage *WorkspaceCommands::findUsages()
+{
+    if (nameAtCaret().isEmpty())
+        return nullptr;
+    const ScriptEditor *editor = focusedScriptEditor();
+    const UsedName name = usedNameAt(editor->text(), {editor->line(), editor->column()});
+    Q_EMIT navigationRequested({PageId::Search});
+    auto *page = qobject_cast<SearchPage *>(m_pages.current());
+    if (page)
+        page->findUsages(name);
+    return page;
 }
 
 void WorkspaceCommands::goToDefinition()

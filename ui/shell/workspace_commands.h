@@ -8,6 +8,7 @@
 namespace millrace::ui {
 
 class MessageBar;
+class SearchPage;
 
 /// The commands that look across the whole workspace: Search, Go to Definition, Find Usages and
 /// History. It also finds script text for the locator, and points out when the linked folder needs
@@ -30,6 +31,7 @@ Q_SIGNALS:
 
 private:
     QString nameAtCaret();
+    SearchPage *findUsages();
     void goToDefinition();
     void goToDefinitionElsewhere(const QString &name, const NavigationTarget &from);
     void showHistory();
