@@ -308,8 +308,10 @@ void StoryInspector::inspectAlignment(const QHeaderView &header)
         const QRect cell = view->visualRect(index);
         const bool isLeftText = !index.data().toString().isEmpty()
             && !(index.data(Qt::TextAlignmentRole).toInt() & (Qt::AlignRight | Qt::AlignHCenter));
-        if (!isLeftText || cell.width() < 20 || !view->viewport()->rect().contains(cell)
-            || m_measuredColumns.contains(key))
+        // In a row that spans all columns, each index has the rectangle of the first.
+        const bool isInColumn = cell.x() >= header.sectionViewportPosition(column);
+        if (!isLeftText || !isInColumn || cell.width() < 20
+            || !view->viewport()->rect().contains(cell) || m_measuredColumns.contains(key))
             continue;
 
         m_measuredColumns << key;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks what the transformer and the script pages show in a window of 1280 by 720.
+// Checks what the transformer and the script pages show in a window, usually of 1280 by 720.
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
@@ -91,7 +91,7 @@ private Q_SLOTS:
     }
 
     // The script is long and wide, so that both scroll bars take their room.
-    void aScriptHas80ColumnsAnd15Lines()
+    void aScriptHas80ColumnsAnd16Lines()
     {
         start(threeSteps(
             "// " + QByteArray(300, 'x') + '\n'
@@ -102,20 +102,63 @@ private Q_SLOTS:
         const QSize usual = textArea();
         qInfo("%d columns, %d lines", usual.width(), usual.height());
         QCOMPARE_GE(usual.width(), 80);
-        QCOMPARE_GE(usual.height(), 15);
+        QCOMPARE_GE(usual.height(), 16);
 
         QCOMPARE(stepData(0, Qt::DisplayRole).toString(), u"mrn ← PID-3[1].1"_s);
         QCOMPARE(stepData(0, OutcomeRole).toString(), u"4711"_s);
         QCOMPARE(stepData(1, Qt::DisplayRole).toString(), u"Address the lab"_s);
         QCOMPARE(stepData(1, SummaryRole).toString(), u"MSH-5.1 ← 'CENTRAL'"_s);
         const auto *list = m_person->see<QTreeView>("stepTree");
-        QCOMPARE(list->viewport()->height() / list->sizeHintForRow(0), 3);
+        QCOMPARE(list->verticalScrollBar()->maximum(), 0);
+        QCOMPARE_LE(list->viewport()->height() / list->sizeHintForRow(0),
+                    4); // With the gap for drops.
         const auto *tree = m_person->see<QTreeView>("sampleTree");
         QCOMPARE(tree->horizontalScrollBar()->maximum(), 0);
         QCOMPARE(SimulatedUser::row(tree, u"PID.5.1 "_s, Qt::MatchStartsWith)
                      .data(SampleTreeModel::CaptionRole)
                      .toString(),
                  u"1 Family Name"_s);
+    }
+
+    void aScriptKeepsItsLinesBesideManySteps_data()
+    {
+        QTest::addColumn<QSize>("window");
+        QTest::addColumn<int>("lines");
+        QTest::addColumn<bool>("hasTemplate");
+        for (const bool hasTemplate : {false, true}) {
+            QTest::addRow("720-%d", hasTemplate) << QSize(1280, 720) << 16 << hasTemplate;
+            QTest::addRow("1080-%d", hasTemplate) << QSize(1920, 1080) << 30 << hasTemplate;
+        }
+    }
+    // The scripts have a scroll bar and a warning below them. A template adds the table's titles.
+    void aScriptKeepsItsLinesBesideManySteps()
+    {
+        QFETCH(QSize, window);
+        QFETCH(int, lines);
+        QFETCH(bool, hasTemplate);
+        const QByteArray script = "$c('kin', msg['NK1'].length); // " + QByteArray(300, 'x') + '\n'
+            + QByteArray("var born = msg['PID']['PID.7']['PID.7.1'].toString();\n").repeated(60);
+        std::vector<PropertyTree> steps;
+        for (int number = 1; number <= 19; ++number) {
+            const QByteArray name = "Read the patient's next of kin" + QByteArray(number % 3, '!');
+            steps.push_back(scriptStep(name, number % 3 == 1 ? script : QByteArray("$c('a', 1);")));
+        }
+        PropertyTree document = previewChannel(steps);
+        if (hasTemplate)
+            setMessageTemplate(document, {}, TemplateSide::Outbound, admission("Template"));
+        start(document);
+        m_person->window()->resize(window);
+        go(u"steps"_s, u"0/transformer/15/1"_s);
+        m_person->keepScreen(QByteArray("room-6-") + QTest::currentDataTag());
+        QVERIFY(m_person->see("problemStrip") && m_person->see("previewText"));
+        qInfo("%d lines", textArea().height());
+        QCOMPARE_GE(textArea().height(), lines);
+
+        const auto *list = m_person->see<QTreeView>("stepTree");
+        QCOMPARE_GE(list->viewport()->height() / list->sizeHintForRow(0), 3);
+        QVERIFY(list->viewport()->rect().contains(list->visualRect(list->currentIndex())));
+        QVERIFY(m_person->click("stepsMaximize"));
+        QCOMPARE(m_person->editor()->width(), m_person->page()->width());
     }
 
     void oneKeyGivesEachScriptThePage()

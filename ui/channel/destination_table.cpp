@@ -6,6 +6,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/after_typing.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/link_button.h"
 
@@ -205,7 +206,8 @@ DestinationTable::DestinationTable(DestinationTableModel &model, QWidget *parent
     for (const Column column :
          {Column::Waiting, Column::Failed, Column::Filter, Column::Transformer})
         setItemDelegateForColumn(column, new LinkDelegate(this));
-    connect(&model, &QAbstractItemModel::dataChanged, this, &DestinationTable::fitColumns);
+    connect(&model, &QAbstractItemModel::dataChanged,
+            new AfterTyping([this] { fitColumns(); }, this), &AfterTyping::runAfterTyping);
 }
 
 int DestinationTable::heightForRows(int rows) const

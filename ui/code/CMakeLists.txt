@@ -18,12 +18,15 @@ millrace_add_module(millrace_ui_code AUTOMOC COLD
         line_overlay.cpp
         line_shift.cpp
         problem_strip.cpp
+        reference_index.cpp
         reference_list.cpp
         rename_bar.cpp
         script_completion.cpp
         script_editor.cpp
         script_indentation.cpp
         script_scanner.cpp
+        script_snippets.cpp
         script_styler.cpp
         text_search.cpp
+        value_finder.cpp
 )

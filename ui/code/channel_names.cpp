@@ -39,7 +39,7 @@ void collectKeys(const QByteArray &text, QSet<QString> &keys)
         keys.insert(matches.next().captured(1));
 }
 
-// Returns the first line of text in a JSDoc comment.
+// Returns the first line of text in a JSDoc comment, apart from lines such as "Author: Kim".
 QString firstLine(const QString &comment)
 {
     for (const QString &line : comment.split(QLatin1Char('\n'))) {
@@ -47,10 +47,21 @@ QString firstLine(const QString &comment)
         const QString text = QString(line).remove(frame);
         if (text.startsWith(QLatin1Char('@')))
             return {};
-        if (!text.isEmpty())
+        static const QRegularExpression noDescription(
+            uR"(^((author|date|created|modified|updated|version|copyright)\b.{0,12}:|\W*$)"
+            R"(|Modify the description here))"_s,
+            QRegularExpression::CaseInsensitiveOption);
+        if (!text.contains(noDescription))
             return text;
     }
     return {};
+}
+
+// As in OIE, the description of a code template is the JSDoc comment at its start.
+QString descriptionOfTemplate(const QString &code)
+{
+    const QString start = code.trimmed();
+    return start.startsWith(u"/**") ? firstLine(start.section(u"*/"_s, 0, 0)) : QString();
 }
 
 } // namespace
@@ -97,7 +108,11 @@ std::vector<ScriptFunction> functionsOf(const std::vector<CodeTemplate> &templat
     for (const CodeTemplate &codeTemplate : templates) {
         if (context != CodeContext::None && !codeTemplate.contexts.contains(context))
             continue;
-        for (ScriptFunction &function : declaredFunctions(QString::fromUtf8(codeTemplate.code))) {
+        const QString code = QString::fromUtf8(codeTemplate.code);
+        QString description = descriptionOfTemplate(code);
+        for (ScriptFunction &function : declaredFunctions(code)) {
+            if (!description.isEmpty()) // It is about the first function.
+                function.text = std::exchange(description, {});
             if (function.text.isEmpty())
                 function.text = codeTemplate.name;
             functions.push_back(std::move(function));

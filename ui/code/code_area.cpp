@@ -532,6 +532,28 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
     }
 }
 
+QAction *CodeArea::findCommand(const QString &id) const
+{
+    for (const QWidget *outer = parentWidget(); outer; outer = outer->parentWidget()) {
+        const QList<QAction *> commands = outer->actions();
+        const auto found = std::ranges::find(commands, id, &QAction::objectName);
+        if (found != commands.end())
+            return *found;
+    }
+    return nullptr;
+}
+
+QMenu *CodeArea::makeMarginMenu()
+{
+    auto *menu = new QMenu(this);
+    for (const QString &id :
+         {u"debug.breakpoint"_s, u"debug.condition"_s, u"debug.clearBreakpoints"_s}) {
+        if (QAction *command = findCommand(id))
+            menu->addAction(command);
+    }
+    return menu;
+}
+
 QMenu *CodeArea::makeContextMenu()
 {
     auto *menu = new QMenu(this);
@@ -545,10 +567,8 @@ QMenu *CodeArea::makeContextMenu()
     };
 
     const auto addWindowCommand = [this, menu](const QString &id) {
-        const QList<QAction *> commands = window()->actions();
-        const auto found = std::ranges::find(commands, id, &QAction::objectName);
-        if (found != commands.end())
-            menu->addAction(*found);
+        if (QAction *command = findCommand(id))
+            menu->addAction(command);
     };
 
     const bool isEditable = !isReadOnly();
@@ -570,6 +590,8 @@ QMenu *CodeArea::makeContextMenu()
     add("code.selectAll", tr("Select &all"), QKeySequence::SelectAll, length() > 0,
         [this] { selectAll(); });
     menu->addSeparator();
+    addWindowCommand(u"preview.reference"_s);
+    addWindowCommand(u"preview.maximize"_s);
     addWindowCommand(u"edit.definition"_s);
     addWindowCommand(u"edit.usages"_s);
     add("code.rename", tr("Rename…"), QKeySequence(Qt::Key_F2), isEditable,
@@ -609,10 +631,14 @@ QMenu *CodeArea::makeContextMenu()
 
 void CodeArea::contextMenuEvent(QContextMenuEvent *event)
 {
-    if (event->reason()
-        == QContextMenuEvent::Mouse) // Moves the caret, unless it hits the selection.
+    const bool isByMouse = event->reason() == QContextMenuEvent::Mouse;
+    const bool isInMargin = isByMouse && event->x() < marginsWidth()
+        && findCommand(u"debug.breakpoint"_s);
+    if (isInMargin) // The commands apply to the line of the caret.
+        send(SCI_GOTOPOS, send(SCI_POSITIONFROMPOINT, marginsWidth(), event->y()));
+    else if (isByMouse) // Moves the caret, unless it hits the selection.
         contextMenuNeeded(event->x(), event->y());
-    QMenu *menu = makeContextMenu();
+    QMenu *menu = isInMargin ? makeMarginMenu() : makeContextMenu();
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(event->globalPos());
 }

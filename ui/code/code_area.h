@@ -86,6 +86,8 @@ public:
     void selectNextOccurrence();
     /// Corrects the indentation of the selected lines, or of all lines, as one undo step.
     void reindent();
+    /// Returns the command with this ID of the page or the window around the area, or null.
+    QAction *findCommand(const QString &id) const;
     /// Creates the context menu. The caller must delete it.
     QMenu *makeContextMenu();
     /// Moves the selected lines up (-1) or down (+1).
@@ -115,6 +117,7 @@ protected:
 private:
     void replaceTarget(int start, int end, const QByteArray &bytes);
     void ensureStyled(int position); ///< Also computes fold levels.
+    QMenu *makeMarginMenu();
     void setUp();
     void setUpMarks();
     void removeKeyBindings();

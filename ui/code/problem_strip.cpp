@@ -5,19 +5,30 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/link_button.h"
+#include "ui/widgets/text.h"
 
+#include <QHBoxLayout>
 #include <QPainter>
 
 #include <algorithm>
 
 namespace millrace::ui {
 
-ProblemStrip::ProblemStrip(QWidget *parent) : QAbstractButton(parent)
+ProblemStrip::ProblemStrip(QWidget *parent)
+    : QAbstractButton(parent), m_correct(new LinkButton(tr("Correct it"), this))
 {
     setObjectName(u"problemStrip"_s);
     setCursor(Qt::PointingHandCursor);
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_correct->setObjectName(u"problemCorrect"_s);
+    m_correct->setFocusPolicy(Qt::TabFocus);
+    auto *layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 1, scaled(8, this), 0);
+    layout->addWidget(m_correct, 0, Qt::AlignRight);
+    setFixedHeight(sizeHint().height());
+    connect(m_correct, &LinkButton::clicked, this, &ProblemStrip::correctionRequested);
     hide();
 }
 
@@ -26,6 +37,7 @@ void ProblemStrip::setProblems(const std::vector<CodeProblem> &all)
     std::vector<CodeProblem> problems = all;
     std::erase_if(problems, [](const CodeProblem &problem) { return problem.text.isEmpty(); });
     setVisible(!problems.empty());
+    m_shown.reset();
     if (problems.empty())
         return;
 
@@ -45,6 +57,12 @@ void ProblemStrip::setProblems(const std::vector<CodeProblem> &all)
         return p.severity == m_severity;
     });
 
+    m_shown = *first;
+    const QString &correction = first->excerpt.correction;
+    m_correct->setVisible(!correction.isEmpty());
+    const QString key = QKeySequence(Qt::CTRL | Qt::Key_Period).toString(QKeySequence::NativeText);
+    m_correct->setToolTip(
+        u"<p>%1</p>"_s.arg(withKey(tr("Write %1").arg(correction), key).toHtmlEscaped()));
     m_sentence = tr("Line %1: %2").arg(first->line).arg(first->text);
     setAccessibleName(m_count + u". "_s + m_sentence);
     setToolTip(m_sentence);
@@ -71,7 +89,8 @@ void ProblemStrip::paintEvent(QPaintEvent *)
               isError ? u"error"_s : u"warning"_s, ink);
     x += side + scaled(8, this);
     const auto draw = [&](const QString &text, const QColor &color) {
-        const int available = width() - scaled(12, this) - x;
+        const int right = m_correct->isVisible() ? m_correct->x() : width();
+        const int available = right - scaled(12, this) - x;
         painter.setPen(color);
         painter.drawText(QRect(x, 0, available, height()),
                          Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine,

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/channel_problem.h"
+
 #include <QAbstractButton>
 
 namespace millrace::ui {
+
+class LinkButton;
 
 /// An error or warning at a position in a script.
 struct CodeProblem
@@ -13,6 +17,7 @@ struct CodeProblem
     int column = 0; ///< One-based, in characters; 0 means the whole line.
     QString text; ///< Such as "expecting ')'". If empty, the line is only marked.
     Severity severity = Severity::Error;
+    CodeExcerpt excerpt = {}; ///< If it is set and still in the line, only this is marked.
     bool operator==(const CodeProblem &) const = default;
 };
 
@@ -27,13 +32,21 @@ public:
     explicit ProblemStrip(QWidget *parent = nullptr);
 
     void setProblems(const std::vector<CodeProblem> &problems);
+    /// Returns the problem whose text is shown, if there is one.
+    const std::optional<CodeProblem> &shownProblem() const { return m_shown; }
     QSize sizeHint() const override;
+
+Q_SIGNALS:
+    /// The user wants the correction of shownProblem().
+    void correctionRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
     CodeProblem::Severity m_severity = CodeProblem::Severity::Error;
+    LinkButton *m_correct;
+    std::optional<CodeProblem> m_shown;
     QString m_count;
     QString m_sentence;
 };

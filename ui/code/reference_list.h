@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/code_template.h"
+#include "ui/code/reference_index.h"
 
 #include <QWidget>
 
 class QLabel;
+class QPlainTextEdit;
 class QTreeWidget;
+class QTreeWidgetItem;
 
 namespace millrace::ui {
 
 class FilterEdit;
+class LinkButton;
 
-/// A searchable list of what scripts can use: the user's code templates, the variables and
-/// functions of the API, and the members of its types. Entries can be dragged into an editor.
+/// Shows a ReferenceIndex by group, or the results of a search in it, above the description and
+/// the code of the current entry. Entries can be dragged into an editor.
 ///
 /// The list is filled when it is shown. No operation can fail. UI thread only.
 class ReferenceList : public QWidget
@@ -21,32 +24,41 @@ class ReferenceList : public QWidget
     Q_OBJECT
 
 public:
-    /// Whether descriptions have a column, or are only shown for the current entry.
+    /// A narrow list stands beside an editor and inserts its entries. A wide one copies them, and
+    /// has a column for their descriptions.
     enum class Width { Narrow, Wide };
 
     explicit ReferenceList(Width width, QWidget *parent = nullptr);
 
-    /// Lists the templates of `libraries` and the API that are available in `context`.
-    /// CodeContext::None lists everything.
+    /// See the constructor of ReferenceIndex.
     void setScope(CodeContext context, std::vector<CodeTemplateLibrary> libraries);
 
 Q_SIGNALS:
-    /// The user double-clicked an entry or pressed Enter on it.
-    void chosen(const QString &code);
+    /// The user wants this entry. The code of a snippet ends with a line break.
+    void chosen(const millrace::ui::ReferenceEntry &entry);
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    QWidget *makeDetails(Width width);
+    const ReferenceEntry *currentEntry() const;
+    void chooseCurrent();
     void fill();
-    void filter();
+    void showEntries();
+    void addRow(QTreeWidgetItem *parent, size_t entry);
+    void showDetails();
 
     CodeContext m_context = CodeContext::None;
     std::vector<CodeTemplateLibrary> m_libraries;
     bool m_isFilled = false;
+    ReferenceIndex m_index;
     FilterEdit *m_filter;
     QTreeWidget *m_tree;
-    QLabel *m_detail;
+    QLabel *m_title = nullptr;
+    LinkButton *m_choose = nullptr;
+    QLabel *m_detail = nullptr;
+    QPlainTextEdit *m_code = nullptr;
 };
 
 } // namespace millrace::ui

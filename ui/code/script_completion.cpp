@@ -135,12 +135,17 @@ bool ScriptCompletion::isInScope(const ScriptName &name) const
         || std::find(name.contexts.begin(), name.contexts.end(), m_context) != name.contexts.end();
 }
 
-QStringList ScriptCompletion::typesOf(const QString &receiver) const
+QStringList ScriptCompletion::typesOf(const QString &receiver, const FoundValue &value) const
 {
-    static const QRegularExpression tree(u"^(?:msg|tmp)\\b"_s);
-    const QString variable = tree.match(receiver).captured();
-    if (m_jsonVariables.contains(variable))
-        return {u"String"_s, u"Array"_s};
+    if (!value.messagePath.isEmpty()) {
+        // The fields do not tell an array from its items.
+        const bool isJson = m_jsonVariables.contains(value.messagePath.front());
+        const QString container = isJson ? u"Array"_s : u"XML"_s;
+        if (m_fields.contains(value.messagePath))
+            return {container};
+        return isJson ? QStringList{u"String"_s, container} : QStringList{container, u"String"_s};
+    }
+
     for (const ScriptName &name : authoring::scriptNames()) {
         if (name.name == receiver && isInScope(name) && !name.type.isEmpty())
             return {name.type};
@@ -149,11 +154,8 @@ QStringList ScriptCompletion::typesOf(const QString &receiver) const
         if (receiver == QLatin1String(type))
             return {receiver};
     }
-    if (receiver.startsWith(QLatin1Char('\'')) || receiver.startsWith(QLatin1Char('"'))
-        || receiver.endsWith(QLatin1String(".toString()")))
-        return {u"String"_s};
-    if (!variable.isEmpty())
-        return {u"XML"_s, u"String"_s};
+    if (!value.type.isEmpty())
+        return {value.type};
     return {u"String"_s, u"XML"_s, u"Array"_s};
 }
 
@@ -176,7 +178,8 @@ std::vector<CompletionItem> ScriptCompletion::javaMembers(const QString &package
     return found;
 }
 
-std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) const
+std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver,
+                                                      const FoundValue &value) const
 {
     if (isJavaPath(receiver))
         return javaMembers(receiver == QLatin1String("Packages") ? QString()
@@ -197,7 +200,7 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
     if (!found.empty())
         return found;
     QSet<QString> seen;
-    for (const QString &type : typesOf(receiver)) {
+    for (const QString &type : typesOf(receiver, value)) {
         for (const ScriptMember &member : authoring::scriptMembers()) {
             if (member.type == type && !seen.contains(member.name)) {
                 seen.insert(member.name);
@@ -208,25 +211,30 @@ std::vector<CompletionItem> ScriptCompletion::members(const QString &receiver) c
     return found;
 }
 
-std::vector<MessageField> ScriptCompletion::fields(const CompletionQuery &query) const
+std::vector<MessageField> ScriptCompletion::fields(const CompletionQuery &query,
+                                                   const FoundValue &value) const
 {
-    // Indexes such as [0] and [i] match without a name.
-    static const QRegularExpression part(uR"(\[\s*['"]([^'"]*)['"]\s*\]|\[[^\]]*\]|([\w$]+))"_s);
-    QStringList path;
-    for (auto matches = part.globalMatch(query.receiver); matches.hasNext();) {
-        const QRegularExpressionMatch match = matches.next();
-        if (match.lastCapturedIndex() > 0)
-            path << match.captured(match.lastCapturedIndex());
-    }
-    if (m_fields.contains(path))
-        return m_fields.value(path);
-    // For another variable, an HL7 name tells what it holds: segment['OBX.5']['OBX.5.1'].
-    const QString parent = path.size() > 1 ? path.last() : query.prefix.section(u'.', 0, -2);
+    if (m_fields.contains(value.messagePath))
+        return m_fields.value(value.messagePath);
+
+    // An HL7 name tells what holds it, as in segment['OBX.5']['OBX.5.1']. The message's own fields
+    // have labels and values.
+    static const QRegularExpression lastName(
+        uR"((?|\[\s*['"]([^'"]*)['"]\s*\]|\.([\w$]+))(?:\[[^'"\]]*\])*$)"_s);
+    QString parent = value.members.value(0).section(u'.', 0, -2);
+    if (value.members.isEmpty())
+        parent = lastName.match(query.receiver).captured(1);
+    if (parent.isEmpty())
+        parent = query.prefix.section(u'.', 0, -2);
     for (auto node = m_fields.begin(); node != m_fields.end(); ++node) {
         if (node.key().size() > 1 && node.key().last() == parent && node.key().first() == u"msg")
             return node.value();
     }
-    return {};
+
+    std::vector<MessageField> members;
+    for (const QString &name : value.members)
+        members.push_back({name, {}, {}});
+    return members;
 }
 
 std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) const
@@ -270,6 +278,7 @@ std::vector<CompletionItem> ScriptCompletion::words(const QStringList &own) cons
 std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query,
                                                     const QStringList &ownWords) const
 {
+    const FoundValue value = findValue(query.receiver, query.script, m_previewed);
     std::vector<CompletionItem> all;
     switch (query.kind) {
     case CompletionQuery::Kind::None: return {};
@@ -278,18 +287,19 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
             all.push_back({Kind::Key, variable, {}, {}, {}, {}});
         break;
     case CompletionQuery::Kind::Field:
-        for (const MessageField &field : fields(query))
+        for (const MessageField &field : fields(query, value))
             all.push_back({Kind::Value, field.name, u"  "_s + field.label, field.value, {}, {}});
         break;
     case CompletionQuery::Kind::Member:
-        for (const MessageField &field : fields(query)) {
+        for (const MessageField &field : fields(query, value)) {
             // Other names, such as "PID.5", need brackets.
-            if (std::ranges::all_of(field.name,
-                                    [](QChar letter) { return letter.isLetterOrNumber(); }))
+            if (std::ranges::all_of(field.name, [](QChar letter) {
+                    return letter.isLetterOrNumber() || letter == u'_';
+                }))
                 all.push_back(
                     {Kind::Value, field.name, u"  "_s + field.label, field.value, {}, {}});
         }
-        std::ranges::move(members(query.receiver), std::back_inserter(all));
+        std::ranges::move(members(query.receiver, value), std::back_inserter(all));
         break;
     case CompletionQuery::Kind::Word:
         all = words(ownWords);
@@ -328,7 +338,8 @@ std::vector<CompletionItem> ScriptCompletion::items(const CompletionQuery &query
     return items;
 }
 
-std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) const
+std::optional<ScriptFunction> ScriptCompletion::function(const QString &name,
+                                                         const QString &script) const
 {
     for (const ScriptFunction &function : m_functions) {
         if (function.name == name)
@@ -344,7 +355,8 @@ std::optional<ScriptFunction> ScriptCompletion::function(const QString &name) co
     if (dot < 0)
         return {};
 
-    const QStringList types = typesOf(name.left(dot));
+    const QString receiver = name.left(dot);
+    const QStringList types = typesOf(receiver, findValue(receiver, script, m_previewed));
     const QString own = name.mid(dot + 1);
     for (const QString &type : types) {
         for (const ScriptMember &member : authoring::scriptMembers()) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/model/script_reference.h"
+#include "ui/code/value_finder.h"
 
 #include <QHash>
 #include <QStringList>
@@ -51,6 +52,7 @@ struct CompletionQuery
     Kind kind = Kind::None;
     QString receiver; ///< The expression before the dot of a member or the bracket of a field.
     QString prefix; ///< The characters typed so far.
+    QString script = {}; ///< The text up to the caret, in which variables get their values.
 };
 
 /// The score of a match (higher is better) and the indexes of the matched characters.
@@ -78,24 +80,32 @@ public:
     /// Says which of `msg` and `tmp` hold JSON instead of XML.
     void setJsonVariables(QStringList names) { m_jsonVariables = std::move(names); }
 
+    /// Sets what the variables held in the last preview.
+    void setPreviewed(std::vector<PreviewedVariable> variables)
+    {
+        m_previewed = std::move(variables);
+    }
+
     /// Returns up to 200 completions, best first. `words` are the identifiers in the script.
     std::vector<CompletionItem> items(const CompletionQuery &query, const QStringList &words) const;
-    /// Looks up a function by a name such as "logger.info". Returns nullopt if it is unknown.
-    std::optional<ScriptFunction> function(const QString &name) const;
+    /// Looks up a function by a name such as "logger.info", which follows the text `script`.
+    /// Returns nullopt if it is unknown.
+    std::optional<ScriptFunction> function(const QString &name, const QString &script = {}) const;
 
 private:
     bool isInScope(const ScriptName &name) const;
     std::vector<CompletionItem> words(const QStringList &own) const;
-    std::vector<CompletionItem> members(const QString &receiver) const;
+    std::vector<CompletionItem> members(const QString &receiver, const FoundValue &value) const;
     std::vector<CompletionItem> javaMembers(const QString &package) const;
-    std::vector<MessageField> fields(const CompletionQuery &query) const;
-    QStringList typesOf(const QString &receiver) const;
+    std::vector<MessageField> fields(const CompletionQuery &query, const FoundValue &value) const;
+    QStringList typesOf(const QString &receiver, const FoundValue &value) const;
 
     CodeContext m_context = CodeContext::None; ///< None offers the names of all contexts.
     QStringList m_variables;
     std::vector<ScriptFunction> m_functions;
     MessageFields m_fields;
     QStringList m_jsonVariables;
+    std::vector<PreviewedVariable> m_previewed;
 };
 
 } // namespace millrace::ui

@@ -13,6 +13,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QKeyEvent>
 #include <QPainter>
@@ -89,6 +90,7 @@ ScriptEditor::ScriptEditor(QWidget *parent)
     connect(&m_pauseTimer, &QTimer::timeout, this, &ScriptEditor::typingPaused);
     connect(&m_occurrenceTimer, &QTimer::timeout, this, &ScriptEditor::markOccurrences);
     connect(m_strip, &ProblemStrip::clicked, this, &ScriptEditor::goToFirstProblem);
+    connect(m_strip, &ProblemStrip::correctionRequested, this, &ScriptEditor::applyCorrection);
     connect(m_popup, &CompletionPopup::chosen, this, &ScriptEditor::acceptCompletion);
 }
 
@@ -107,10 +109,7 @@ void ScriptEditor::connectArea()
     // Also emitted when the caret returns to its previous position.
     connect(m_area, &QsciScintillaBase::SCN_UPDATEUI, this, &ScriptEditor::caretMoved);
     connect(m_area, &QsciScintillaBase::SCN_CHARADDED, this, &ScriptEditor::characterAdded);
-    connect(m_area, &CodeArea::renameRequested, this, [this] {
-        m_renameBar->open(m_neighbors ? m_neighbors() : authoring::ScriptNeighbors());
-    });
-
+    connect(m_area, &CodeArea::renameRequested, this, &ScriptEditor::rename);
     connect(m_renameBar, &RenameBar::renamed, this, &ScriptEditor::typingPaused);
     connect(m_area, &CodeArea::typedOver, this, [this](char character) {
         m_popup->hide();
@@ -232,9 +231,15 @@ void ScriptEditor::shiftProblems()
 {
     if (m_externalProblems.empty() || m_problemText == text())
         return;
+    const QStringList linesBefore = m_problemText.split(u'\n');
+    const QStringList linesNow = text().split(u'\n');
     const LineShift shift(std::exchange(m_problemText, text()), text());
-    for (CodeProblem &problem : m_externalProblems)
-        problem.line = shift(problem.line);
+    for (CodeProblem &problem : m_externalProblems) {
+        const int before = std::exchange(problem.line, shift(problem.line));
+        // The user may have corrected it already, by adding something after the excerpt.
+        if (linesBefore.value(before - 1) != linesNow.value(problem.line - 1))
+            problem.excerpt.correction.clear();
+    }
     std::erase_if(m_externalProblems, [](const CodeProblem &problem) { return problem.line == 0; });
 }
 
@@ -257,7 +262,7 @@ void ScriptEditor::showProblems()
     const std::vector<CodeProblem> all = problems();
     for (size_t at = m_syntaxProblem && isLineUnfinished() ? 1 : 0; at < all.size(); ++at)
         markProblem(all[at]);
-    m_strip->setProblems(startingAtLine(all, line()));
+    m_strip->setProblems(problemsForStrip());
     Q_EMIT problemsChanged();
 }
 
@@ -270,7 +275,9 @@ void ScriptEditor::markProblem(const CodeProblem &problem)
     const int lineEnd = m_area->send(CodeArea::SCI_GETLINEENDPOSITION, line);
     int start = lineStart;
     int end = lineEnd;
-    if (problem.column > 0) {
+    if (const auto range = excerptRange(problem)) {
+        std::tie(start, end) = *range;
+    } else if (problem.column > 0) {
         start = m_area->send(CodeArea::SCI_POSITIONRELATIVE,
                              m_area->send(CodeArea::SCI_POSITIONFROMLINE, line),
                              problem.column - 1);
@@ -284,17 +291,81 @@ void ScriptEditor::markProblem(const CodeProblem &problem)
                  std::min(end, lineEnd));
 }
 
-void ScriptEditor::goToFirstProblem()
+std::optional<std::pair<int, int>> ScriptEditor::excerptRange(const CodeProblem &problem) const
+{
+    if (problem.excerpt.column == 0 || problem.line < 1 || problem.line > m_area->lines())
+        return std::nullopt;
+    const int start = m_area->send(CodeArea::SCI_POSITIONRELATIVE,
+                                   m_area->send(CodeArea::SCI_POSITIONFROMLINE, problem.line - 1),
+                                   problem.excerpt.column - 1);
+    const int end = start + int(problem.excerpt.code.toUtf8().size());
+    const bool isInLine = m_area->lineOf(start) == problem.line - 1 && end <= m_area->length();
+    if (!isInLine || m_area->text(start, end) != problem.excerpt.code)
+        return std::nullopt;
+    return std::pair(start, end);
+}
+
+std::vector<CodeProblem> ScriptEditor::problemsForStrip() const
 {
     std::vector<CodeProblem> all = startingAtLine(problems(), line());
-    std::erase_if(all, [](const CodeProblem &problem) { return problem.text.isEmpty(); });
-    const auto error = std::find_if(all.begin(), all.end(), [](const CodeProblem &p) {
-        return p.severity == CodeProblem::Severity::Error;
-    });
-    if (!all.empty()) {
-        const CodeProblem &problem = error == all.end() ? all.front() : *error;
-        goTo(problem.line, std::max(1, problem.column));
+    for (CodeProblem &problem : all) {
+        if (m_area->isReadOnly() || !excerptRange(problem))
+            problem.excerpt = {};
     }
+    return all;
+}
+
+void ScriptEditor::goToFirstProblem()
+{
+    if (const std::optional<CodeProblem> problem = m_strip->shownProblem())
+        goTo(problem->line, std::max({1, problem->column, problem->excerpt.column}));
+}
+
+void ScriptEditor::applyCorrection()
+{
+    showProblems();
+    const std::optional<CodeProblem> problem = m_strip->shownProblem();
+    if (!problem || problem->excerpt.correction.isEmpty())
+        return;
+
+    const auto [start, end] = *excerptRange(*problem);
+    Q_EMIT typingPaused(); // The correction is an undo step of its own.
+    m_area->replaceRange(start, end, problem->excerpt.correction);
+    m_area->setFocus(Qt::OtherFocusReason);
+    std::erase(m_externalProblems, *problem);
+    showProblems();
+    Q_EMIT typingPaused();
+}
+
+// A name that other scripts may use is replaced in all of them.
+void ScriptEditor::rename()
+{
+    const authoring::ScriptNeighbors neighbors = m_neighbors ? m_neighbors()
+                                                             : authoring::ScriptNeighbors();
+    const Result<QString> name = authoring::renamableName(text().toUtf8(), m_area->caret(),
+                                                          neighbors);
+    QAction *replace = m_area->findCommand(u"edit.replaceUsages"_s);
+    if (replace && !name && name.error().code == ErrorCode::Conflict)
+        replace->trigger();
+    else
+        m_renameBar->open(neighbors);
+}
+
+void ScriptEditor::pointAt(const QHelpEvent &event)
+{
+    const int position = m_area->send(CodeArea::SCI_CHARPOSITIONFROMPOINTCLOSE, event.x(),
+                                      event.y());
+    if (position < 0 || m_area->styleAt(position) != ScriptStyle::Text)
+        return;
+    int start = position;
+    int end = position;
+    while (start > 0 && isWordByte(m_area->byteAt(start - 1)))
+        --start;
+    while (isWordByte(m_area->byteAt(end)))
+        ++end;
+    const bool isMember = start > 0 && m_area->byteAt(start - 1) == '.';
+    if (end > position && !isMember && m_area->byteAt(end) != '(')
+        Q_EMIT variablePointedAt(m_area->text(start, end), event.globalPos());
 }
 
 // Caret
@@ -332,6 +403,23 @@ void ScriptEditor::insertAtCaret(const QString &text)
                          m_area->send(CodeArea::SCI_GETSELECTIONEND), text);
 }
 
+void ScriptEditor::insertLines(const QString &lines)
+{
+    if (m_area->isReadOnly())
+        return;
+    const int line = m_area->lineOf(m_area->caret());
+    const int start = m_area->send(CodeArea::SCI_POSITIONFROMLINE, line);
+    const int codeStart = m_area->send(CodeArea::SCI_GETLINEINDENTPOSITION, line);
+    const int end = m_area->send(CodeArea::SCI_GETLINEENDPOSITION, line);
+    const QString lineBreak = (m_area->eolMode() == CodeArea::EolWindows ? u"\r\n"_s : u"\n"_s)
+        + m_area->text(start, codeStart);
+    const QString code = lines.trimmed().replace(u'\n', lineBreak);
+    if (m_area->caret() <= codeStart)
+        m_area->replaceRange(codeStart, codeStart, code + lineBreak);
+    else
+        m_area->replaceRange(end, end, lineBreak + code);
+}
+
 void ScriptEditor::editText(const QString &text)
 {
     m_area->replaceText(text);
@@ -348,7 +436,7 @@ void ScriptEditor::caretMoved()
     const std::pair<int, int> place(line(), column());
     if (place == std::exchange(m_caretPosition, place))
         return;
-    m_strip->setProblems(startingAtLine(problems(), place.first));
+    m_strip->setProblems(problemsForStrip());
     m_occurrenceTimer.start();
     Q_EMIT cursorMoved(place.first, place.second);
 }
@@ -393,6 +481,11 @@ QStringList ScriptEditor::ownWords(const QString &without) const
     return words;
 }
 
+QString ScriptEditor::textBefore(int position) const
+{
+    return m_area->length() > largeText ? m_area->lineBefore(position) : m_area->text(0, position);
+}
+
 void ScriptEditor::complete(Trigger trigger)
 {
     if (m_area->send(CodeArea::SCI_GETSELECTIONS) > 1)
@@ -400,6 +493,8 @@ void ScriptEditor::complete(Trigger trigger)
 
     const int caret = m_area->caret();
     m_query = completionQuery(m_area->lineBefore(caret));
+    if (!m_query.receiver.isEmpty())
+        m_query.script = textBefore(caret);
     const bool isQuoted = m_query.kind == CompletionQuery::Kind::Key
         || m_query.kind == CompletionQuery::Kind::Field;
     if (!isQuoted && caret > 0 && m_area->isInStringOrComment(caret - 1))
@@ -499,7 +594,8 @@ void ScriptEditor::showCallTip()
     if (call) {
         static const QRegularExpression name(
             u"([A-Za-z_$][\\w$]*(?:\\[[^\\[\\]]*\\]|\\.[A-Za-z_$][\\w$]*)*)\\s*$"_s);
-        function = m_completion.function(name.match(m_area->lineBefore(call->open)).captured(1));
+        function = m_completion.function(name.match(m_area->lineBefore(call->open)).captured(1),
+                                         textBefore(call->open));
     }
     if (!function) {
         m_callTip->hide();
@@ -521,7 +617,7 @@ bool ScriptEditor::takesKey(const QKeyEvent &event) const
     if (m_popup->isVisible()
         && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Tab))
         return !event.modifiers();
-    return (hasControl && (key == Qt::Key_F || key == Qt::Key_H)
+    return (hasControl && (key == Qt::Key_F || key == Qt::Key_H || key == Qt::Key_Period)
             && event.modifiers() == Qt::ControlModifier)
         || key == Qt::Key_F3 || (hasControl && key == Qt::Key_Space);
 }
@@ -547,6 +643,7 @@ bool ScriptEditor::keyPressed(QKeyEvent &event)
         break;
     case Qt::Key_F: m_findBar->open(FindBar::Mode::Find); break;
     case Qt::Key_H: m_findBar->open(FindBar::Mode::Replace); break;
+    case Qt::Key_Period: applyCorrection(); break;
     case Qt::Key_F3: m_findBar->findNext(hasShift ? -1 : +1); break;
     case Qt::Key_Space:
         if (hasShift)
@@ -576,6 +673,10 @@ bool ScriptEditor::eventFilter(QObject *watched, QEvent *event)
         if (watched == m_area
             && static_cast<QFocusEvent *>(event)->reason() != Qt::PopupFocusReason)
             Q_EMIT typingPaused();
+        break;
+    case QEvent::ToolTip:
+        if (watched == m_area->viewport())
+            pointAt(*static_cast<QHelpEvent *>(event));
         break;
     case QEvent::Wheel:
     case QEvent::MouseButtonPress:

@@ -9,6 +9,8 @@
 #include <QTimer>
 #include <QWidget>
 
+class QHelpEvent;
+
 namespace millrace::ui {
 
 class CallTip;
@@ -52,6 +54,11 @@ public:
     void setFields(MessageFields fields) { m_completion.setFields(std::move(fields)); }
     /// See ScriptCompletion::setJsonVariables().
     void setJsonVariables(QStringList names) { m_completion.setJsonVariables(std::move(names)); }
+    /// See ScriptCompletion::setPreviewed().
+    void setPreviewed(std::vector<PreviewedVariable> variables)
+    {
+        m_completion.setPreviewed(std::move(variables));
+    }
     /// Tells Rename who else sees the script's variables. By default nobody does.
     void setNeighbors(std::function<authoring::ScriptNeighbors()> neighbors)
     {
@@ -84,6 +91,8 @@ public:
     int column() const;
     /// Replaces the selection as if the user had typed `text`.
     void insertAtCaret(const QString &text);
+    /// Like insertAtCaret(), but gives `lines` their own lines, indented like that of the caret.
+    void insertLines(const QString &lines);
     /// Changes the whole text as if the user had edited it.
     void editText(const QString &text);
 
@@ -96,6 +105,8 @@ Q_SIGNALS:
     void lineFinished();
     void cursorMoved(int line, int column);
     void problemsChanged();
+    /// The pointer rests on the name of a variable.
+    void variablePointedAt(const QString &name, const QPoint &globalPosition);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -112,7 +123,13 @@ private:
     void shiftProblems();
     void showProblems();
     void markProblem(const CodeProblem &problem);
+    /// Returns the bytes of the problem's excerpt, unless that has been edited since.
+    std::optional<std::pair<int, int>> excerptRange(const CodeProblem &problem) const;
+    std::vector<CodeProblem> problemsForStrip() const;
     void goToFirstProblem();
+    void applyCorrection();
+    void rename();
+    void pointAt(const QHelpEvent &event);
     void markOccurrences();
 
     bool takesKey(const QKeyEvent &event) const;
@@ -123,6 +140,7 @@ private:
     void acceptCompletion();
     void characterAdded(int character);
     void showCallTip();
+    QString textBefore(int position) const;
     QStringList ownWords(const QString &without) const;
 
     CodeArea *m_area;

@@ -18,6 +18,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QSplitter>
 #include <QToolButton>
 
@@ -238,10 +239,10 @@ void DebuggerView::loadChildren(QTreeWidgetItem *parent, int reference)
                 return;
             }
             const PreviewMask mask(isMaskOn(), m_session->lastRun().get());
-            const QStringList generated{u"Mapping"_s, u"mappedField"_s, u"mappedIndex"_s,
-                                        u"mappedValue"_s};
+            static const QRegularExpression generated(
+                uR"(^(Mapping|mapped(Field|Index|Value)|(inItems?|outItems?|itemIndex)\d+)$)"_s);
             for (const DebugValue &value : *values) {
-                if (parent == m_values->invisibleRootItem() && generated.contains(value.name))
+                if (parent == m_values->invisibleRootItem() && value.name.contains(generated))
                     continue;
                 auto *item = new QTreeWidgetItem(parent);
                 setFullValue(item, NameColumn, item->parent() ? mask.name(value.name) : value.name);

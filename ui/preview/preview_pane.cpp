@@ -3,6 +3,7 @@
 
 #include "engine/model/error_text.h"
 #include "ui/code/script_editor.h"
+#include "ui/core/diagnostic_menu.h"
 #include "ui/core/message_text.h"
 #include "ui/preview/debugger_view.h"
 #include "ui/preview/preview_bar.h"
@@ -17,6 +18,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/maps_page.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
@@ -38,7 +40,8 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double minPaneHeight = 130;
+constexpr double minPaneHeight = 120;
+constexpr double usualBarHeight = 56;
 constexpr double minDebuggerHeight = 260;
 
 // Returns the stages that a script of `context` reads and produces.
@@ -106,6 +109,8 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
     QSizePolicy statusPolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     statusPolicy.setRetainSizeWhenHidden(true);
     m_status->setSizePolicy(statusPolicy);
+    m_status->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_status, &QWidget::customContextMenuRequested, this, &PreviewPane::showWarningMenu);
     for (QWidget *page :
          std::initializer_list<QWidget *>{m_stage, m_changes, m_maps, m_log, m_debugger})
         m_pages->addWidget(page);
@@ -256,7 +261,10 @@ void PreviewPane::limitHeight()
         return;
     }
     setMaximumHeight(QWIDGETSIZE_MAX);
-    setMinimumHeight(scaled(m_tabBeforeDebugging ? minDebuggerHeight : minPaneHeight, this));
+    // In the smallest pane, the bar would leave no room for the result that it is about.
+    const bool hasBarAndResult = !m_bar->isHidden() && m_session && m_session->lastRun();
+    const double least = minPaneHeight + (hasBarAndResult ? usualBarHeight : 0);
+    setMinimumHeight(scaled(m_tabBeforeDebugging ? minDebuggerHeight : least, this));
 }
 
 void PreviewPane::showEvent(QShowEvent *event)
@@ -335,6 +343,7 @@ void PreviewPane::showState()
     const bool isResponse = m_script.location.context == CodeContext::ResponseTransformer;
     m_footer->refresh(m_session, isResponse ? std::optional(m_script.connector) : std::nullopt);
     m_bar->refresh(m_pages->isHidden() ? nullptr : m_session.get(), currentMask());
+    limitHeight();
     m_run->setVisible(m_session && !m_session->runsAutomatically());
     m_debug->setVisible(!m_tabBeforeDebugging); // The Debugger tab has its own buttons.
     showStatus();
@@ -357,6 +366,27 @@ void PreviewPane::showStatus()
     QPalette colors;
     colors.setColor(QPalette::WindowText, Tokens::of(palette())[color]);
     m_status->setPalette(colors);
+}
+
+// Offers the help and the levels of the warning that the status shows, if it shows one.
+void PreviewPane::showWarningMenu(const QPoint &position)
+{
+    const Message *shown = message();
+    if (!shown || status().second != Token::Warning)
+        return;
+    const auto warned = std::ranges::find_if(
+        shown->connectorMessages,
+        [](const ConnectorMessage &one) { return !one.warnings.isEmpty(); });
+    if (warned == shown->connectorMessages.end())
+        return;
+
+    auto *menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addDiagnosticActions(
+        menu, warned->warnings.front(), m_session->channelId(), m_previews.services().configuration,
+        m_previews.documents(),
+        [this](const NavigationTarget &target) { Q_EMIT m_previews.navigationRequested(target); });
+    menu->popup(m_status->mapToGlobal(position));
 }
 
 std::pair<QString, Token> PreviewPane::status() const
@@ -448,7 +478,8 @@ std::pair<QString, Token> PreviewPane::status() const
     // For example, a file name that still contains a variable is sent, but is no success.
     for (const ConnectorMessage &one : shown->connectorMessages) {
         if (!hasError && !one.warnings.isEmpty()) {
-            statuses << mask.name(one.warnings.front().text());
+            const Diagnostic &warning = one.warnings.front();
+            statuses << mask.name(mask.isOn() ? maskedWarning(warning) : warning.text());
             return {statuses.join(u" · "_s), Token::Warning};
         }
     }

@@ -68,6 +68,7 @@ private:
     std::pair<QString, Token> status() const;
     void showResult();
     void showStatus();
+    void showWarningMenu(const QPoint &position);
     /// Returns an empty string if status() has the reason.
     QString missingResultText() const;
     bool hasSyntaxError() const;

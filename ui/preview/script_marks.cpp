@@ -182,7 +182,8 @@ std::vector<CodeProblem> nameWarnings(const std::vector<ChannelProblem> &problem
             place.item = place.item.section(u'-', 0, 0);
         if (isMistake && line > 0 && problem.location.field.isEmpty()
             && concerns(place, channel, script.position))
-            warnings.push_back({line, 0, problem.text(), CodeProblem::Severity::Warning});
+            warnings.push_back(
+                {line, 0, problem.text(), CodeProblem::Severity::Warning, problem.excerpt});
     }
     return warnings;
 }
@@ -233,6 +234,32 @@ LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
         }
     }
     return notes;
+}
+
+std::vector<PreviewedVariable> previewedVariables(const PreviewResult &result,
+                                                  const EditedScript &script,
+                                                  const PreviewMask &mask)
+{
+    // The keys of an object may come from the message.
+    const auto isMasked = [&mask](const ValuePart &part) {
+        return std::ranges::any_of(part.path,
+                                   [&mask](const QString &key) { return mask.name(key) != key; });
+    };
+
+    std::vector<PreviewedVariable> variables;
+    for (const LineValues &values : result.lines) {
+        const ScriptPosition &at = values.position;
+        const int line = std::max(0, script.lineOf(at));
+        const bool isShared = at.connector == script.position.connector
+            && at.location.context == script.position.location.context
+            && at.location.kind != SourceLocation::Kind::CodeTemplate;
+        if (values.parts.empty() || (line == 0 && !isShared))
+            continue;
+        variables.push_back({values.name, line, values.parts});
+        if (mask.isOn())
+            std::erase_if(variables.back().parts, isMasked);
+    }
+    return variables;
 }
 
 OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &mask)

@@ -6,6 +6,7 @@
 
 #include "ui/code/line_overlay.h"
 #include "ui/code/problem_strip.h"
+#include "ui/code/value_finder.h"
 #include "ui/preview/preview_run.h"
 #include "ui/theme/tokens.h"
 
@@ -68,6 +69,11 @@ std::vector<CodeProblem> nameWarnings(const std::vector<ChannelProblem> &problem
 /// Returns the values, log entries and skipped writes of each line of `script`.
 LineNotes valueNotes(const PreviewResult &result, const EditedScript &script,
                      const PreviewMask &mask);
+
+/// Returns the variables of `script`, and of the rules and steps that it shares them with.
+std::vector<PreviewedVariable> previewedVariables(const PreviewResult &result,
+                                                  const EditedScript &script,
+                                                  const PreviewMask &mask);
 
 /// Describes `problem` in one line.
 QString fhirProblemText(const fhir::Problem &problem, const PreviewMask &mask);

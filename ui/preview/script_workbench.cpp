@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/script_workbench.h"
 
+#include "engine/base/when_ready.h"
 #include "ui/code/reference_list.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/channel_document.h"
@@ -10,12 +11,14 @@
 #include "ui/preview/sample_chooser.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
 #include "ui/widgets/mask_switch.h"
 
 #include <QInputDialog>
 #include <QSettings>
 #include <QSplitter>
+#include <QToolTip>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
@@ -60,7 +63,8 @@ std::vector<CodeProblem> sharedCodeWarnings(const Previews &previews, const Sour
         const ProblemLocation &at = problem.location;
         const bool isHere = place && at.part == place->part && at.item == place->item;
         if (isHere && at.line > 0 && !problem.isError() && !problem.isAboutPortability())
-            warnings.push_back({at.line, 0, problem.text(), CodeProblem::Severity::Warning});
+            warnings.push_back(
+                {at.line, 0, problem.text(), CodeProblem::Severity::Warning, problem.excerpt});
     }
     return warnings;
 }
@@ -68,19 +72,19 @@ std::vector<CodeProblem> sharedCodeWarnings(const Previews &previews, const Sour
 } // namespace
 
 ScriptWorkbench::ScriptWorkbench(Previews &previews, const ChannelId &channel, QWidget *content)
-    : m_previews(previews), m_channel(channel), m_commands(this), m_columns(new QSplitter(this)),
+    : m_previews(previews), m_channel(channel), m_commands(this),
+      m_rows(new QSplitter(Qt::Vertical, this)), m_columns(new QSplitter(this)),
       m_pane(new PreviewPane(previews, m_commands, this))
 {
     auto *outer = static_cast<QSplitter *>(content->parentWidget());
     const int place = outer->indexOf(content);
     outer->replaceWidget(place, this);
     outer->setStretchFactor(place, 1);
-    auto *rows = new QSplitter(Qt::Vertical, this);
-    rows->setChildrenCollapsible(false);
-    rows->addWidget(m_columns);
-    rows->addWidget(m_pane);
-    rows->setSizes({700, 300}); // Proportions.
-    rows->restoreState(QSettings().value(workbenchRowsKey).toByteArray());
+    m_rows->setChildrenCollapsible(false);
+    m_rows->addWidget(m_columns);
+    m_rows->addWidget(m_pane);
+    setPanePercentage(usualPanePercentage);
+    m_rows->restoreState(QSettings().value(workbenchRowsKey).toByteArray());
     m_columns->setChildrenCollapsible(false);
     m_columns->addWidget(content);
     m_columns->setStretchFactor(0, 1);
@@ -88,10 +92,10 @@ ScriptWorkbench::ScriptWorkbench(Previews &previews, const ChannelId &channel, Q
     m_pane->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(rows);
+    layout->addWidget(m_rows);
 
-    connect(rows, &QSplitter::splitterMoved, this,
-            [rows] { QSettings().setValue(workbenchRowsKey, rows->saveState()); });
+    connect(m_rows, &QSplitter::splitterMoved, this,
+            [this] { QSettings().setValue(workbenchRowsKey, m_rows->saveState()); });
     connect(&previews, &Previews::optionsChanged, this, &ScriptWorkbench::showMarks);
     connect(&previews, &Previews::sharedCodeChanged, this, &ScriptWorkbench::updateReference);
     // Queued, because after an undo the editor may get its text later than the breakpoints move.
@@ -118,6 +122,13 @@ ScriptWorkbench::~ScriptWorkbench()
     setViewing(nullptr);
     if (m_editor) // It is destroyed later, and may emit signals until then.
         m_editor->disconnect(this);
+}
+
+void ScriptWorkbench::setPanePercentage(int percentage)
+{
+    if (std::exchange(m_panePercentage, percentage) != percentage
+        && !QSettings().contains(workbenchRowsKey))
+        m_rows->setSizes({(100 - percentage) * 100, percentage * 100}); // Proportions.
 }
 
 void ScriptWorkbench::connectCommands()
@@ -179,6 +190,9 @@ void ScriptWorkbench::updateCommands()
                 && m_session->connector() != sourceMetaDataId)));
     m_commands.saveAsTest->setEnabled(canRun && m_session->canBecomeTest());
     m_commands.stepOut->setEnabled(state != Debugger::State::Inactive);
+    const bool isDebugging = state != Debugger::State::Inactive;
+    if (std::exchange(m_showsContinue, isDebugging) != isDebugging)
+        m_commands.debug->setIcon(icon(isDebugging ? u"start"_s : u"debug"_s));
     m_commands.stop->setEnabled(state != Debugger::State::Inactive);
     m_commands.breakpoint->setEnabled(isShown && m_editor);
     m_commands.condition->setEnabled(isShown && m_editor);
@@ -243,6 +257,7 @@ void ScriptWorkbench::setEditor(ScriptEditor *editor)
         m_editor->overlay()->setBreakpoints({});
         m_editor->overlay()->setPausedLine(0);
         m_editor->setProblems({});
+        m_editor->setPreviewed({});
     }
     m_editor = editor;
     m_pane->setEditor(editor);
@@ -252,6 +267,7 @@ void ScriptWorkbench::setEditor(ScriptEditor *editor)
         if (m_session)
             m_session->noteTyping();
     });
+    connect(editor, &ScriptEditor::variablePointedAt, this, &ScriptWorkbench::showVariable);
     connect(editor->overlay(), &LineOverlay::marginClicked, this,
             &ScriptWorkbench::toggleBreakpoint);
 }
@@ -382,6 +398,21 @@ void ScriptWorkbench::showBreakpoints()
     m_editor->overlay()->setBreakpoints(std::move(lines), std::move(conditional));
 }
 
+void ScriptWorkbench::showVariable(const QString &name, const QPoint &globalPosition)
+{
+    const DebugFrame *frame = m_session ? m_session->debugger().frame() : nullptr;
+    if (!frame || m_script->lineOf(frame->position) < 1)
+        return;
+    whenReady(this, m_session->debugger().evaluate(name),
+              [this, name, globalPosition](const Result<DebugValue> &value) {
+                  if (!value)
+                      return;
+                  const QString text = PreviewMask(isMaskOn(), nullptr).value(value->text);
+                  QToolTip::showText(globalPosition,
+                                     u"<p>%1 = %2</p>"_s.arg(name, text.toHtmlEscaped()), m_editor);
+              });
+}
+
 // Results
 
 void ScriptWorkbench::showState()
@@ -402,6 +433,11 @@ void ScriptWorkbench::showMarks()
     showProblems();
     if (!m_editor)
         return;
+
+    // An unfinished line keeps the preview from running, and completion needs the values just then.
+    const PreviewRun *last = m_session ? m_session->lastRun().get() : nullptr;
+    if (last && (!last->result.lines.empty() || isMaskOn()))
+        m_editor->setPreviewed(previewedVariables(last->result, *m_script, {isMaskOn(), last}));
 
     const bool showsValues = m_session && m_previews.isOn(Previews::Option::Values);
     m_editor->overlay()->setColumn(showsValues ? LineOverlay::Column::Reserved
@@ -476,23 +512,39 @@ void ScriptWorkbench::followMaximize()
 void ScriptWorkbench::showReference()
 {
     if (!m_reference) {
-        m_reference = new ReferenceList(ReferenceList::Width::Narrow, m_columns);
+        m_reference = new ReferenceList(ReferenceList::Width::Narrow, this);
         m_reference->setMinimumWidth(scaled(180, this));
-        const int width = scaled(260, this);
-        m_columns->setSizes({m_columns->width() - width, width});
-        connect(m_reference, &ReferenceList::chosen, this, [this](const QString &code) {
-            if (!mayInsertAtCaret(m_editor, m_reference))
-                return;
-            m_editor->insertAtCaret(code);
-            m_editor->setFocus();
-        });
+        if (m_referenceHolder) {
+            m_referenceHolder->layout()->addWidget(m_reference);
+        } else {
+            m_columns->addWidget(m_reference);
+            const int width = scaled(300, this);
+            m_columns->setSizes({m_columns->width() - width, width});
+        }
+        connect(m_reference, &ReferenceList::chosen, this, &ScriptWorkbench::insertFromReference);
     }
-    m_reference->setVisible(m_commands.reference->isChecked());
     updateReference();
+    m_reference->setVisible(m_commands.reference->isChecked());
     if (m_commands.reference->isChecked())
         m_reference->setFocus();
     else if (m_editor)
         m_editor->setFocus();
+}
+
+void ScriptWorkbench::insertFromReference(const ReferenceEntry &entry)
+{
+    const bool isSnippet = entry.kind == ReferenceEntry::Kind::Snippet;
+    const bool needsScript = isSnippet && !m_editor;
+    if (needsScript)
+        Q_EMIT scriptNeeded();
+    if (!(needsScript && m_editor) && !mayInsertAtCaret(m_editor, m_reference))
+        return;
+
+    if (isSnippet)
+        m_editor->insertLines(entry.code);
+    else
+        m_editor->insertAtCaret(entry.code);
+    m_editor->setFocus();
 }
 
 void ScriptWorkbench::updateReference()

@@ -14,6 +14,7 @@ namespace millrace::ui {
 
 class ReferenceList;
 class ScriptEditor;
+struct ReferenceEntry;
 
 /// Surrounds the editing area of a page with a PreviewPane and the script reference, and shows the
 /// values, errors and breakpoints of the current script in its editor.
@@ -43,6 +44,15 @@ public:
     QList<QAction *> commands() const { return m_commands.all(); }
     PreviewPane *pane() const { return m_pane; }
 
+    /// Returns the checkable commands that show the reference and maximize the script.
+    QAction *referenceCommand() const { return m_commands.reference; }
+    QAction *maximizeCommand() const { return m_commands.maximize; }
+    /// Makes the reference appear in the layout of `holder`, instead of beside the content.
+    void setReferenceHolder(QWidget *holder) { m_referenceHolder = holder; }
+    static constexpr int usualPanePercentage = 30;
+    /// Sets the preview's share of the height, unless the user has chosen one.
+    void setPanePercentage(int percentage);
+
     /// Returns whether the script has the whole page. That ends when another script is set.
     bool isScriptMaximized() const { return m_commands.maximize->isChecked(); }
     /// Gives the page back to the other panes.
@@ -53,6 +63,9 @@ public:
 Q_SIGNALS:
     /// isScriptMaximized() has changed.
     void maximizedChanged();
+    /// The user has chosen a snippet, but there is no editor. It goes into one that is set before
+    /// this signal returns.
+    void scriptNeeded();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -73,7 +86,9 @@ private:
     void showProblems();
     void showBreakpoints();
     void followMaximize();
+    void showVariable(const QString &name, const QPoint &globalPosition);
     void showReference();
+    void insertFromReference(const ReferenceEntry &entry);
     void updateReference();
 
     Previews &m_previews;
@@ -84,8 +99,12 @@ private:
     QPointer<ScriptEditor> m_editor;
     PreviewSession *m_session = nullptr;
     PreviewSession *m_viewed = nullptr; ///< The session that counts this workbench as a view.
+    bool m_showsContinue = false; ///< Whether the command that starts debugging has that icon.
+    QSplitter *m_rows;
+    int m_panePercentage = 0;
     QSplitter *m_columns;
     PreviewPane *m_pane;
+    QWidget *m_referenceHolder = nullptr;
     ReferenceList *m_reference = nullptr; ///< Created when it is first shown.
 };
 

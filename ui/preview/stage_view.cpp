@@ -114,7 +114,7 @@ StageView::StageView(QWidget *parent)
     m_notice->setTextFormat(Qt::PlainText);
     m_notice->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_notice->setWordWrap(true);
-    m_notice->setMargin(scaled(12, this));
+    m_notice->setContentsMargins(scaled(12, this), scaled(8, this), scaled(12, this), 0);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

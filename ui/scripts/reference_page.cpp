@@ -22,9 +22,9 @@ ReferencePage::ReferencePage(ConfigurationService &configurationService, QWidget
     };
     load();
     connect(&configurationService, &ConfigurationService::workspaceChanged, this, load);
-    connect(list, &ReferenceList::chosen, this, [this](const QString &code) {
-        QApplication::clipboard()->setText(code);
-        m_statusText = tr("Copied: %1").arg(code.left(80).simplified());
+    connect(list, &ReferenceList::chosen, this, [this](const ReferenceEntry &entry) {
+        QApplication::clipboard()->setText(entry.code);
+        m_statusText = tr("Copied: %1").arg(entry.title);
         Q_EMIT statusTextChanged();
     });
 }

@@ -29,6 +29,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         rule_fields.cpp
         sample_pane.cpp
         sample_tree.cpp
+        side_tabs.cpp
         step_delegate.cpp
         step_fields.cpp
         step_form.cpp

@@ -101,12 +101,63 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
     }
 }
 
+// Returns where the results of all rows begin.
+int resultStart(const QTreeView &view, const QFont &font)
+{
+    const QAbstractItemModel &model = *view.model();
+    if (model.columnCount() > 1)
+        return view.columnViewportPosition(ResultColumn) + scaled(8, font);
+
+    int widest = 0;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        const QString result = resultOf(model.index(row, 0)).first;
+        widest = std::max(widest, QFontMetrics(font).horizontalAdvance(result));
+    }
+    const int width = view.viewport()->width();
+    return std::max(width / 2, width - widest - scaled(32, font));
+}
+
+// Paints the title, the summary and the result of a row that has no cells.
+void paintTexts(QPainter *painter, const QStyleOptionViewItem &row, const QModelIndex &index,
+                const Tokens &tokens)
+{
+    const auto &view = *static_cast<const QTreeView *>(row.widget);
+    const QFontMetrics metrics(row.font);
+    const int gap = scaled(12, row.font);
+    const auto draw = [&](const QRect &box, const QString &text, Token ink) {
+        painter->setPen(tokens[ink]);
+        painter->drawText(box, Qt::AlignVCenter | Qt::TextSingleLine,
+                          metrics.elidedText(text, Qt::ElideRight, box.width()));
+    };
+
+    painter->setFont(row.font);
+    QRect free = StepDelegate::textRect(row, index);
+    if (const auto [result, ink] = resultOf(index); !result.isEmpty()) {
+        QRect box = free;
+        box.setLeft(resultStart(view, row.font));
+        draw(box, result, ink);
+        free.setRight(box.left() - gap);
+    }
+    draw(free, row.text, isEnabledRow(index) ? Token::Text : Token::Text2);
+
+    // The summary keeps to its column if it fits there. A stump of it would say nothing.
+    const QString summary = index.data(SummaryRole).toString();
+    const int width = metrics.horizontalAdvance(summary) + 2;
+    const int column = view.model()->columnCount() > 1
+        ? view.columnViewportPosition(SourceColumn) + scaled(8, row.font)
+        : 0;
+    free.setLeft(std::max(free.left() + metrics.horizontalAdvance(row.text) + gap,
+                          std::min(column, free.right() - width)));
+    if (summary != row.text && free.width() >= std::min(width, scaled(160, row.font)))
+        draw(free, summary, Token::Text2);
+}
+
 } // namespace
 
 QRect StepDelegate::tickRect(const QStyleOptionViewItem &option)
 {
     const int side = scaled(16, option.font);
-    return {option.rect.left() + scaled(22, option.font),
+    return {option.rect.left() + scaled(28, option.font),
             option.rect.top() + (option.rect.height() - side) / 2, side, side};
 }
 
@@ -161,11 +212,18 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                                     row.widget);
     if (index.column() == 0) {
         QRect margin = row.rect;
-        margin.setRight(tick.rect.left() - scaled(4, row.font));
+        margin.setRight(tick.rect.left() - scaled(7, row.font));
         painter->setFont(secondaryFont(row.font));
         painter->setPen(tokens[Token::Text2]);
         painter->drawText(margin, int(Qt::AlignRight | Qt::AlignVCenter) | Qt::TextDontClip,
                           index.data(NumberRole).toString());
+    }
+    const bool endsRow = !hasCells || index.column() == ResultColumn;
+    if (endsRow && !index.data(WarningRole).toString().isEmpty()) {
+        QRect mark = tickRect(row);
+        mark.moveRight(row.rect.right() - scaled(8, row.font));
+        paintIcon(painter, mark, u"warning"_s, tokens[Token::Warning]);
+        row.rect.setRight(mark.left());
     }
     if (hasCells) {
         paintCell(painter, row, index, tokens);
@@ -177,37 +235,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     if (const QVariant join = index.data(JoinRole); join.isValid())
         paintJoin(painter, row, RuleJoin(join.toInt()), tokens);
 
-    const auto [result, resultInk] = resultOf(index);
-    QRect free = textRect(row, index);
-    const QFontMetrics metrics(row.font);
-    const int gap = scaled(12, row.font);
-    // Draws at one end of the free space, and takes that part from it.
-    const auto draw = [&](const QString &text, Token ink, Qt::Alignment end, int maxWidth) {
-        const QString shown = metrics.elidedText(text, Qt::ElideRight, maxWidth);
-        painter->setPen(tokens[ink]);
-        painter->drawText(free, int(end | Qt::AlignVCenter) | Qt::TextSingleLine, shown);
-        const int taken = metrics.horizontalAdvance(shown) + gap;
-        free.adjust(end == Qt::AlignLeft ? taken : 0, 0, end == Qt::AlignLeft ? 0 : -taken, 0);
-    };
-    painter->setFont(row.font);
-    const QString summary = index.data(SummaryRole).toString();
-    const QString logic = summary == row.text ? QString() : summary;
-    const int wanted = metrics.horizontalAdvance(row.text + logic) + 3 * gap;
-    // In a table, the texts keep to the columns if they fit there.
-    const auto *view = qobject_cast<const QTreeView *>(row.widget);
-    const auto startOf = [&](int column) {
-        return view && index.model()->columnCount() > 1
-            ? view->columnViewportPosition(column) + scaled(8, row.font)
-            : -1;
-    };
-    const int resultWidth = std::max(free.width() / 3, free.width() - wanted);
-    if (const int start = startOf(ResultColumn); start > 0)
-        free.setRight(std::min(free.right(), start + metrics.horizontalAdvance(result)));
-    draw(result, resultInk, Qt::AlignRight, resultWidth);
-    draw(row.text, isEnabled ? Token::Text : Token::Text2, Qt::AlignLeft, free.width());
-    free.setLeft(std::max(free.left(), startOf(SourceColumn)));
-    if (free.width() > 4 * gap)
-        draw(logic, Token::Text2, Qt::AlignLeft, free.width());
+    paintTexts(painter, row, index, tokens);
     painter->restore();
 }
 

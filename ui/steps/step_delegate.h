@@ -6,9 +6,9 @@
 namespace millrace::ui {
 
 /// Paints a StepListModel row in one line: check box, icon, a rule's clickable AND/OR operator, the
-/// title, the summary if that differs, and the result at the right. An assignment or loop has its
-/// texts in columns instead. Edits are passed to the model's
-/// setData(); the delegate itself cannot fail. UI thread only.
+/// title, the summary if that differs, the result, and a mark if it has warnings. An assignment or
+/// loop has its texts in columns instead. Edits are passed to the model's setData(); the delegate
+/// itself cannot fail. UI thread only.
 class StepDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -112,6 +112,7 @@ void StepListModel::show(const ChannelConfig &channel, const StepList &list)
     m_list = list;
     m_rows = std::move(rows);
     m_problems.clear(); // These refer to the old rows.
+    m_warnings.clear();
     m_outcomes.clear();
     endResetModel();
 }
@@ -132,6 +133,25 @@ const StepProblem *StepListModel::problemOf(const Row &row) const
 {
     const auto found = m_problems.find(row.path);
     return found == m_problems.end() ? nullptr : &found->second;
+}
+
+void StepListModel::setWarnings(std::map<StepPath, QStringList> warnings)
+{
+    if (warnings == m_warnings)
+        return;
+    m_warnings = std::move(warnings);
+    for (size_t at = 1; at < m_rows.size(); ++at) {
+        const QModelIndex index = indexOf(m_rows[at].path);
+        Q_EMIT dataChanged(index, index.siblingAtColumn(columnCount({}) - 1),
+                           {WarningRole, Qt::ToolTipRole, Qt::AccessibleTextRole});
+    }
+}
+
+QString StepListModel::warningsOf(const Row &row) const
+{
+    constexpr qsizetype maxWarnings = 5;
+    const auto found = m_warnings.find(row.path);
+    return found == m_warnings.end() ? QString() : found->second.mid(0, maxWarnings).join(u'\n');
 }
 
 void StepListModel::setOutcomes(std::map<StepPath, OutcomeText> outcomes)
@@ -220,6 +240,8 @@ QString StepListModel::accessibleText(const Row &row) const
         parts << tr("disabled");
     if (const StepProblem *problem = problemOf(row))
         parts << problem->text;
+    if (const QString warnings = warningsOf(row); !warnings.isEmpty())
+        parts << warnings;
     if (const OutcomeText *outcome = outcomeOf(row); outcome && !outcome->text.isEmpty())
         parts << outcome->text;
     return parts.join(u", "_s);
@@ -248,18 +270,22 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     case LoopRole: return row.cells && row.kind == StepKind::Iterator;
     case GeneratedRole: return row.isGenerated;
     case NumberRole: return row.path.size() == 1 ? row.number : QString();
+    case WarningRole: return warningsOf(row);
+    case ScriptRole: return row.kind == StepKind::JavaScript && !row.isGenerated && !row.isHelper;
     case HelperRole: return row.isHelper;
     case Qt::EditRole: return row.name;
     case Qt::CheckStateRole:
         return index.column() > 0 ? QVariant() : int(row.isEnabled ? Qt::Checked : Qt::Unchecked);
     case Qt::ToolTipRole: {
+        const QString warnings = warningsOf(row);
         if (const QString text = index.data().toString();
-            index.column() > 0 && !text.isEmpty() && !problem)
+            index.column() > 0 && !text.isEmpty() && !problem && warnings.isEmpty())
             return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped());
         QStringList lines{row.number + u' ' + stepKindName(row.kind), row.title, row.summary,
                           problem       ? problem->text
                               : outcome ? outcome->text
                                         : QString()};
+        lines << warnings;
         lines.removeDuplicates();
         return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
             lines.join(u'\n').trimmed().toHtmlEscaped());

@@ -20,6 +20,8 @@ enum StepRole {
     SummaryRole = Qt::UserRole + 200, ///< QString: see stepSummary().
     JoinRole, ///< int(RuleJoin), for rules joined to a previous one.
     ProblemRole, ///< QString: the validation error.
+    WarningRole, ///< QString: the warnings that Problems lists for it, one per line.
+    ScriptRole, ///< bool: the user edits the step as a script.
     OutcomeRole, ///< QString: the result of a step that ran in the preview.
     OutcomeColorRole, ///< int(Token).
     TargetRole, ///< QString, only for an assignment or loop: the text of its first column.
@@ -50,6 +52,7 @@ public:
     /// valid while it is shown.
     void show(const ChannelConfig &channel, const StepList &list);
     void setProblems(std::map<StepPath, StepProblem> problems);
+    void setWarnings(std::map<StepPath, QStringList> warnings);
     /// Sets what the steps did in the preview.
     void setOutcomes(std::map<StepPath, OutcomeText> outcomes);
     /// Marks the outcomes as outdated.
@@ -128,6 +131,7 @@ private:
     }
     QString accessibleText(const Row &row) const;
     const StepProblem *problemOf(const Row &row) const;
+    QString warningsOf(const Row &row) const;
     const OutcomeText *outcomeOf(const Row &row) const;
 
     std::vector<Row> m_rows = std::vector<Row>(1); ///< Starts with the invisible root.
@@ -136,6 +140,7 @@ private:
     PropertyTree m_holder; ///< What m_table was read from.
     mapping::Table m_table;
     std::map<StepPath, StepProblem> m_problems;
+    std::map<StepPath, QStringList> m_warnings;
     std::map<StepPath, OutcomeText> m_outcomes;
 };
 

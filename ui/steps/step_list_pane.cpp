@@ -244,7 +244,8 @@ void StepListPane::arrangeTable()
     const bool isEmpty = m_view->rowsHeight() == 0;
     const bool isTable = m_list.part != StepPart::Filter
         && (isEmpty || !table().isInPlace || mapping::hasGeneratedRows(table().rows));
-    const bool hasTarget = isTable || m_target->hasFocus();
+    m_wantsTarget = isTable || m_target->hasFocus();
+    const bool hasTarget = m_target->hasFocus() || (isTable && !m_isCrowded);
     m_view->setHeaderHidden(!isTable);
     m_target->setVisible(hasTarget);
     m_targetSpace->setVisible(hasTarget);
@@ -480,9 +481,20 @@ int StepListPane::contentHeight() const
 {
     const int rows = m_view->rowsHeight()
         + (m_view->isHeaderHidden() ? 0 : m_view->header()->height())
-        + (m_targetSpace->isHidden() ? 0 : m_targetSpace->maximumHeight());
+        + (m_wantsTarget ? m_targetSpace->maximumHeight() : 0);
     // A drop in the gap below the rows goes after a final Iterator, and not into it.
     return m_header->minimumHeight() + rows + scaled(6, this);
+}
+
+int StepListPane::heightForRows(int count) const
+{
+    return m_header->minimumHeight() + count * m_view->stepHeight();
+}
+
+void StepListPane::setCrowded(bool isCrowded)
+{
+    if (std::exchange(m_isCrowded, isCrowded) != isCrowded)
+        arrangeTable();
 }
 
 void StepListPane::fillAddMenu()

@@ -77,6 +77,10 @@ public:
     {
         m_model->setOutcomes(std::move(outcomes));
     }
+    void setWarnings(std::map<StepPath, QStringList> warnings)
+    {
+        m_model->setWarnings(std::move(warnings));
+    }
     void dimOutcomes() { m_model->dimOutcomes(); }
     QTreeView *view() const { return m_view; }
     /// Returns the pane's actions. The objectName() of each is its command ID.
@@ -90,6 +94,10 @@ public:
     void exportFile(const QString &fileName);
     /// Returns the height that shows all rows.
     int contentHeight() const;
+    /// Returns the height that shows `count` rows without the titles of the columns.
+    int heightForRows(int count) const;
+    /// A crowded list leaves the line for a new row to the steps, unless that has the focus.
+    void setCrowded(bool isCrowded);
     PaneHeader *header() const { return m_header; }
     /// Adds commands for the current step to the context menu.
     void setStepCommands(const QList<QAction *> &commands) { m_stepCommands = commands; }
@@ -183,6 +191,8 @@ private:
     int m_failureCount = 0; ///< How often showFailure() has been called.
     int m_nextCount = 1; ///< The number of steps to select from m_next.
     bool m_isRefreshing = false;
+    bool m_isCrowded = false;
+    bool m_wantsTarget = false; ///< Whether m_target is shown if there is room.
 };
 
 } // namespace millrace::ui

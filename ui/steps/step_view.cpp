@@ -5,6 +5,7 @@
 #include "ui/steps/step_delegate.h"
 #include "ui/steps/step_list_model.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/after_typing.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -14,7 +15,9 @@
 
 namespace millrace::ui {
 
-StepView::StepView(QWidget *parent) : QTreeView(parent), m_delegate(new StepDelegate(this))
+StepView::StepView(QWidget *parent)
+    : QTreeView(parent), m_delegate(new StepDelegate(this)),
+      m_fitter(new AfterTyping([this] { fitColumns(); }, this))
 {
     setItemDelegate(m_delegate);
     setRootIsDecorated(false);
@@ -33,10 +36,13 @@ StepView::StepView(QWidget *parent) : QTreeView(parent), m_delegate(new StepDele
 
 void StepView::arrangeRows(const QModelIndex &revealed)
 {
-    m_rowCount = 0;
+    const int rowsBefore = std::exchange(m_rowCount, 0);
     expandAll();
     arrangeRowsIn({}, revealed);
-    fitColumns();
+    if (m_rowCount == rowsBefore)
+        m_fitter->runAfterTyping();
+    else
+        fitColumns();
 }
 
 void StepView::arrangeRowsIn(const QModelIndex &parent, const QModelIndex &revealed)
@@ -54,11 +60,11 @@ void StepView::arrangeRowsIn(const QModelIndex &parent, const QModelIndex &revea
     }
 }
 
-int StepView::rowsHeight() const
+int StepView::stepHeight() const
 {
     QStyleOptionViewItem option;
     initViewItemOption(&option);
-    return m_rowCount * m_delegate->sizeHint(option, {}).height();
+    return m_delegate->sizeHint(option, {}).height();
 }
 
 QLineEdit *StepView::editRole(const QModelIndex &index, int role)
@@ -110,8 +116,6 @@ void StepView::measureRows(const QModelIndex &parent, int indent, Widths &least,
     for (int row = 0; row < model()->rowCount(parent); ++row) {
         const QModelIndex first = model()->index(row, 0, parent);
         measureRows(first, indent + indentation(), least, wanted);
-        if (!first.data(TargetRole).isValid())
-            continue;
         const auto widthOf = [&](int column, const QString &text) {
             QFont cellFont = font();
             cellFont.setBold(first.data(LoopRole).toBool());
@@ -121,6 +125,11 @@ void StepView::measureRows(const QModelIndex &parent, int indent, Widths &least,
                 + (column == TargetColumn ? indent : 0);
         };
         const auto widen = [](int &width, int needed) { width = std::max(width, needed); };
+        if (!first.data(TargetRole).isValid()) {
+            if (!isRowHidden(row, parent))
+                widen(wanted[TargetColumn], widthOf(TargetColumn, first.data().toString()));
+            continue;
+        }
         const QString target = first.data(TargetRole).toString();
         const QString label = first.data(TargetLabelRole).toString();
         const qsizetype lastName = std::max(target.lastIndexOf(u'.'), target.lastIndexOf(u'/'));

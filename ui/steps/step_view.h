@@ -9,6 +9,7 @@ class QLineEdit;
 
 namespace millrace::ui {
 
+class AfterTyping;
 class StepDelegate;
 
 /// The view of a StepListModel. Its Iterators are always expanded, the arrow keys move between the
@@ -24,7 +25,9 @@ public:
     /// `revealed`.
     void arrangeRows(const QModelIndex &revealed);
     /// Returns the height of all rows that are not hidden.
-    int rowsHeight() const;
+    int rowsHeight() const { return m_rowCount * stepHeight(); }
+    /// Returns the height of one row.
+    int stepHeight() const;
     /// Opens an editor for Qt::EditRole or CellTextRole. Returns it, or null if `index` has none.
     QLineEdit *editRole(const QModelIndex &index, int role);
 
@@ -42,6 +45,7 @@ private:
     void measureRows(const QModelIndex &parent, int indent, Widths &least, Widths &wanted) const;
 
     StepDelegate *m_delegate;
+    AfterTyping *m_fitter; ///< Keeps the columns in place while the user types.
     int m_rowCount = 0;
 };
 

@@ -11,6 +11,7 @@
 #include "ui/problems/problem_list.h"
 #include "ui/steps/message_trees.h"
 #include "ui/steps/sample_pane.h"
+#include "ui/steps/side_tabs.h"
 #include "ui/steps/step_form.h"
 #include "ui/steps/step_pane.h"
 #include "ui/steps/step_preview.h"
@@ -18,6 +19,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/caret.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
 #include "ui/widgets/saved_state.h"
@@ -37,7 +39,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int checkDelay = 300; // Milliseconds after the last change.
-const QString listHeightKey = u"steps/listHeight"_s;
+constexpr int panePercentageBelowScript = 19; // Leaves it 30 lines in a window of 1080 pixels.
 const QString showTreesKey = u"steps/showTrees"_s;
 
 // Returns all enabled steps, including those inside Iterators.
@@ -86,7 +88,6 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_side->setStretchFactor(1, 1);
     m_side->setMinimumWidth(scaled(400, this));
     m_columns->addWidget(m_side);
-    m_columns->addWidget(m_trees);
     m_showTrees->setObjectName(u"steps.showTrees"_s);
     m_showTrees->setShortcut(QKeySequence(u"Ctrl+Shift+B"_s));
     m_showTrees->setToolTip(
@@ -100,6 +101,10 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_steps->header()->addButton(m_treesButton);
     m_steps->setStepCommands(m_step->commands());
     m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_trees, this);
+    m_sideTabs = new SideTabs(m_trees, m_preview->workbench()->referenceCommand(), this);
+    m_columns->addWidget(m_sideTabs);
+    m_preview->workbench()->setReferenceHolder(m_sideTabs);
+    addMaximizeLink();
     m_step->form()->setInboundTree(m_trees->inbound());
     m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
                               this);
@@ -151,6 +156,18 @@ StepsPage::~StepsPage()
     delete m_table;
     delete m_preview;
     delete m_columns;
+}
+
+void StepsPage::addMaximizeLink()
+{
+    QAction *maximize = m_preview->workbench()->maximizeCommand();
+    auto *link = new LinkButton(tr("Maximize"), m_steps->header());
+    link->setObjectName(u"stepsMaximize"_s);
+    link->setToolTip(maximize->toolTip());
+    link->setFocusPolicy(Qt::TabFocus);
+    m_steps->header()->addFirstButton(link);
+    connect(link, &LinkButton::clicked, maximize, &QAction::trigger);
+    m_maximizeLink = link;
 }
 
 void StepsPage::connectPanes()
@@ -214,6 +231,8 @@ void StepsPage::connectPanes()
 
     connect(m_showTrees, &QAction::toggled, this, [this](bool isShown) {
         m_preview->workbench()->restorePage();
+        if (QAction *reference = m_preview->workbench()->referenceCommand(); reference->isChecked())
+            reference->trigger();
         arrangePanes();
         QSettings().setValue(showTreesKey, isShown);
     });
@@ -229,14 +248,17 @@ void StepsPage::connectPanes()
         fitList();
     });
 
+    connect(workbench->referenceCommand(), &QAction::toggled, this, &StepsPage::arrangePanes);
+    connect(workbench, &ScriptWorkbench::scriptNeeded, this,
+            [this] { m_steps->add(StepKind::JavaScript); });
     for (QAction *command : m_steps->commands()) // Their effect must be seen.
         connect(command, &QAction::triggered, workbench, &ScriptWorkbench::restorePage);
     connect(m_columns, &QSplitter::splitterMoved, this,
-            [this] { QSettings().setValue(treesWidthKey(), m_trees->width()); });
+            [this] { QSettings().setValue(treesWidthKey(), m_sideTabs->width()); });
     connect(m_side, &QSplitter::splitterMoved, this, [this] {
         // Dragging a short list to its full height does not limit the longer ones.
         if (m_steps->height() < m_steps->contentHeight() || m_steps->height() > listHeightLimit())
-            QSettings().setValue(listHeightKey, m_steps->height());
+            QSettings().setValue(listHeightKey(), m_steps->height());
     });
 }
 
@@ -256,14 +278,21 @@ int StepsPage::pairedTreeWidth() const
     return std::clamp(width() * 21 / 100, scaled(215, this), scaled(360, this));
 }
 
-// A script needs 80 columns. This depends on the list and not on the selected step, so that the
-// trees stay in place while the user looks at the steps.
+bool StepsPage::hasScriptStep() const
+{
+    const QAbstractItemModel *model = m_steps->view()->model();
+    const QModelIndexList scripts = model->match(model->index(0, 0), ScriptRole, true, 1,
+                                                 Qt::MatchExactly | Qt::MatchRecursive);
+    return !scripts.isEmpty();
+}
+
+// A script needs 80 columns, and some of the preview's height. This depends on the list and not on
+// the selected step, so that the panes stay in place while the user looks at the steps.
 void StepsPage::orientTrees()
 {
-    const bool hasScript = std::ranges::any_of(m_steps->table().rows, [](const mapping::Row &row) {
-        return std::holds_alternative<mapping::Script>(row.content)
-            && stepKind(row.step.name) == StepKind::JavaScript;
-    });
+    const bool hasScript = hasScriptStep();
+    m_preview->workbench()->setPanePercentage(hasScript ? panePercentageBelowScript
+                                                        : ScriptWorkbench::usualPanePercentage);
     const bool isNarrow = width() - 2 * pairedTreeWidth() < scaled(780, this);
     m_trees->setOrientation(hasScript && isNarrow ? Qt::Vertical : Qt::Horizontal);
 }
@@ -274,8 +303,10 @@ void StepsPage::arrangePanes()
     // In half of a small window, the step needs all of the width.
     m_showTrees->setEnabled(width() >= m_side->minimumWidth() + m_trees->minimumSizeHint().width());
     m_treesButton->setVisible(m_showTrees->isEnabled() && !m_showTrees->isChecked());
-    m_trees->setVisible(m_showTrees->isEnabled() && m_showTrees->isChecked()
-                        && !m_preview->workbench()->isScriptMaximized());
+    const bool hasTrees = m_showTrees->isEnabled() && m_showTrees->isChecked();
+    const ScriptWorkbench *workbench = m_preview->workbench();
+    m_sideTabs->setVisible((hasTrees || workbench->referenceCommand()->isChecked())
+                           && !workbench->isScriptMaximized());
     const int tree = m_trees->openTrees() == 1
         ? std::clamp(width() * 24 / 100, scaled(250, this), scaled(360, this))
         : pairedTreeWidth();
@@ -284,9 +315,19 @@ void StepsPage::arrangePanes()
         {1, QSettings().value(treesWidthKey(), tree * m_trees->openTrees()).toInt()});
 }
 
+QString StepsPage::listHeightKey() const
+{
+    return m_step->editor() ? u"steps/listHeightAboveScript"_s : u"steps/listHeight"_s;
+}
+
+// Above a script, the list has five rows, or four in a window of 720 pixels, where the script would
+// otherwise have less than 16 lines.
 int StepsPage::listHeightLimit() const
 {
-    return QSettings().value(listHeightKey, height() * 38 / 100).toInt();
+    const int rows = height() < scaled(620, this) ? 4 : 5;
+    const int usual = m_step->editor() ? std::max(m_steps->heightForRows(rows), height() * 16 / 100)
+                                       : height() * 38 / 100;
+    return QSettings().value(listHeightKey(), usual).toInt();
 }
 
 // The list has the height of its rows, up to a limit. Without a form, it also fills the step's
@@ -296,14 +337,33 @@ void StepsPage::fitList()
     const bool hasStep = !m_step->isHidden();
     m_steps->setHidden(hasStep && m_preview->workbench()->isScriptMaximized());
     m_steps->setMaximumHeight(hasStep ? m_steps->contentHeight() : QWIDGETSIZE_MAX);
-    m_side->setSizes({std::min(m_steps->contentHeight(), listHeightLimit()), 1});
+    m_maximizeLink->setVisible(m_step->editor());
+    const int before = m_steps->height();
+    const int limit = listHeightLimit();
+    m_steps->setCrowded(m_step->editor() && m_steps->contentHeight() > limit);
+    m_side->setSizes({std::min(m_steps->contentHeight(), limit), 1});
+    if (m_steps->height() < before)
+        m_steps->view()->scrollTo(m_steps->view()->currentIndex());
 }
 
 // Problems found in an older revision are not shown, because they may be fixed.
 void StepsPage::showProblems()
 {
-    if (m_problems.isCurrent(m_document->id()))
-        m_step->form()->setProblems(m_problems.problemsOf(m_document->id()));
+    if (!m_problems.isCurrent(m_document->id()))
+        return;
+    const std::vector<ChannelProblem> problems = m_problems.problemsOf(m_document->id());
+    m_step->form()->setProblems(problems);
+
+    std::map<StepPath, QStringList> warnings;
+    for (const ChannelProblem &problem : problems) {
+        const NavigationTarget target = ProblemList::targetFor(m_document->id(), problem);
+        const StepPlace *place = target.at<StepPlace>();
+        if (place && !place->step.isEmpty() && !problem.isError()
+            && StepList{place->connector, place->part} == m_list)
+            warnings[stepPathOf(m_document->tree(), m_list, place->step)]
+                << problem.capitalizedText();
+    }
+    m_steps->setWarnings(std::move(warnings));
 }
 
 void StepsPage::setStatusText(const QString &text)
@@ -334,6 +394,7 @@ void StepsPage::setList(const StepList &list)
     arrangePanes();
     fitList();
     m_isMoving = false;
+    showProblems();
     check();
     Q_EMIT titleChanged();
     Q_EMIT moved();

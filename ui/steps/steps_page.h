@@ -27,7 +27,7 @@ class Previews;
 class ProblemList;
 
 /// The page that edits a channel's filters, transformers and response transformers. It shows a
-/// StepListPane above a StepPane and the preview, beside the MessageTrees.
+/// StepListPane above a StepPane and the preview, beside the MessageTrees or the reference.
 ///
 /// Steps are validated in the background and marked in the list. Save errors and conflicting
 /// changes appear in a message bar. The constructor's references must outlive the page. UI thread
@@ -67,12 +67,15 @@ protected:
 
 private:
     void connectPanes();
+    void addMaximizeLink();
     void showStep();
+    bool hasScriptStep() const;
     void arrangePanes();
     QString treesWidthKey() const;
     void orientTrees();
     int pairedTreeWidth() const; ///< Of each of two trees that are side by side.
     void fitList();
+    QString listHeightKey() const;
     int listHeightLimit() const;
     void setList(const StepList &list);
     void documentChanged();
@@ -93,6 +96,8 @@ private:
     StepListPane *m_steps;
     StepPane *m_step;
     MessageTrees *m_trees;
+    QWidget *m_sideTabs = nullptr; ///< The trees or the reference.
+    QWidget *m_maximizeLink = nullptr;
     StepPreview *m_preview = nullptr;
     TableEditor *m_table = nullptr;
     /// The step that was selected last in each list.

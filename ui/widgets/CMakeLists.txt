@@ -6,6 +6,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         millrace_authoring
         millrace_ui_theme
     SOURCES
+        after_typing.cpp
         caret.cpp
         cell_delegates.cpp
         code_table_editor.cpp

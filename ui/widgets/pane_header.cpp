@@ -48,6 +48,12 @@ void PaneHeader::addButton(QWidget *button)
     m_layout->addWidget(button);
 }
 
+void PaneHeader::addFirstButton(QWidget *button)
+{
+    button->setMaximumHeight(scaled(24, this));
+    m_layout->insertWidget(m_layout->indexOf(findChild<ElidedLabel *>()) + 1, button);
+}
+
 void PaneHeader::addIconButton(QAction *action)
 {
     auto *button = new QToolButton(this);

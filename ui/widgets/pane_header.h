@@ -24,6 +24,8 @@ public:
     void addTabs(QWidget *tabs);
     /// Appends a button or link at the right.
     void addButton(QWidget *button);
+    /// Inserts a button or link in front of the other ones. Call addText() first.
+    void addFirstButton(QWidget *button);
     /// Appends a button with the icon of `action`. Its object name is the action's and ".button".
     void addIconButton(QAction *action);
 
