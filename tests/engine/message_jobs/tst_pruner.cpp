@@ -216,8 +216,10 @@ void TestPruner::archiveCanBeImported()
     QVERIFY(m_engine->messages().setPrunerSettings(settings, Unconditional()).result());
     send(id, "one");
     send(id, "two");
-    const QByteArray before = messageToDocument(
-        {*m_engine->messages().loadMessage(id, 2).result(), {}});
+    // The response is stored after it has been returned.
+    const auto second = [&] { return *m_engine->messages().loadMessage(id, 2).result(); };
+    QTRY_VERIFY_WITH_TIMEOUT(second().connectorMessages.front().response, pollTimeoutMs);
+    const QByteArray before = messageToDocument({second(), {}});
     const auto reports = m_engine->messages().prune().result();
     QCOMPARE(reports->front().messages, 2);
     QCOMPARE(reports->front().archives.size(), 1);
