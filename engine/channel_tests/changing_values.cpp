@@ -120,6 +120,37 @@ QString formOf(QString text)
     return text.remove(names);
 }
 
+QStringList wordsAndGaps(const QString &text)
+{
+    static const QRegularExpression boundary(
+        uR"((?<=[[:alnum:]])(?![[:alnum:]])|(?<![[:alnum:]])(?=[[:alnum:]]))"_s);
+    return withoutUuids(text).split(boundary, Qt::SkipEmptyParts);
+}
+
+// For each word that differs between two runs, the length of the beginning that they share.
+using Stability = QList<std::optional<qsizetype>>;
+
+// The result is empty if the runs have different numbers of words.
+Stability stabilityOfWords(const RandomValue &value)
+{
+    const QStringList one = wordsAndGaps(value.first);
+    const QStringList other = wordsAndGaps(value.second);
+    if (one.size() != other.size())
+        return {};
+
+    const QString month = QDate::currentDate().toString(u"yyyyMM"_s);
+    const QString epoch = QString::number(QDateTime::currentSecsSinceEpoch()).first(5);
+    Stability stability(one.size());
+    for (qsizetype at = 0; at < one.size(); ++at) {
+        if (one[at] == other[at])
+            continue;
+        const bool isClock = one[at].contains(month) || one[at].contains(epoch);
+        stability[at] = isClock ? 0
+                                : std::ranges::mismatch(one[at], other[at]).in1 - one[at].begin();
+    }
+    return stability;
+}
+
 } // namespace
 
 QString digitsOf(const QString &text)
@@ -169,30 +200,24 @@ bool differsInValueOfInput(const QString &text, const QString &other, const QByt
     return false;
 }
 
-QString RandomValue::mask(const QString &value) const
+QString RandomValue::mask(const QString &value, const RandomValue &ofOtherVersion) const
 {
-    static const QRegularExpression boundary(
-        uR"((?<=[[:alnum:]])(?![[:alnum:]])|(?<![[:alnum:]])(?=[[:alnum:]]))"_s);
-    const auto split = [](const QString &text) {
-        return withoutUuids(text).split(boundary, Qt::SkipEmptyParts);
-    };
-    const QStringList one = split(first);
-    const QStringList other = split(second);
-    QStringList words = split(value);
-    if (one.size() != words.size() || other.size() != words.size())
+    const Stability own = stabilityOfWords(*this);
+    const Stability other = stabilityOfWords(ofOtherVersion);
+    QStringList words = wordsAndGaps(value);
+    if (own.size() != words.size())
         return value;
 
-    const QString month = QDate::currentDate().toString(u"yyyyMM"_s);
-    const QString epoch = QString::number(QDateTime::currentSecsSinceEpoch()).first(5);
     for (qsizetype at = 0; at < words.size(); ++at) {
-        if (one[at] == other[at])
+        if (!own[at])
             continue;
-        // A random part may be appended to data. The last few characters may agree by chance.
+        // A random part may be appended to data. The last few characters may agree by chance, and
+        // more of them in one version than in the other. Both must be cut at the same place.
         constexpr qsizetype byChance = 5;
-        const qsizetype shared = std::ranges::mismatch(one[at], other[at]).in1 - one[at].begin();
-        const bool isClock = one[at].contains(month) || one[at].contains(epoch);
-        const qsizetype kept = isClock ? 0 : std::max<qsizetype>(0, shared - byChance);
-        words[at] = words[at].left(kept) + u'*';
+        const qsizetype theirs = other.value(at).value_or(*own[at]);
+        const qsizetype shared = *own[at] - theirs < byChance ? std::min(*own[at], theirs)
+                                                              : *own[at];
+        words[at] = words[at].left(std::max<qsizetype>(0, shared - byChance)) + u'*';
     }
     return words.join(QString());
 }

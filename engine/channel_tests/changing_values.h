@@ -45,7 +45,8 @@ struct RandomValue
 
     /// Replaces the words of `value` in which the runs differ. If they gave "A-17" and "A-905",
     /// "B-3" becomes "B-*". A value with another number of words stays as it is.
-    QString mask(const QString &value) const;
+    /// `ofOtherVersion` belongs to the value that the result will be compared with.
+    QString mask(const QString &value, const RandomValue &ofOtherVersion) const;
 };
 
 } // namespace millrace

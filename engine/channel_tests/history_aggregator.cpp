@@ -194,7 +194,8 @@ std::pair<QString, QString> withoutRandomWords(const TestDifference &difference,
     const std::pair key(message, difference.path());
     if (!before.contains(key) || !after.contains(key))
         return {*difference.expected, *difference.actual};
-    return {before.at(key).mask(*difference.expected), after.at(key).mask(*difference.actual)};
+    return {before.at(key).mask(*difference.expected, after.at(key)),
+            after.at(key).mask(*difference.actual, before.at(key))};
 }
 
 } // namespace
