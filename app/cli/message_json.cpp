@@ -2,6 +2,7 @@
 #include "app/cli/message_json.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/earlier_runs.h"
 #include "engine/model/error_text.h"
 #include "engine/model/message_jobs.h"
 #include "engine/model/warning_state.h"
@@ -135,10 +136,41 @@ QJsonArray earlierAttemptsToJson(const Message &message)
                 json.insert(u"sendResult"_s, sendResultName(attempt.sendResult));
             if (attempt.way)
                 json.insert(u"way"_s, reprocessWayName(*attempt.way));
+            QJsonArray concerns;
+            for (const StoredContentConcern concern : attempt.concerns)
+                concerns.append(concernName(concern));
+            if (!concerns.isEmpty())
+                json.insert(u"concerns"_s, concerns);
             attempts.append(json);
         }
     }
     return attempts;
+}
+
+QJsonObject attachmentInfoToJson(const AttachmentInfo &attachment)
+{
+    return {{u"id"_s, attachment.id}, {u"type"_s, attachment.type}, {u"size"_s, attachment.size}};
+}
+
+QJsonArray earlierRunsToJson(const Message &message)
+{
+    QJsonArray runs;
+    for (const EarlierRun &run : runsWithContentOf(message)) {
+        QJsonArray rows;
+        for (const ConnectorMessage &row : run.connectorMessages)
+            rows.append(connectorMessageToJson(row));
+
+        QJsonArray attachments;
+        for (const KeptAttachment &kept : run.attachments) {
+            QJsonObject json = attachmentInfoToJson(kept.copy);
+            json.insert(u"idInContent"_s, kept.id);
+            attachments.append(json);
+        }
+        runs.append(QJsonObject{{u"replaced"_s, timestampToJson(run.replaced)},
+                                {u"connectorMessages"_s, rows},
+                                {u"attachments"_s, attachments}});
+    }
+    return runs;
 }
 
 } // namespace
@@ -190,10 +222,8 @@ QJsonObject messageToJson(const Message &message)
     for (const ConnectorMessage &connectorMessage : message.connectorMessages)
         connectorMessages.append(connectorMessageToJson(connectorMessage));
     QJsonArray attachments;
-    for (const AttachmentInfo &attachment : message.attachments) {
-        attachments.append(QJsonObject{
-            {u"id"_s, attachment.id}, {u"type"_s, attachment.type}, {u"size"_s, attachment.size}});
-    }
+    for (const AttachmentInfo &attachment : message.attachments)
+        attachments.append(attachmentInfoToJson(attachment));
 
     QJsonObject json{
         {u"messageId"_s, message.messageId},
@@ -212,6 +242,8 @@ QJsonObject messageToJson(const Message &message)
                         unconfirmedReasonOf(message.connectorMessages, message.continuations)));
     if (const QJsonArray attempts = earlierAttemptsToJson(message); !attempts.isEmpty())
         json.insert(u"earlierAttempts"_s, attempts);
+    if (const QJsonArray runs = earlierRunsToJson(message); !runs.isEmpty())
+        json.insert(u"earlierRuns"_s, runs);
     QJsonArray transfers;
     for (const Continuation &next : message.continuations) {
         if (next.kind == Continuation::Kind::Transfer && next.id > 0

@@ -41,7 +41,8 @@ public:
     /// with Stopped if the channel is stopped or not deployed.
     ///
     /// If `message.reprocessing` names a stored message, this is an edited copy of it, which is
-    /// planned with ReprocessRequest::Recipients::Edited.
+    /// planned with ReprocessRequest::Recipients::Edited. Such a copy is never split into a batch.
+    /// It fails with Conflict if that plan has ReprocessPlan::waitingElsewhere.
     virtual QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) = 0;
 
     /// Returns one page of matches, newest first.
@@ -86,7 +87,8 @@ public:
     virtual QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(
         const TakeOutRequest &request) = 0;
     /// A job that reprocesses messages in the order of their originals, and is stored as a
-    /// ReprocessJob. Fails with Stopped like send(), and with Invalid if a way must be chosen.
+    /// ReprocessJob. Fails with Stopped like send(), and with Invalid if a way must be chosen or a
+    /// server confirmed.
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
     /// Like reprocess(), with several requests. The messages of different channels go
     /// in the order in which their originals were received. One stopped channel ends the job.

@@ -61,6 +61,7 @@ millrace_add_module(millrace_channel
         queue/source_queue.cpp
         queue/thread_assignment.cpp
         recovery.cpp
+        reprocessing/kept_runs.cpp
         reprocessing/stored_content.cpp
         reprocessing/stored_content_sender.cpp
         reprocessing/takeover.cpp

@@ -449,7 +449,45 @@ bool willBeReadAgain(const SkippableSource &input, const StreamOptions &options,
     return isRetried || error.code == ErrorCode::Stopped;
 }
 
+// Counts the messages up to the first error. Returns 0 if a script splits the batch.
+int countSplitMessages(const CompiledChannel &compiled, const QByteArray &text)
+{
+    if (!compiled.batching->format.createSplitter)
+        return 0;
+
+    MemorySource payload(text);
+    BudgetedSplitter splitter(compiled.batching->format.createSplitter({payload}), compiled.budget,
+                              {}, {});
+    int count = 0;
+    for (auto message = splitter.next(); message && *message; message = splitter.next())
+        ++count;
+    return count;
+}
+
+qsizetype countFilledLines(QByteArray text)
+{
+    return std::ranges::count_if(text.replace('\r', '\n').split('\n'),
+                                 [](const QByteArray &line) { return !line.trimmed().isEmpty(); });
+}
+
 } // namespace
+
+std::optional<AddedRecords> findAddedRecords(const CompiledChannel &compiled,
+                                             const QByteArray &original, const QByteArray &edited)
+{
+    if (!compiled.batching || edited == original)
+        return std::nullopt;
+
+    // A stored message has no header, so both counts can be too low by the same records.
+    const int messages = countSplitMessages(compiled, edited);
+    const bool hasMore = messages > 0 ? messages > countSplitMessages(compiled, original)
+                                      : countFilledLines(edited) > countFilledLines(original);
+    if (!hasMore)
+        return std::nullopt;
+
+    const PropertyTree &settings = compiled.config.source.transformer.inbound.properties;
+    return AddedRecords{messages, settings.trimmed("batchProperties/batchSkipRecords").toInt() > 0};
+}
 
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/model/message_jobs.h"
 
 #include <deque>
 #include <functional>
@@ -35,6 +36,11 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
                                 const std::stop_token &halted, const DispatchOne &dispatch,
                                 const QueueRest &queueRest,
                                 const std::shared_ptr<Attempt> &attempt);
+
+/// Returns what the source would make of `edited`, if that has more records than the stored message
+/// `original`. No batch script runs, so for such a source any additional line counts as a record.
+std::optional<AddedRecords> findAddedRecords(const CompiledChannel &compiled,
+                                             const QByteArray &original, const QByteArray &edited);
 
 /// Returns the result for a repeat of the message `inputId`, or one whose message ID is 0 if that
 /// message is new. Fails with Io.

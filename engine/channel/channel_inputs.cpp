@@ -188,6 +188,15 @@ QByteArray ChannelInputs::digest() const
     return whole;
 }
 
+QByteArray ChannelInputs::digestOf(QByteArrayList credentials) const
+{
+    std::ranges::sort(credentials);
+    InputHash hash(m_key);
+    for (const QByteArray &credential : std::as_const(credentials))
+        hash.add(credential);
+    return hash.result();
+}
+
 std::set<StoredContentConcern> ChannelInputs::editsSince(const QByteArray &recorded) const
 {
     using enum StoredContentConcern;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <memory>
 #include <set>
@@ -29,6 +30,8 @@ public:
     QByteArray digest() const;
     /// Returns what has been edited since digest() returned `recorded`.
     std::set<StoredContentConcern> editsSince(const QByteArray &recorded) const;
+    /// Returns a keyed digest of credentials, whatever their order.
+    QByteArray digestOf(QByteArrayList credentials) const;
 
 private:
     struct Cache;

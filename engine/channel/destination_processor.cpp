@@ -470,6 +470,10 @@ Result<DestinationProcessor::Properties> DestinationProcessor::build()
         return properties;
     for (const Diagnostic &warning : std::as_const(warnings))
         m_message.addWarning(warning);
+    if (m_processing.storage.storeSent && outgoing.hasVariableServer()) {
+        editRun(m_message).credentialsDigest = m_compiled.inputs.digestOf(
+            outgoing.credentialsIn(**properties));
+    }
 
     const auto toSent = [&outgoing, rendered = *properties] {
         return Content{outgoing.toSent(*rendered), {}};

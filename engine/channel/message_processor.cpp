@@ -15,6 +15,7 @@
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel/processing_scripts.h"
 #include "engine/channel/queue/queue_buffer.h"
+#include "engine/channel/reprocessing/kept_runs.h"
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/script_contexts.h"
 #include "engine/channel/unfinished_message.h"
@@ -217,9 +218,14 @@ Result<void> MessageProcessor::create(RawMessage raw)
         return {};
     if (raw.earlierRoutes && m_origin)
         recordPredecessors(m_compiled, *raw.earlierRoutes, *m_origin, m_attachments, m_source);
-    if (overwrites())
-        return keepAttachmentIds(m_compiled, id, raw.destinationIds, m_attachments,
-                                 m_source.raw->data);
+    if (overwrites()) {
+        RETURN_IF_ERROR(keepAttachmentIds(m_compiled, id, raw.destinationIds, m_attachments,
+                                          m_source.raw->data));
+        return keepReplacedRun(*m_compiled.store->openReader(), raw.destinationIds, m_source,
+                               m_attachments);
+    }
+    if (!runOf(m_source).takenOver.empty())
+        return keepContentOfFailures(*m_compiled.store->openReader(), m_source, m_attachments);
     return {};
 }
 
@@ -331,6 +337,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
     for (Attachment &attachment : m_attachments)
         batch.storeAttachment(m_source.messageId, std::move(attachment));
     batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
+    storeKeptRuns(m_source, batch);
 
     if (!m_source.warnings.isEmpty())
         batch.storeWarnings(m_source);
@@ -799,6 +806,8 @@ void MessageProcessor::finish()
         std::back_inserter(m_ended));
     batch.markProcessed(m_source.messageId);
     batch.resolveEarlierWarnings(m_source);
+    if (isIntact)
+        restoreUnchanged(m_source, destinationMessages(), m_deleted, batch);
 
     // In Disabled mode, `batch` is discarded, so the position in the input needs a WriteBatch of
     // its own.
@@ -856,6 +865,10 @@ bool MessageProcessor::runPostprocessor(ConnectorMessage &merged)
 // immediately.
 void MessageProcessor::reply()
 {
+    // The sender has had its reply, and the stored one must stay what it was told.
+    if (runOf(m_source).isInPlace())
+        return;
+
     const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
     Result<std::optional<Response>> selected = std::optional<Response>();
     Diagnostics warnings;
@@ -920,7 +933,7 @@ void MessageProcessor::storeReplyWarning(const Diagnostic &warning)
 PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);
-    if (delivery.attempted) {
+    if (delivery.attempted && !runOf(m_source).isInPlace()) {
         m_source.sendAttempts = 1;
         m_source.responseDate = QDateTime::currentMSecsSinceEpoch();
         batch.updateSend(m_source);
@@ -1013,8 +1026,6 @@ ConnectorMessage MessageProcessor::mergedMessage() const
     ConnectorMessage merged = m_source;
     merged.connectorMap.clear();
     for (const SkippedDestination &skipped : runOf(m_source).skipped) {
-        if (skipped.chainId == SkippedDestination::noChain)
-            continue;
         merge(merged.channelMap, skipped.channelMap);
         if (!m_finished)
             merge(merged.responseMap, skipped.responseMap);

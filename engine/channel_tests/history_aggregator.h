@@ -39,6 +39,9 @@ public:
     virtual ~ReplayObserver() = default;
 
     virtual bool needsAttachments() const { return false; }
+    /// Returns whether the run of an InputVariant gets a success from each receiver that has not
+    /// accepted the stored message, instead of the stored failure.
+    virtual bool assumesDelivery() const { return false; }
     /// Takes what the deploy scripts have done, and those of the Baseline if that runs too.
     virtual void addDeployment(const RunNotes &, const std::optional<RunNotes> &) {}
     /// Takes what is stored of a message, its new results, and those in the Baseline if that has

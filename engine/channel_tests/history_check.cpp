@@ -232,9 +232,15 @@ private:
             if (m_stop.stop_requested())
                 return;
             rerun.after = m_after->replay(rerun.stored.message, rerun.input, omitted);
-            if (m_before)
-                rerun.before = m_before->replay(rerun.stored.message,
-                                                rerun.variant.value_or(rerun.input), omitted);
+            if (!m_before)
+                continue;
+
+            Message replies = rerun.stored.message;
+            std::erase_if(replies.connectorMessages, [this](const ConnectorMessage &row) {
+                return m_observer.assumesDelivery() && !row.isSource()
+                    && row.status != MessageStatus::Sent;
+            });
+            rerun.before = m_before->replay(replies, rerun.variant.value_or(rerun.input), omitted);
         }
     }
 

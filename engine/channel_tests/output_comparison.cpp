@@ -98,7 +98,8 @@ void OutputComparison::compare(const ReplayedMessage &stored, const ReplayedMess
                                const std::optional<ReplayedMessage> &)
 {
     for (const ConnectorConfig &destination : m_channel.destinations) {
-        const Verdict found = verdictOn(stored, rerun, destination.metaDataId);
+        Verdict found = verdictOn(stored, rerun, destination.metaDataId);
+        found.differences.clear();
         if (found.kind != Verdict::Kind::Same || !found.fields.isEmpty())
             m_verdicts[{stored.message.messageId, destination.metaDataId}] = found;
     }
@@ -139,6 +140,7 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
         if (isCausedByRun(difference, stored, rerun))
             continue;
         result.fields += groupName(difference);
+        result.differences.push_back(difference);
         if (!difference.isIgnored && !m_rules.matches(difference))
             result.kind = Verdict::Kind::Changed;
     }

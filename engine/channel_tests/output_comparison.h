@@ -27,6 +27,7 @@ public:
         };
         Kind kind = Kind::Same;
         QStringList fields = {}; ///< The groupName() of each difference, even if it is ignored.
+        std::vector<TestDifference> differences = {}; ///< Only verdictOn() sets these.
     };
 
     /// `channel` must outlive this object. `ignored` has rules for IgnoreRules.

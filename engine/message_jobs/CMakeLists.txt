@@ -27,6 +27,7 @@ millrace_add_module(millrace_message_jobs
         order_numbers.cpp
         possible_replacements.cpp
         prune_scheduler.cpp
+        repair_preview.cpp
         reprocess_decision.cpp
         reprocess_job_store.cpp
         reprocess_jobs.cpp

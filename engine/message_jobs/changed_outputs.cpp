@@ -14,23 +14,6 @@ namespace millrace {
 
 namespace {
 
-Result<PreviewSetup> setupOfComparison(const ChannelConfig &channel,
-                                       ReprocessRequest::Version version,
-                                       const PreviewRunner &previews)
-{
-    // What is sent again must not depend on answers that were recorded for development.
-    const PreviewSetup setup{.channel = channel, .savedCalls = SavedCalls::Ignored};
-    if (version != ReprocessRequest::Version::Deployed)
-        return setup;
-
-    ASSIGN_OR_RETURN(std::optional<ChannelCode> code,
-                     previews.currentCode(channel.id, std::nullopt));
-    if (!code)
-        return setup;
-    code->channel = channel;
-    return withCode(previews.withSharedCode(setup), std::move(*code));
-}
-
 // Returns whether `destination` comes after an enabled one that is not `running`.
 bool followsSkipped(MetaDataId destination, const std::vector<MetaDataId> &running,
                     const ChannelConfig &channel)
@@ -276,6 +259,23 @@ private:
 };
 
 } // namespace
+
+Result<PreviewSetup> setupOfComparison(const ChannelConfig &channel,
+                                       ReprocessRequest::Version version,
+                                       const PreviewRunner &previews)
+{
+    // What is sent again must not depend on answers that were recorded for development.
+    const PreviewSetup setup{.channel = channel, .savedCalls = SavedCalls::Ignored};
+    if (version != ReprocessRequest::Version::Deployed)
+        return setup;
+
+    ASSIGN_OR_RETURN(std::optional<ChannelCode> code,
+                     previews.currentCode(channel.id, std::nullopt));
+    if (!code)
+        return setup;
+    code->channel = channel;
+    return withCode(previews.withSharedCode(setup), std::move(*code));
+}
 
 Result<DestinationsByMessage> findChangedOutputs(
     const std::vector<MessageId> &ids, const ReprocessRequest &request,

@@ -8,6 +8,7 @@ namespace millrace {
 class MessageReader;
 class PreviewRunner;
 class ReprocessPlanner;
+struct PreviewSetup;
 
 /// The destinations to send each message to. No list is empty.
 using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
@@ -16,6 +17,12 @@ using DestinationsByMessage = std::map<MessageId, std::vector<MetaDataId>>;
 /// out, for example, one where the message is still queued.
 using RunningDestinations =
     std::function<std::vector<MetaDataId>(MessageId, const std::vector<MetaDataId> &changed)>;
+
+/// Returns the setup in which `channel`, which is that `version`, runs as reprocessing would run
+/// it. Fails if the deployed code cannot be read.
+Result<PreviewSetup> setupOfComparison(const ChannelConfig &channel,
+                                       ReprocessRequest::Version version,
+                                       const PreviewRunner &previews);
 
 /// Previews the messages `ids`, which are in the order of the resend. Returns the destinations
 /// whose output would now differ from what they last got, and counts the rest in `plan`.

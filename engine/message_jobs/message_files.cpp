@@ -72,6 +72,7 @@ std::optional<QByteArray> contentOf(const ConnectorMessage &row, ContentType typ
     case ContentType::Warnings: return text(textsOf(row.warnings).join(u'\n'));
     case ContentType::FilteredBy:
     case ContentType::EarlierAttempts:
+    case ContentType::EarlierRuns:
     case ContentType::RunRecord:
     case ContentType::ResolvedWarnings:
     case ContentType::WarningNote:

@@ -3,6 +3,7 @@
 
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/message_jobs/possible_replacements.h"
+#include "engine/model/earlier_runs.h"
 
 namespace millrace {
 
@@ -256,12 +257,27 @@ SkippedMaps skippedMapsOf(const Message &message, const MessageFamily &family,
 }
 
 std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
-                                                   const ConnectorSet &replaced, ReprocessWay way)
+                                                   const ReprocessDecision &decision)
 {
-    std::vector<EarlierAttempt> attempts = message.connectorMessages.front().earlierAttempts;
+    const bool sendsStored = decision.action == RunAction::SendStored;
+    const ConnectorMessage &source = message.connectorMessages.front();
+    const bool restoresSource = sendsStored
+        && withLatestContent(message, decision.destinations.front()).connectorMessages[0].status
+            != source.status;
+
+    std::vector<EarlierAttempt> attempts = source.earlierAttempts;
     for (const ConnectorMessage &row : message.connectorMessages) {
-        if (row.status == MessageStatus::Error && replaced.contains(row.metaDataId))
-            attempts.emplace_back(attemptOf(row)).way = way;
+        const bool isReplaced = runsConnector(decision, row.metaDataId)
+            || (row.isSource() && restoresSource);
+        if (row.status != MessageStatus::Error || !isReplaced)
+            continue;
+
+        EarlierAttempt &attempt = attempts.emplace_back(attemptOf(row));
+        attempt.way = sendsStored ? ReprocessWay::StoredContent : ReprocessWay::ProcessAgain;
+        for (const StoredContentConcern concern : concernsKeptWithRepair) {
+            if (sendsStored && decision.concerns.contains(concern))
+                attempt.concerns.insert(concern);
+        }
     }
     return attempts;
 }

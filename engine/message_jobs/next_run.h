@@ -33,8 +33,8 @@ struct SkippedMaps
 SkippedMaps skippedMapsOf(const Message &message, const MessageFamily &family,
                           const std::vector<MetaDataId> &chosen, const ChannelConfig &channel);
 
-/// Returns the earlier attempts of `message` once the connectors `replaced` run again in place.
+/// Returns the earlier attempts of `message` once `decision` has been carried out in place.
 std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
-                                                   const ConnectorSet &replaced, ReprocessWay way);
+                                                   const ReprocessDecision &decision);
 
 } // namespace millrace

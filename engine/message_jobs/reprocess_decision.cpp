@@ -42,8 +42,9 @@ bool comesAfter(const DestinationFacts &destination, const std::vector<MetaDataI
 bool isFollower(const DestinationFacts &destination, const std::vector<MetaDataId> &failures,
                 const MessageFacts &message)
 {
+    // With content from an earlier run, a destination has failed on its own.
     const bool hasChainEnded = destination.state == DestinationState::Unreached
-        && message.state != MessageFacts::State::FailedAtSource;
+        && message.state != MessageFacts::State::FailedAtSource && destination.content.obstacle;
     return (hasChainEnded || destination.state == DestinationState::Filtered)
         && comesAfter(destination, failures);
 }
@@ -182,7 +183,15 @@ ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest ch
             continue;
         passesSafeguards(destination, choices, decision);
         decision.fromRaw.push_back(destination.id);
+        if (!decision.waitingElsewhere)
+            decision.waitingElsewhere = destination.downstream.waitingMessage;
     }
+
+    // The receiver would get the wrong message, then the later ones, and only then the correction.
+    if (!decision.waitingElsewhere)
+        decision.waitingElsewhere = message.downstream.waitingMessage;
+    if (decision.waitingElsewhere)
+        decision.skip = SkipReason::WaitsElsewhere;
     return decision;
 }
 
@@ -235,12 +244,17 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
 
 void addStoredContentFacts(const DestinationFacts &destination, ReprocessDecision &decision)
 {
-    if (destination.obstacle) {
-        decision.obstacles.insert(*destination.obstacle);
+    const StoredContentVerdict &content = destination.content;
+    if (content.obstacle) {
+        decision.obstacles.insert(*content.obstacle);
         return;
     }
+
     decision.withContent.push_back(destination.id);
-    decision.concerns.insert(destination.concerns.begin(), destination.concerns.end());
+    decision.concerns.insert(content.concerns.begin(), content.concerns.end());
+    addServer(decision.servers, destination.id, content.server);
+    if (content.needsConfirmation)
+        decision.serversToConfirm.insert(content.server);
 }
 
 ReprocessDecision chooseForRepair(const MessageFacts &message, const ReprocessRequest &choices)
@@ -342,7 +356,7 @@ void checkRepair(const MessageFacts &message, const ReprocessRequest &choices,
         MILLRACE_CHECK(isOutstanding(destination) || isAmong(destination.id, decision.followers));
         MILLRACE_CHECK(!destination.lacksMessage() || choices.results.contains(destination.result));
         // It never falls back on the other way.
-        MILLRACE_CHECK(choices.way != ReprocessWay::StoredContent || !destination.obstacle);
+        MILLRACE_CHECK(choices.way != ReprocessWay::StoredContent || !destination.content.obstacle);
     }
 }
 
@@ -372,6 +386,10 @@ ReprocessDecision decideReprocessing(const MessageFacts &message, const Reproces
             decision.repeats.push_back(destination.id);
         if (!isSent && destination.state == DestinationState::Unreached)
             decision.leftUnreached.push_back(destination.id);
+        // A comparison has already shown that the filter now accepts the message.
+        if (isSent && destination.state == DestinationState::Filtered
+            && choices.recipients != ReprocessRequest::Recipients::Changed)
+            decision.filteredBefore.push_back(destination.id);
     }
 
     if (choices.isRepair())

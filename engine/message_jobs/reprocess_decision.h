@@ -5,6 +5,7 @@
 /// Decides where and how a message is sent again, from what is stored and what the user has chosen.
 /// See docs/internals/repairs.md. ReprocessPlanner collects the facts.
 
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/model/message_jobs.h"
 
 namespace millrace {
@@ -14,6 +15,7 @@ struct DownstreamFacts
 {
     std::optional<SendResult> failure = {}; ///< Of one that can be repaired there.
     bool isWaiting = false;
+    std::optional<Continuation::Place> waitingMessage = {}; ///< Unless only a transfer waits.
 };
 
 /// What is stored about a message at one enabled destination.
@@ -33,10 +35,9 @@ struct DestinationFacts
     State state = State::Unreached;
     SendResult result = SendResult::NotSent; ///< Of all attempts.
     bool hasNewer = false; ///< Whether it has since got a newer message with the same key.
-    std::optional<StoredContentObstacle> obstacle = StoredContentObstacle::NoContent;
+    StoredContentVerdict content = {StoredContentObstacle::NoContent};
     std::vector<MetaDataId> preceding = {}; ///< The destinations before it in its chain.
     std::optional<Replacement> replacement = {}; ///< Set if it is possibly replaced.
-    std::set<StoredContentConcern> concerns = {};
     bool hasRun = false; ///< For this message or its original.
     DownstreamFacts downstream = {};
 
@@ -71,7 +72,8 @@ struct ReprocessDecision
         NotChosen,
         Routed,
         HeldBack,
-        Impossible
+        Impossible,
+        WaitsElsewhere
     };
     Skip skip = Skip::No;
 
@@ -84,12 +86,16 @@ struct ReprocessDecision
     /// The Unreached ones that are left out. They get a failure of their own, because the one that
     /// has kept the message from them may end.
     std::vector<MetaDataId> leftUnreached = {};
+    ServersByDestination servers = {}; ///< Of `withContent`.
 
     // See the members of ReprocessPlan and StoredContentPlan with these names.
 
     std::set<StoredContentObstacle> obstacles = {};
     std::set<StoredContentConcern> concerns = {};
+    std::set<QString> serversToConfirm = {};
     std::vector<MetaDataId> followers = {};
+    std::vector<MetaDataId> filteredBefore = {};
+    std::optional<Continuation::Place> waitingElsewhere = {};
     std::set<MetaDataId> skippedEarlier = {};
     bool skipsBehindRoute = false;
     std::set<SendResult> groups = {};

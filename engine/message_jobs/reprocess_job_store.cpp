@@ -76,6 +76,8 @@ QJsonObject choicesToJson(const ReprocessRequest &request)
         json.insert(u"followers"_s, numbersToJson(*request.followers));
     if (request.way)
         json.insert(u"way"_s, reprocessWayName(*request.way));
+    if (!request.confirmedServers.isEmpty())
+        json.insert(u"confirmedServers"_s, QJsonArray::fromStringList(request.confirmedServers));
     if (request.keyColumn)
         json.insert(u"keyColumn"_s, *request.keyColumn);
     return json;
@@ -114,6 +116,7 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
     }
     request.destinations = connectorsFromJson(json[u"destinations"]);
     request.followers = connectorsFromJson(json[u"followers"]);
+    request.confirmedServers = json[u"confirmedServers"].toVariant().toStringList();
     if (json.contains(u"keyColumn"))
         request.keyColumn = json[u"keyColumn"].toString();
     return request;

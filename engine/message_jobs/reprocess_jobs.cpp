@@ -3,19 +3,24 @@
 
 #include "engine/base/check.h"
 #include "engine/base/log.h"
+#include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
+#include "engine/message_jobs/changed_outputs.h"
 #include "engine/message_jobs/message_audit.h"
+#include "engine/message_jobs/repair_preview.h"
 #include "engine/message_jobs/reprocess_planner.h"
 #include "engine/model/run_record.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
+#include "engine/runtime/preview_runner.h"
 #include "engine/store/message_relatives.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
 
 #include <deque>
+#include <ranges>
 #include <thread>
 
 namespace millrace {
@@ -24,12 +29,29 @@ namespace {
 
 using JobState = ReprocessJob::State;
 
-// A run pauses if this many messages in a row, from its start, could not be sent.
-constexpr int unsentBeforePause = 3;
+// A run pauses if this many messages in a row have failed.
+constexpr size_t failuresBeforePause = 3;
+
+// Where a run has made no content, the message has its earlier result again; see
+// restoreUnchanged(). For the job, that run has failed.
+void showRunsWithoutContent(const StoredJob &job, MessageSummary &message)
+{
+    for (const ConnectorSummary &attempt : message.earlierErrors) {
+        const auto row = std::ranges::find(message.connectors, attempt.metaDataId,
+                                           &ConnectorSummary::metaDataId);
+        const bool isNewest = row != message.connectors.end() && isCompleted(row->status)
+            && attempt.receivedDate >= std::max({job.created, row->receivedDate, row->sendDate});
+        if (isNewest) {
+            *row = attempt;
+            row->status = MessageStatus::Error;
+        }
+    }
+}
 
 // A message that was sent again in place keeps the old results of what did not run.
 void keepPartOf(const ReprocessItem &item, const StoredJob &job, MessageSummary &message)
 {
+    showRunsWithoutContent(job, message);
     const bool hasSourceRun = !message.connectors.empty()
         && message.connectors.front().receivedDate >= job.created;
     const auto hasRun = [&](MetaDataId id) {
@@ -128,21 +150,47 @@ ReprocessResult reprocessResultOf(const MessageSummary &message)
     return ReprocessResult::Accepted;
 }
 
-// Returns the names of the destinations that have tried to send the message, if none of them has
-// reached its receiver. A script that fails as "not sent" has not tried to reach one.
-QStringList unreachedDestinations(const MessageSummary &message, const ChannelConfig &channel)
+// Returns whether destinations have tried to send the message, and none of them has reached its
+// receiver. A script that fails as "not sent" has not tried to reach one.
+bool hasReachedNoReceiver(const MessageSummary &message, const ChannelConfig &channel)
 {
-    QStringList names;
+    bool hasTried = false;
     for (const ConnectorSummary &row : message.connectors) {
         if (row.metaDataId == sourceMetaDataId || row.status == MessageStatus::Filtered)
             continue;
         const ConnectorConfig *config = channel.connector(row.metaDataId);
         if (row.status != MessageStatus::Error || row.sendResult != SendResult::NotSent
             || row.sendAttempts == 0 || !config || config->transportName == "JavaScript Writer"_L1)
-            return {};
-        names += row.connectorName;
+            return false;
+        hasTried = true;
     }
-    return names;
+    return hasTried;
+}
+
+// Returns whether a run has taken a message out of a queue, and has made nothing to replace it.
+bool hasLostPlace(const MessageSummary &message, const std::vector<KeptPlace> &places)
+{
+    return std::ranges::any_of(places, [&message](const KeptPlace &place) {
+        const auto row = std::ranges::find(message.connectors, place.destination,
+                                           &ConnectorSummary::metaDataId);
+        return row == message.connectors.end()
+            || (row->status == MessageStatus::Error && row->sendAttempts == 0);
+    });
+}
+
+// Fails if stored content would take credentials to one of `servers` without the user's consent.
+Result<void> checkServersConfirmed(const auto &servers, const ReprocessRequest &request)
+{
+    for (const QString &server : servers) {
+        if (request.way == ReprocessWay::StoredContent
+            && !request.confirmedServers.contains(server)) {
+            return Error{
+                ErrorCode::Invalid,
+                u"%1 would get changed credentials with the stored content, which needs your confirmation"_s
+                    .arg(server)};
+        }
+    }
+    return {};
 }
 
 // Like withRoutedFailures(). A channel that lacks the chosen key column uses its default one.
@@ -371,8 +419,9 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
 class ReprocessJobs::Run
 {
 public:
-    Run(ReprocessJobs &owner, const JobControl &control)
-        : m_owner(owner), m_control(control), m_reader(owner.m_messages.openReader())
+    Run(ReprocessJobs &owner, const JobControl &control, ReprocessRequest::Extent extent)
+        : m_owner(owner), m_control(control), m_extent(extent),
+          m_reader(owner.m_messages.openReader())
     {}
 
     // Also ends a run that is left by std::bad_alloc.
@@ -390,11 +439,14 @@ public:
         const qint64 first = m_job.position;
         while (m_state == JobState::Running)
             step();
+        for (; !m_unjudged.empty(); m_unjudged.pop_front())
+            judge(m_unjudged.front(), resultOf(m_unjudged.front()));
         // Each message that has had its turn is counted once.
         MILLRACE_CHECK(m_outcome.done + m_outcome.failed + m_outcome.skipped
                        == m_job.position - first);
         if (const Result<void> ended = end(); !ended && m_outcome.abortReason.isEmpty())
             m_outcome.abortReason = ended.error().message;
+        m_outcome.remaining = m_job.total - m_job.position;
         const QMap<QString, QString> attributes = runAttributes(m_job, m_done, m_owner.m_channels);
         for (auto attribute = attributes.begin(); attribute != attributes.end(); ++attribute)
             m_control.annotate(attribute.key(), attribute.value());
@@ -404,6 +456,15 @@ public:
     }
 
 private:
+    // A message that this run has sent again.
+    struct SentItem
+    {
+        qint64 position = 0;
+        ReprocessItem item;
+        MessageId messageId = 0; // That of the result.
+        std::vector<KeptPlace> keptPlaces = {};
+    };
+
     Result<void> prepare(qint64 id, std::optional<ReprocessWay> way)
     {
         m_outcome.jobId = id;
@@ -529,14 +590,28 @@ private:
         }
 
         ++m_job.position;
-        // Each pause needs a new message that has failed, so that resuming always gets further.
-        if (m_unsent >= unsentBeforePause && m_job.position > m_firstUntried
-            && m_job.position < m_job.total) {
-            m_unreached.removeDuplicates();
-            stop(JobState::Paused,
-                 u"The first %1 messages could not be sent to %2"_s.arg(m_unsent).arg(
-                     m_unreached.join(u", "_s)));
+        judgeResults();
+        if (m_job.position < m_job.total)
+            pauseIfNeeded();
+    }
+
+    void pauseIfNeeded()
+    {
+        if (m_lostPlace != 0) {
+            return stop(
+                JobState::Paused,
+                u"Message %1 was waiting in a queue, and has failed without new content"_s.arg(
+                    m_lostPlace));
         }
+        // Each pause needs a new message that has failed, so that resuming always gets further.
+        if (m_failures >= failuresBeforePause && m_job.position > m_firstUntried) {
+            const QString reason = u"%1 messages in a row have failed"_s.arg(m_failures);
+            return stop(JobState::Paused,
+                        m_failedAt.isEmpty() ? reason
+                                             : u"%1 at %2"_s.arg(reason, m_failedAt.join(u", "_s)));
+        }
+        if (m_extent == ReprocessRequest::Extent::FirstMessage && m_outcome.done > 0)
+            m_state = JobState::Paused; // The user has asked for this, so it is no abortReason.
     }
 
     // Returns false if the following messages would fail with `error` too. Only a write can tell an
@@ -601,6 +676,12 @@ private:
             return {};
         }
 
+        // The credentials may have been changed since the job was planned.
+        RETURN_IF_ERROR(
+            checkServersConfirmed(planned.decision.serversToConfirm, m_job.requests[item.request]));
+
+        const std::vector<KeptPlace> keptPlaces = planned.input.run ? planned.input.run->keptPlaces
+                                                                    : std::vector<KeptPlace>();
         const bool runsSource = planned.decision.action != ReprocessDecision::Action::SendStored;
         ASSIGN_OR_RETURN(const MessageId sent,
                          runsSource ? process(channelId, std::move(planned.input))
@@ -612,10 +693,7 @@ private:
         m_outcome.lastMessageId = channelId == m_job.channelOf(0) ? sent : 0;
         m_done.push_back(item);
         m_lastResult = {channelId, sent};
-        if (auto stored = loadResults(*m_reader, channelId, {sent}); stored && !stored->empty())
-            count(std::move(stored->begin()->second), item);
-        else
-            endFirstAttempts();
+        m_unjudged.push_back({m_job.position, item, sent, keptPlaces});
         return {};
     }
 
@@ -623,17 +701,19 @@ private:
     // next item could be the same message, or stored content that would overtake it.
     Result<void> waitForLastResult() const
     {
-        constexpr std::chrono::milliseconds pollInterval{5};
         if (m_done.empty() || !m_job.repairs() || !m_job.resends())
             return {};
+        return waitUntilProcessed(m_lastResult.channelId, m_lastResult.messageId);
+    }
 
-        while (!m_control.isStopped() && !isCanceled()) {
-            ASSIGN_OR_RETURN(
-                const auto last,
-                Relatives::summaryOf(*m_reader, m_lastResult.channelId, m_lastResult.messageId));
+    Result<void> waitUntilProcessed(const ChannelId &channelId, MessageId id) const
+    {
+        constexpr std::chrono::milliseconds pollInterval{5};
+        while (m_control.checkpoint(m_job.position, m_job.total) && !isCanceled()) {
+            ASSIGN_OR_RETURN(const auto last, Relatives::summaryOf(*m_reader, channelId, id));
             if (!last || last->processed)
                 return {};
-            const auto channel = m_owner.m_deployments.channel(m_lastResult.channelId);
+            const auto channel = m_owner.m_deployments.channel(channelId);
             if (!channel || channel->state() == ChannelState::Stopped)
                 return Error{ErrorCode::Stopped, u"A channel of the job was stopped"_s};
             std::this_thread::sleep_for(pollInterval);
@@ -670,33 +750,82 @@ private:
         return result.messageId;
     }
 
-    void count(MessageSummary message, const ReprocessItem &item)
+    // Returns nothing if the message cannot be read.
+    std::optional<MessageSummary> resultOf(const SentItem &sent) const
     {
-        keepPartOf(item, m_job, message);
-        const ReprocessResult result = reprocessResultOf(message);
-        if (result != ReprocessResult::Waiting)
-            m_job.results[m_job.position] = result;
-        switch (result) {
-        case ReprocessResult::Filtered:
-            m_outcome.filtered += item.destinations.empty() ? 0 : 1;
-            return; // This says nothing about the receiver.
-        case ReprocessResult::Accepted: break;
-        case ReprocessResult::Waiting: ++m_outcome.waiting; break;
-        default: m_outcome.endedInError += message.outcome() != MessageOutcome::Unconfirmed;
-        }
-        const QStringList names = unreachedDestinations(message,
-                                                        m_planners[item.request].channel());
-        if (names.isEmpty() || !m_areFirstAttempts)
-            return endFirstAttempts();
-        if (m_unsent++ == 0)
-            m_firstUnsent = m_job.position;
-        m_unreached += names;
+        auto stored = loadResults(*m_reader, m_job.channelOf(sent.item.request), {sent.messageId});
+        if (!stored || stored->empty())
+            return std::nullopt;
+        return std::move(stored->begin()->second);
     }
 
-    void endFirstAttempts()
+    // A source queue processes the messages later. The run gets ahead of it only once a message has
+    // come through, so that a job whose messages all fail still pauses after the first few.
+    void judgeResults()
     {
-        m_areFirstAttempts = false;
-        m_unsent = 0;
+        for (; !m_unjudged.empty(); m_unjudged.pop_front()) {
+            const SentItem &sent = m_unjudged.front();
+            const bool mustKnow = m_extent == ReprocessRequest::Extent::FirstMessage
+                || (!m_hasSucceeded && m_job.position < m_job.total
+                    && m_failures + m_unjudged.size() >= failuresBeforePause);
+            std::optional<MessageSummary> message = resultOf(sent);
+            if (message && !message->processed) {
+                // After an error, the next step ends the run.
+                if (!mustKnow
+                    || !waitUntilProcessed(m_job.channelOf(sent.item.request), sent.messageId))
+                    return;
+                message = resultOf(sent);
+            }
+            judge(sent, std::move(message));
+        }
+    }
+
+    void judge(const SentItem &sent, std::optional<MessageSummary> message)
+    {
+        if (!message)
+            return noteSuccess();
+
+        keepPartOf(sent.item, m_job, *message);
+        const ReprocessResult result = reprocessResultOf(*message);
+        if (result != ReprocessResult::Waiting)
+            m_job.results[sent.position] = result;
+        switch (result) {
+        case ReprocessResult::Filtered:
+            m_outcome.filtered += sent.item.destinations.empty() ? 0 : 1;
+            break;
+        case ReprocessResult::Accepted: break;
+        case ReprocessResult::Waiting: ++m_outcome.waiting; break;
+        default: m_outcome.endedInError += message->outcome() != MessageOutcome::Unconfirmed;
+        }
+
+        if (message->outcome() == MessageOutcome::Failed)
+            noteFailure(sent, *message);
+        else if (result != ReprocessResult::Filtered) // A filter says nothing about the receiver.
+            noteSuccess();
+    }
+
+    void noteFailure(const SentItem &sent, const MessageSummary &message)
+    {
+        ++m_failures;
+        for (const ConnectorSummary &row : message.connectors) {
+            if (row.status == MessageStatus::Error && !m_failedAt.contains(row.connectorName))
+                m_failedAt += row.connectorName;
+        }
+        if (hasLostPlace(message, sent.keptPlaces))
+            m_lostPlace = sent.item.messageId;
+
+        if (!hasReachedNoReceiver(message, m_planners[sent.item.request].channel()))
+            m_firstUnsent.reset();
+        else if (!m_firstUnsent)
+            m_firstUnsent = sent.position;
+    }
+
+    void noteSuccess()
+    {
+        m_hasSucceeded = true;
+        m_failures = 0;
+        m_failedAt.clear();
+        m_firstUnsent.reset();
     }
 
     Result<void> end()
@@ -708,11 +837,13 @@ private:
             // A halted channel may have stored the last message, although its dispatch has failed.
             ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));
             const qint64 next = ReprocessJobStore::position(m_job, results);
-            // No receiver has got the first attempts, so the next run begins with them again.
-            m_job.position = m_unsent > 0 && next == m_job.position ? m_firstUnsent : next;
+            // No receiver has got the last attempts, so the next run begins with them again.
+            m_job.position = next == m_job.position ? m_firstUnsent.value_or(next) : next;
         }
         m_job.state = m_state;
         m_job.reason = m_state == JobState::Paused ? m_outcome.abortReason : QString();
+        if (m_state == JobState::Paused && m_job.reason.isEmpty())
+            m_job.reason = u"Only the first message was to be sent"_s;
         RETURN_IF_ERROR(m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active));
         if (m_state != JobState::Finished)
             return {};
@@ -724,6 +855,7 @@ private:
 
     ReprocessJobs &m_owner;
     const JobControl &m_control;
+    const ReprocessRequest::Extent m_extent;
     const std::unique_ptr<MessageReader> m_reader;
     StoredJob m_job;
     std::vector<ReprocessItem> m_items;
@@ -735,10 +867,12 @@ private:
     std::vector<ReprocessItem> m_done;
     ItemResult m_lastResult;
 
-    bool m_areFirstAttempts = true; // No message of this run has reached a receiver.
-    int m_unsent = 0; // How many of those attempts there were.
-    qint64 m_firstUnsent = 0;
-    QStringList m_unreached;
+    std::deque<SentItem> m_unjudged; // Their results are not counted yet.
+    bool m_hasSucceeded = false;
+    size_t m_failures = 0; // In a row, up to the last message that was judged.
+    QStringList m_failedAt; // The connectors of those failures.
+    std::optional<qint64> m_firstUnsent; // From here on, no message has reached a receiver.
+    MessageId m_lostPlace = 0; // See hasLostPlace().
     qint64 m_firstUntried = 0; // By the earlier runs.
 };
 
@@ -914,6 +1048,14 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
     if (!step && step.error().code != ErrorCode::NotFound
         && step.error().code != ErrorCode::Corrupt)
         return step.error();
+    if (step && step->decision.waitingElsewhere) {
+        const Continuation::Place &place = *step->decision.waitingElsewhere;
+        return Error{
+            ErrorCode::Conflict,
+            u"Message %1 is waiting in channel \"%2\" as message %3. Correct it there, so that it keeps its place."_s
+                .arg(QString::number(step->messageId), place.channelName,
+                     QString::number(place.messageId))};
+    }
     if (step && !step->decision.isChosen()) {
         return Error{
             ErrorCode::Busy,
@@ -930,7 +1072,40 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
     run.isEdited = true;
     edited.run = std::make_shared<const RunRecord>(std::move(run));
     removeRunEntries(edited.sourceMap);
-    return m_router.dispatch(id, std::move(edited), Channel::Admission::Forced);
+    edited.sourceMap.insert(MapKey::reprocessed, true);
+    edited.sourceMap.insert(MapKey::replaced, false);
+    return m_router.reprocess(id, std::move(edited));
+}
+
+Result<void> ReprocessJobs::checkForAddedRecords(const ReprocessRequest &request,
+                                                 MessageReader &reader,
+                                                 ReprocessSelection &selection) const
+{
+    const auto deployed = m_deployments.channel(selection.plan.channelId);
+    if (!request.editedContent || !deployed || selection.plan.messages == 0)
+        return {};
+
+    ASSIGN_OR_RETURN(const Message original,
+                     reader.load(selection.plan.channelId, selection.items.front().messageId));
+    if (const std::optional<Content> &raw = original.connectorMessages.front().raw) {
+        selection.plan.addedRecords = findAddedRecords(deployed->compiled(), raw->data,
+                                                       *request.editedContent);
+    }
+    return {};
+}
+
+Result<ReprocessPreview> ReprocessJobs::preview(ReprocessRequest request,
+                                                const std::vector<MessageId> &ids,
+                                                std::chrono::milliseconds time,
+                                                MessageReader &reader,
+                                                const JobControl &control) const
+{
+    request.way = ReprocessWay::ProcessAgain;
+    ASSIGN_OR_RETURN(const ReprocessPlanner planner,
+                     plannerFor(reader, request, request.plannedVersion));
+    ASSIGN_OR_RETURN(const PreviewSetup setup,
+                     setupOfComparison(planner.channel(), request.plannedVersion, m_previews));
+    return previewRepair(ids, planner, setup, time, reader, m_previews, control);
 }
 
 Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<ReprocessRequest> &chosen,
@@ -938,7 +1113,20 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
 {
     const std::unique_ptr<MessageReader> reader = m_messages.openReader();
     ASSIGN_OR_RETURN(const auto requests, followPaths(chosen, *reader, m_channels, control));
-    ASSIGN_OR_RETURN(const auto selections, select(requests, *reader, control));
+    ASSIGN_OR_RETURN(auto selections, select(requests, *reader, control));
+
+    constexpr std::chrono::milliseconds timeForPreviews{2000};
+    const auto previews = std::ranges::count_if(
+        selections, [](const ReprocessSelection &each) { return !each.repaired.empty(); });
+    for (size_t at = 0; at < requests.size(); ++at) {
+        ReprocessSelection &selection = selections[at];
+        RETURN_IF_ERROR(checkForAddedRecords(requests[at], *reader, selection));
+        if (requests[at].preview == ReprocessRequest::Preview::Run && !selection.repaired.empty()) {
+            ASSIGN_OR_RETURN(selection.plan.preview,
+                             preview(requests[at], selection.repaired, timeForPreviews / previews,
+                                     *reader, control));
+        }
+    }
     return plansOf(selections);
 }
 
@@ -998,6 +1186,12 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     const std::optional<ReprocessWay> way = chosen.front().way;
     RETURN_IF_ERROR(setWay(job, way ? std::nullopt : preselectedWay(plansOf(selections))));
 
+    for (size_t at = 0; at < selections.size(); ++at) {
+        RETURN_IF_ERROR(checkServersConfirmed(selections[at].plan.storedContent.serversToConfirm
+                                                  | std::views::keys,
+                                              job.requests[at]));
+    }
+
     qint64 leftOut = countLeftOut(selections);
     qint64 leftOpen = 0;
     for (const ReprocessSelection &selection : selections) {
@@ -1023,7 +1217,7 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
         ASSIGN_OR_RETURN(const qint64 added, add(job, items, before));
         leftOut += std::ssize(items) - added;
         if (added > 0)
-            outcome = run(job.id, std::nullopt, control);
+            outcome = run(job.id, std::nullopt, control, chosen.front().extent);
     }
     if (outcome) {
         outcome->skipped += leftOut;
@@ -1035,9 +1229,9 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
 }
 
 Result<JobOutcome> ReprocessJobs::run(qint64 id, std::optional<ReprocessWay> way,
-                                      const JobControl &control)
+                                      const JobControl &control, ReprocessRequest::Extent extent)
 {
-    return Run(*this, control).execute(id, way);
+    return Run(*this, control, extent).execute(id, way);
 }
 
 Result<void> ReprocessJobs::cancel(qint64 id)

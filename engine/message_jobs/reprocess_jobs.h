@@ -5,6 +5,7 @@
 #include "engine/message_jobs/reprocess_selection.h"
 
 #include <atomic>
+#include <chrono>
 #include <mutex>
 
 namespace millrace {
@@ -42,7 +43,8 @@ public:
     /// Reprocesses the remaining messages of a job one at a time, recording those that fail. Pauses
     /// if a channel stops, and fails with Stopped if that happens before the first message. See
     /// MessageService::resumeReprocessing() for further errors.
-    Result<JobOutcome> run(qint64 id, std::optional<ReprocessWay> way, const JobControl &control);
+    Result<JobOutcome> run(qint64 id, std::optional<ReprocessWay> way, const JobControl &control,
+                           ReprocessRequest::Extent extent = ReprocessRequest::Extent::AllMessages);
     /// See MessageService::cancelReprocessing().
     Result<void> cancel(qint64 id);
     /// Sends an edited copy of the message that `edited.reprocessing` names; see
@@ -72,6 +74,12 @@ private:
     Result<std::vector<ReprocessSelection>> select(const std::vector<ReprocessRequest> &requests,
                                                    MessageReader &reader,
                                                    const JobControl &control);
+    Result<ReprocessPreview> preview(ReprocessRequest request, const std::vector<MessageId> &ids,
+                                     std::chrono::milliseconds time, MessageReader &reader,
+                                     const JobControl &control) const;
+    /// Completes the plan of an edited copy.
+    Result<void> checkForAddedRecords(const ReprocessRequest &request, MessageReader &reader,
+                                      ReprocessSelection &selection) const;
     /// Returns what a new job must not repeat automatically.
     Result<SendSet> unfinishedSends(const std::vector<ReprocessRequest> &requests);
     /// Returns what the running jobs are sending, and what those that are `wanted` have sent.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_planner.h"
 
+#include "engine/model/earlier_runs.h"
 #include "engine/model/storage_settings.h"
 #include "engine/store/message_relatives.h"
 
@@ -214,15 +215,13 @@ Result<void> checkRawContent(const Message &message)
     return {};
 }
 
-// Saves the map changes of skipped destinations in the record. They are found by comparison with
-// the source's maps, which is no longer possible once this run has overwritten those.
-void keepMapsForLaterRepair(RunRecord &run, const SkippedMaps &maps)
+// The response of a filter or of a File Writer has only a status, which says nothing of a patient.
+bool hasLeftValues(const SkippedDestination &skipped)
 {
-    for (SkippedDestination skipped : maps.skipped) {
-        skipped.chainId = SkippedDestination::noChain;
-        if (!run.skips(skipped.metaDataId))
-            run.skipped.push_back(std::move(skipped));
-    }
+    const auto hasText = [](const Value &value) {
+        return !value.response() || !value.response()->message.isEmpty();
+    };
+    return !skipped.channelMap.isEmpty() || std::ranges::any_of(skipped.responseMap, hasText);
 }
 
 } // namespace
@@ -517,6 +516,9 @@ Result<DownstreamFacts> ReprocessPlanner::downstreamOf(const MessageFamily &fami
             facts.isWaiting = facts.isWaiting || next.outcome == MessageOutcome::Waiting;
 
             const Continuation::Place &place = next.place;
+            if (next.outcome == MessageOutcome::Waiting && place.kind == Continuation::Kind::Routed
+                && place.messageId > 0)
+                facts.waitingMessage = place;
             if (next.outcome != MessageOutcome::Failed || place.kind != Continuation::Kind::Routed
                 || !place.connector)
                 continue;
@@ -554,7 +556,7 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     for (const Message &member : subject.family)
         facts.result = std::max(facts.result, resultOfFailures(member, id));
     if (facts.state == DestinationFacts::State::Waiting)
-        facts.obstacle = StoredContentObstacle::Waiting;
+        facts.content = {StoredContentObstacle::Waiting};
 
     const auto hasServedIt = [id](const MessageSummary &run) { return hasPassedFilterAt(run, id); };
     if (facts.state == DestinationFacts::State::Unwanted && row
@@ -564,10 +566,7 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     if (!facts.lacksMessage())
         return facts;
 
-    facts.obstacle = m_check.obstacleAt(message, id);
-    if (!facts.obstacle)
-        facts.concerns = m_check.concernsAt(message, id);
-
+    facts.content = m_check.judge(message, id);
     if (row && row->status == MessageStatus::Error
         && destination.transportName == "Channel Writer"_L1) {
         ASSIGN_OR_RETURN(const bool isKept, isKeptByTarget(*row, destination));
@@ -681,50 +680,52 @@ bool ReprocessPlanner::replacesQueued() const
         || m_request.recipients == ReprocessRequest::Recipients::Edited;
 }
 
+Result<void> ReprocessPlanner::checkCanOverwrite(const Message &message) const
+{
+    if (!StorageSettings::forMode(m_channel.storageMode).storeRaw) {
+        return Error{ErrorCode::Invalid,
+                     u"its raw content would be lost, because the channel no longer stores any"_s};
+    }
+    if (!m_channel.storeAttachments && !message.attachments.empty()) {
+        return Error{ErrorCode::Invalid,
+                     u"its attachments would be lost, because the channel no longer stores any"_s};
+    }
+    if (!message.processed && !runOf(message.connectorMessages.front()).takenOver.empty())
+        return Error{ErrorCode::Busy, u"overwriting it would cancel its unfinished repair"_s};
+    return {};
+}
+
 Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &step) const
 {
     const Message &message = subject.message;
     const ReprocessDecision &decision = step.decision;
     RETURN_IF_ERROR(checkRawContent(message));
     const bool overwrites = decision.action == ReprocessDecision::Action::Overwrite;
-    if (overwrites && !StorageSettings::forMode(m_channel.storageMode).storeRaw) {
-        return Error{ErrorCode::Invalid,
-                     u"its raw content would be lost, because the channel no longer stores any"_s};
-    }
-    if (overwrites && !message.processed
-        && !runOf(message.connectorMessages.front()).takenOver.empty())
-        return Error{ErrorCode::Busy, u"overwriting it would cancel its unfinished repair"_s};
+    if (overwrites)
+        RETURN_IF_ERROR(checkCanOverwrite(message));
 
-    // As in OIE, a plain resend does not see the maps of the destinations that it leaves out. Nor
-    // does an edited copy, which may be another patient's message now.
     const auto run = std::make_shared<RunRecord>(
         recordOfNextRun(message, subject.family, decision, m_channel));
-    const bool isPlainResend = m_request.recipients == ReprocessRequest::Recipients::All
-        && decision.destinations == requestedDestinations();
-    if (isPlainResend) {
-        for (const SkippedDestination &skipped : runOf(message.connectorMessages.front()).skipped) {
-            if (std::ranges::count(decision.destinations, skipped.metaDataId) == 0)
-                run->skipped.push_back(skipped);
-        }
-        if (overwrites)
-            keepMapsForLaterRepair(*run,
-                                   skippedMapsOf(message, {}, decision.destinations, m_channel));
-    } else if (m_request.recipients != ReprocessRequest::Recipients::Edited) {
-        SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.fromRaw, m_channel);
-        run->skipped = std::move(maps.skipped);
-        step.lacksMaps = maps.isIncomplete;
-    }
-
-    ConnectorSet replaced(decision.destinations.begin(), decision.destinations.end());
+    SkippedMaps maps = skippedMapsOf(message, subject.withCopies, decision.fromRaw, m_channel);
+    step.lacksMaps = maps.isIncomplete;
     if (decision.action == ReprocessDecision::Action::SendStored) {
         // What each destination has added to the maps cannot be worked out after this send.
-        run->skipped = skippedMapsOf(message, subject.withCopies, {}, m_channel).skipped;
+        run->skipped = skippedMapsOf(withLatestContent(message, decision.destinations.front()),
+                                     subject.withCopies, {}, m_channel)
+                           .skipped;
         step.stored = message;
         ConnectorMessage &source = step.stored.connectorMessages.front();
         source.run = run;
-        source.earlierAttempts = attemptsAfterReplacing(message, replaced,
-                                                        ReprocessWay::StoredContent);
+        source.earlierAttempts = attemptsAfterReplacing(message, decision);
         return {};
+    }
+
+    run->skipped = std::move(maps.skipped);
+    for (const SkippedDestination &skipped : run->skipped) {
+        const bool canBeRead = m_check.hasPostprocessor()
+            || decision.skippedEarlier.contains(skipped.metaDataId);
+        if (canBeRead && hasLeftValues(skipped))
+            step.skippedWithValues.insert(skipped.metaDataId);
     }
 
     const MessageFamily replacedRuns = overwrites ? MessageFamily{message} : subject.family;
@@ -739,7 +740,7 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
     input.sourceMap.remove(MapKey::destinationSet);
     input.sourceMap.insert(MapKey::reprocessed, true);
     input.sourceMap.insert(MapKey::replaced, overwrites);
-    input.destinationIds = isPlainResend ? m_request.destinations : decision.destinations;
+    input.destinationIds = decision.destinations;
     input.run = run;
 
     Reprocessing &reprocessing = input.reprocessing.emplace(Reprocessing{message.messageId});
@@ -748,13 +749,8 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
             reprocessing.copies.push_back(member.messageId);
     }
     if (overwrites) {
-        for (const ConnectorMessage &row : message.connectorMessages) {
-            if (row.isSource() || !input.destinationIds)
-                replaced.insert(row.metaDataId);
-        }
         reprocessing.target = Reprocessing::Target::Overwrite;
-        reprocessing.earlierAttempts = attemptsAfterReplacing(message, replaced,
-                                                              ReprocessWay::ProcessAgain);
+        reprocessing.earlierAttempts = attemptsAfterReplacing(message, decision);
     }
     return {};
 }

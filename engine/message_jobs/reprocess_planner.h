@@ -22,6 +22,7 @@ struct ReprocessStep
     RawMessage input = {}; ///< For the actions Overwrite and Copy.
     Message stored = {}; ///< For SendStored with one destination; see StoredContentSender.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
+    ConnectorSet skippedWithValues = {}; ///< See ReprocessPlan::skippedWithValues.
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     /// Like `original`, but it also goes back past edits. This gives the message its age.
     MessageId firstId = 0;
@@ -64,6 +65,7 @@ public:
     }
 
     const ChannelConfig &channel() const { return m_channel; }
+    const StoredContentCheck &check() const { return m_check; }
     /// Returns the enabled destinations that the request names.
     std::vector<MetaDataId> requestedDestinations() const;
     /// Returns `ids`, which are ascending, in the order of their originals. For a resend, only one
@@ -108,6 +110,7 @@ private:
     /// Returns whether the new run replaces a queued message, instead of following it.
     bool replacesQueued() const;
     Result<void> addInput(const Subject &subject, ReprocessStep &step) const;
+    Result<void> checkCanOverwrite(const Message &message) const;
     Result<void> addRoutes(const Message &message, ReprocessStep &step) const;
     /// Counts what the scripts of a connector have routed in its last run. For a target that has
     /// got nothing from that, counts the earlier runs.

@@ -61,6 +61,9 @@ void addFactsOfWays(ReprocessPlan &plan, const ReprocessStep &step)
         stored.impossible.add(step.messageId);
     countEach(stored.obstacles, decision.obstacles);
     countEach(stored.concerns, decision.concerns);
+    countEach(stored.serversToConfirm, decision.serversToConfirm);
+    for (const auto &[id, servers] : decision.servers)
+        addServer(stored.servers, id, servers.front());
 
     countEach(plan.followers, decision.followers);
     countEach(plan.skippedEarlier, decision.skippedEarlier);
@@ -80,6 +83,7 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     case Skip::InProgress: ++plan.inProgress; break;
     case Skip::NotChosen: ++plan.notChosen; break;
     case Skip::Routed: plan.routed += step.isRepairedLater ? 0 : 1; break;
+    case Skip::WaitsElsewhere: plan.waitingElsewhere = decision.waitingElsewhere; break;
     case Skip::Impossible:
     case Skip::HeldBack: break;
     }
@@ -88,7 +92,9 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
     if (decision.skip == Skip::Delivered && step.isFiltered)
         ++plan.filtered;
 
-    countEach(plan.sends, decision.destinations);
+    for (const MetaDataId id : decision.destinations)
+        ++(std::ranges::count(decision.filteredBefore, id) > 0 ? plan.filteredBefore
+                                                               : plan.sends)[id];
     countEach(plan.repeats, decision.repeats);
     addFactsOfWays(plan, step);
     if (step.isRepairedLater && decision.skipsBehindRoute)
@@ -212,6 +218,10 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         --selection.leftOut; // The job includes the message that has failed.
 
     addToPlan(plan, *step);
+    if (request.recipients == ReprocessRequest::Recipients::Edited)
+        plan.skippedWithValues = step->skippedWithValues;
+    if (request.isRepair() && step->decision.isChosen() && !step->decision.fromRaw.empty())
+        selection.repaired.push_back(step->messageId);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
                                    step->originalReceived, step->firstId});
@@ -229,6 +239,22 @@ std::vector<MetaDataId> plannedDestinations(const ReprocessRequest &request,
     std::set<MessageId> planned;
     addMessage(id, destinations, request, planner, resent, planned, trial);
     return trial.plan.messages > 0 ? trial.items.front().destinations : std::vector<MetaDataId>();
+}
+
+std::set<MetaDataId> destinationsBehindFilter(const ChannelConfig &channel)
+{
+    const auto removesDestinations = [](const ScriptElement &step) {
+        return step.enabled && step.className.endsWith(".DestinationSetFilterStep");
+    };
+    const bool filtersAtSource = channel.source.filter.hasEnabledRule()
+        || std::ranges::any_of(channel.source.transformer.steps, removesDestinations);
+
+    std::set<MetaDataId> ids;
+    for (const ConnectorConfig &destination : channel.destinations) {
+        if (filtersAtSource || destination.filter.hasEnabledRule())
+            ids.insert(destination.metaDataId);
+    }
+    return ids;
 }
 
 } // namespace
@@ -351,6 +377,8 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     ReprocessPlan &plan = selection.plan;
     plan.channelId = planner.channel().id;
     plan.isRepair = request.isRepair();
+    if (request.recipients != ReprocessRequest::Recipients::Changed)
+        plan.behindFilter = destinationsBehindFilter(planner.channel());
     const Result<std::vector<MessageId>> selected = selectMessages(reader, request.messages,
                                                                    control);
     if (!selected && selected.error().code == ErrorCode::NotFound)
@@ -391,8 +419,10 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 
-    for (const auto &[destination, count] : plan.sends)
-        selection.destinationNames += planner.channel().connector(destination)->name;
+    for (const ConnectorConfig &each : planner.channel().destinations) {
+        if (plan.sends.contains(each.metaDataId) || plan.filteredBefore.contains(each.metaDataId))
+            selection.destinationNames += each.name;
+    }
     selection.leftOut += std::ssize(*selected) - std::ssize(selection.items);
     return selection;
 }

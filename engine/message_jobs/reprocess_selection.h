@@ -37,7 +37,9 @@ struct ReprocessSelection
     /// In the order of the originals. Includes unreadable messages, so that the job reports them.
     std::vector<ReprocessItem> items = {};
     qint64 leftOut = 0;
-    QStringList destinationNames = {}; ///< Those of ReprocessPlan::sends.
+    QStringList destinationNames = {}; ///< Of all items.
+    /// The messages of a repair that ReprocessWay::ProcessAgain would run, whichever way is chosen.
+    std::vector<MessageId> repaired = {};
 };
 
 /// Returns `requests`, extended to the channels in which the selected messages have failed later on

@@ -20,6 +20,7 @@ millrace_add_module(millrace_model
         configuration_file.cpp
         credential_mask.cpp
         credentials.cpp
+        earlier_runs.cpp
         endpoint.cpp
         endpoint_gate.cpp
         endpoint_table.cpp

@@ -31,6 +31,7 @@ enum class ContentType {
     RunRecord = 20, ///< Holds ConnectorMessage::run. Not searched or exported.
     ResolvedWarnings = 21, ///< Holds ConnectorMessage::resolvedWarnings.
     WarningNote = 22, ///< Holds ConnectorMessage::warningNote. Not exported.
+    EarlierRuns = 23, ///< Holds ConnectorMessage::earlierRuns. Not searched or exported.
 };
 
 /// Returns whether the rows have codes and arguments, instead of the words that are shown.
@@ -43,7 +44,7 @@ inline bool holdsWarnings(ContentType type)
 inline std::vector<ContentType> contentTypesExcept(const std::set<ContentType> &wanted)
 {
     std::vector<ContentType> others;
-    for (int type = int(ContentType::Raw); type <= int(ContentType::WarningNote); ++type) {
+    for (int type = int(ContentType::Raw); type <= int(ContentType::EarlierRuns); ++type) {
         if (!wanted.contains(ContentType(type)))
             others.push_back(ContentType(type));
     }

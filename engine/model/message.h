@@ -25,6 +25,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace millrace {
@@ -56,6 +57,20 @@ enum class ReprocessWay {
     ProcessAgain, ///< Runs the channel from Raw, including the postprocessor.
 };
 
+/// A recorded fact that speaks against sending the stored content.
+enum class StoredContentConcern {
+    ChannelEdited, ///< Since the content was made, like the next three.
+    CodeEdited, ///< A code template or a global script.
+    ConfigurationMapEdited,
+    LookupTableEdited,
+    EditsUnknown, ///< The content may predate an edit; no record says what it was made with.
+    EarlierUndelivered, ///< It was made while an earlier destination had failed or was queued.
+    FollowerSkipped, ///< See ReprocessPlan::followers.
+    PostprocessorSkipped,
+    EarlierRun, ///< The last run has made no content, so that of an EarlierRun is sent.
+    ChannelWriter, ///< The scripts of its target run now, with today's files and global values.
+};
+
 /// Describes a failed attempt that was overwritten when the message was reprocessed under its own
 /// ID.
 struct EarlierAttempt
@@ -68,6 +83,9 @@ struct EarlierAttempt
     /// How the message was reprocessed after this attempt. Unset before version 1.4.
     std::optional<ReprocessWay> way = {};
     QString nack = {}; ///< The nackCodes() of its error.
+    /// If the stored content was sent next: the steps that this has skipped, and whether it was
+    /// made after an earlier failure. See concernsKeptWithRepair.
+    std::set<StoredContentConcern> concerns = {};
 };
 
 /// Identifies the stored message to reprocess, and whether the result replaces it.
@@ -231,6 +249,9 @@ struct ConnectorMessage
     /// warningNote.
     ResolvedWarnings resolvedWarnings = {};
     QString warningNote = {}; ///< What the users who resolved them have written, a line for each.
+    /// What the replaced runs had made, in its stored form; see earlierRunsOf(). Only set for the
+    /// source. Stored, but not exported.
+    QByteArray earlierRuns = {};
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const

@@ -12,15 +12,31 @@ ReprocessRequest copiesBeside(ReprocessRequest repair)
     return repair;
 }
 
+void addServer(ServersByDestination &servers, MetaDataId destination, const QString &server)
+{
+    constexpr qsizetype maxServers = 20;
+    if (server.isEmpty())
+        return;
+    if (QStringList &known = servers[destination];
+        known.size() < maxServers && !known.contains(server))
+        known += server;
+}
+
 std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &plans)
 {
     const auto hasContent = [](const StoredContentPlan &stored) { return stored.possible > 0; };
     const auto hasDrawback = [](const StoredContentPlan &stored) {
         return stored.impossible.count > 0 || !stored.concerns.empty();
     };
+    const auto skipsEarlier = [](const ReprocessPlan &plan) {
+        return plan.isRepair && !plan.skippedEarlier.empty();
+    };
 
-    if (std::ranges::none_of(plans, hasContent, &ReprocessPlan::storedContent))
+    if (std::ranges::none_of(plans, hasContent, &ReprocessPlan::storedContent)) {
+        if (std::ranges::any_of(plans, skipsEarlier))
+            return std::nullopt;
         return ReprocessWay::ProcessAgain;
+    }
     if (std::ranges::none_of(plans, hasDrawback, &ReprocessPlan::storedContent))
         return ReprocessWay::StoredContent;
     return std::nullopt;

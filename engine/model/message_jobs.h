@@ -68,13 +68,26 @@ struct ReprocessRequest
     enum class Waiting { LeaveOut, Include };
     Waiting waiting = Waiting::LeaveOut;
 
-    // The other members apply to a repair.
+    // These apply to a repair.
 
     /// The same for all requests of a job. If it is unset, a plan assumes ProcessAgain, and a job
     /// uses preselectedWay() or is refused.
     std::optional<ReprocessWay> way = {};
     /// Which of ReprocessPlan::followers run. Unset means those among `destinations`.
     std::optional<std::vector<MetaDataId>> followers = {};
+    /// Those of StoredContentPlan::serversToConfirm that may get the current credentials.
+    QStringList confirmedServers = {};
+    /// Whether a plan has a ReprocessPlan::preview, which takes up to about two seconds.
+    enum class Preview { Skip, Run };
+    Preview preview = Preview::Skip;
+
+    // The last members apply to any request.
+
+    /// With FirstMessage, a new job pauses after one message. The job's first request decides.
+    enum class Extent { AllMessages, FirstMessage };
+    Extent extent = Extent::AllMessages;
+    /// For Recipients::Edited: the edited text, if the plan is to have ReprocessPlan::addedRecords.
+    std::optional<QByteArray> editedContent = {};
 
     bool isRepair() const { return recipients == Recipients::Undelivered; }
 };
@@ -128,17 +141,11 @@ enum class StoredContentObstacle {
     Waiting, ///< It is in the queue already.
 };
 
-/// A recorded fact that speaks against sending the stored content.
-enum class StoredContentConcern {
-    ChannelEdited, ///< Since the content was made, like the next three.
-    CodeEdited, ///< A code template or a global script.
-    ConfigurationMapEdited,
-    LookupTableEdited,
-    EditsUnknown, ///< The content may predate an edit; no record says what it was made with.
-    EarlierUndelivered, ///< It was made while an earlier destination had failed or was queued.
-    FollowerSkipped, ///< See ReprocessPlan::followers.
-    PostprocessorSkipped,
-};
+/// The servers that each destination sends to, such as "ehr:6661". Has only the first few of each.
+using ServersByDestination = std::map<MetaDataId, QStringList>;
+
+/// Adds `server` to the list of `destination`, unless it is empty, known, or the list is long.
+void addServer(ServersByDestination &servers, MetaDataId destination, const QString &server);
 
 /// What ReprocessWay::StoredContent would mean for the chosen failures, in numbers of messages. One
 /// with several failures can be both possible and impossible.
@@ -148,6 +155,58 @@ struct StoredContentPlan
     PlannedMessages impossible = {}; ///< These failures would stay open.
     std::map<StoredContentObstacle, qint64> obstacles = {}; ///< Of `impossible`.
     std::map<StoredContentConcern, qint64> concerns = {}; ///< Of `possible`.
+    ServersByDestination servers = {};
+    /// The servers that a variable has supplied, and that would get other credentials than the
+    /// content was made with. They may be the ones that an edit was meant to replace.
+    std::map<QString, qint64> serversToConfirm = {};
+};
+
+/// What ReprocessWay::ProcessAgain makes of the oldest failures in a preview, in numbers of
+/// messages. Each counts once, in the first of the five numbers that applies to a failure of it.
+struct ReprocessPreview
+{
+    /// A field in which the new content differs from the stored one.
+    struct Difference
+    {
+        QString field; ///< Such as "OBX[*]-6".
+        qint64 messages = 0;
+        /// Both are set only if the field changes in the same way each time.
+        std::optional<QString> before = {};
+        std::optional<QString> after = {};
+    };
+    /// The new content of a message at a destination, where that is not the stored one.
+    struct Example
+    {
+        MessageId messageId = 0;
+        MetaDataId destination = 0;
+        Content sent = {};
+        std::optional<Content> encoded = {};
+    };
+
+    qint64 total = 0; ///< The messages that would be processed, whether previewed or not.
+
+    qint64 unknown = 0; ///< A script needs files, the network or Java, for example.
+    qint64 withoutContent = 0; ///< They would be filtered, or fail before their send.
+    qint64 changed = 0;
+    qint64 added = 0; ///< A destination that has no content would get some.
+    qint64 same = 0;
+
+    std::map<MetaDataId, qint64> addedAt = {}; ///< By destination, however the message counts.
+    /// Those in which a destination runs after another one, whose response is a simulated success.
+    qint64 lackingResponses = 0;
+    std::vector<Difference> differences = {}; ///< The most frequent first.
+    std::vector<Example> examples = {}; ///< The first few.
+    ServersByDestination servers = {};
+    QString obstacle = {}; ///< Why the channel cannot be previewed at all.
+
+    qint64 covered() const { return unknown + withoutContent + changed + added + same; }
+};
+
+/// Says that the source would split an edited text into more messages than the stored one.
+struct AddedRecords
+{
+    int messages = 0; ///< How many it would make of the edited text. Zero if a script splits it.
+    bool skipsHeader = false; ///< Whether it would take the beginning of the text for a header.
 };
 
 /// Why a failed message may no longer be wanted.
@@ -171,10 +230,26 @@ struct ReprocessPlan
     ChannelId channelId;
     bool isRepair = false; ///< That of the request.
     qint64 messages = 0; ///< Those that would be reprocessed.
-    std::map<MetaDataId, qint64> sends; ///< By destination, before filters apply.
+    /// By destination, before filters apply. Omits what is in `filteredBefore`.
+    std::map<MetaDataId, qint64> sends;
     std::map<MetaDataId, qint64> repeats; ///< The `sends` that the destination has, or may have.
     std::map<MetaDataId, qint64> keptPlaces; ///< The `sends` that replace a message in the queue.
     PlannedMessages scriptsRunAgain = {}; ///< Those of `messages` that are processed from Raw.
+    /// The messages that run again at a destination which has filtered them.
+    std::map<MetaDataId, qint64> filteredBefore = {};
+    /// The destinations that a filter can keep a message from, if it is processed from Raw.
+    std::set<MetaDataId> behindFilter = {};
+    std::optional<ReprocessPreview> preview = {}; ///< See ReprocessRequest::preview.
+
+    // These apply to Recipients::Edited.
+
+    /// The skipped destinations whose variables or response the copy can read. These are the
+    /// original's, which is wrong if the edit changes whom the message is about.
+    std::set<MetaDataId> skippedWithValues = {};
+    std::optional<AddedRecords> addedRecords = {};
+    /// Set if the copy cannot be sent, because it would follow what the original has routed to
+    /// another channel, and which still waits there.
+    std::optional<Continuation::Place> waitingElsewhere = {};
 
     // The facts about both ways, whichever the request has.
 
@@ -245,8 +320,8 @@ struct ReprocessPlan
 };
 
 /// Returns the way that needs no choice for the job with these plans, if there is one. That is
-/// ProcessAgain if no failure has stored content that can be sent, and StoredContent if all have
-/// and nothing speaks against it.
+/// ProcessAgain if no failure has stored content that can be sent and no earlier destination is
+/// skipped. It is StoredContent if all have such content and nothing speaks against it.
 std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &plans);
 
 /// Returns "stored-content" or "process-again", as the command line and the database have it.
@@ -270,7 +345,7 @@ struct ReprocessJob
 {
     enum class State {
         Running,
-        Paused, ///< Its first messages could not be sent, or its channel or the database stopped.
+        Paused, ///< Its messages keep failing, for example; see `reason`.
         Canceled,
         Interrupted, ///< The engine was shut down or has crashed.
         Finished,
@@ -449,6 +524,7 @@ struct JobOutcome
     qint64 missingAttachments = 0; ///< For importing: the tokens that came without an attachment.
     /// For reprocessing: the messages with a failure whose stored content could not be sent.
     qint64 leftOpen = 0;
+    qint64 remaining = 0; ///< For reprocessing: the messages that resuming the job would handle.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

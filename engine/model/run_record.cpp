@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/run_record.h"
 
+#include "engine/model/diagnostics/stored_warnings.h"
 #include "engine/model/error_text.h"
 
 #include <QCborArray>
@@ -44,8 +45,40 @@ auto storedMembers(RunRecord &run)
                     std::ignore, std::ignore, run.hasInexactMapsAtSend, run.sendsByScript,
                     run.beforeSend, run.addedAttachments, run.replacedAttachments, run.inexactKeys,
                     run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest,
-                    run.keptPlaces);
+                    run.keptPlaces, run.credentialsDigest);
 }
+
+auto storedMembers(Content &content)
+{
+    return std::tie(content.data, content.dataType);
+}
+
+auto storedMembers(ResolvedWarning &resolved)
+{
+    return std::tie(resolved.warning, resolved.copy);
+}
+
+auto storedMembers(ConnectorMessage &row)
+{
+    return std::tie(row.metaDataId, row.connectorName, row.status, row.chainId, row.orderId,
+                    row.sendAttempts, row.receivedDate, row.sendDate, row.responseDate, row.encoded,
+                    row.sent, row.response, row.responseDataType, row.connectorMap, row.channelMap,
+                    row.responseMap, row.metaData, row.processingError, row.responseError,
+                    row.damage, row.filteredBy, row.warnings, row.resolvedWarnings, row.resolvedBy,
+                    row.sendResult, row.revision, row.doubt, row.routes, row.run);
+}
+
+auto storedMembers(KeptAttachment &kept)
+{
+    return std::tie(kept.id, kept.copy.id, kept.copy.type, kept.copy.size, kept.copy.isStreamed);
+}
+
+auto storedMembers(EarlierRun &run)
+{
+    return std::tie(run.replaced, run.connectorMessages, run.attachments);
+}
+
+using SharedRunRecord = std::shared_ptr<const RunRecord>;
 
 template<typename T>
 constexpr bool isRemovedMember = std::is_same_v<const T, decltype(std::ignore)>;
@@ -61,6 +94,12 @@ QCborValue toCbor(T value)
         return value;
     } else if constexpr (std::is_same_v<T, ValueMap>) {
         return mapToStored(value);
+    } else if constexpr (std::is_same_v<T, Diagnostic>) {
+        return storedWarnings({value});
+    } else if constexpr (std::is_same_v<T, Response> || std::is_same_v<T, SourceLocation>) {
+        return value.toStored();
+    } else if constexpr (std::is_same_v<T, SharedRunRecord>) {
+        return value ? toCbor(*value) : QCborValue();
     } else if constexpr (requires { value.has_value(); }) {
         return value ? toCbor(*value) : QCborValue();
     } else if constexpr (std::ranges::range<T>) {
@@ -99,6 +138,21 @@ bool readCbor(const QCborValue &stored, T &value)
         if (map)
             value = *map;
         return map.ok();
+    } else if constexpr (std::is_same_v<T, Diagnostic>) {
+        value = warningsFromStored(stored.toByteArray()).value(0);
+        return stored.isByteArray();
+    } else if constexpr (std::is_same_v<T, Response>) {
+        const Result<Response> response = Response::fromStored(stored.toByteArray());
+        if (response)
+            value = *response;
+        return response.ok();
+    } else if constexpr (std::is_same_v<T, SourceLocation>) {
+        value = SourceLocation::fromStored(stored.toString());
+        return stored.isString();
+    } else if constexpr (std::is_same_v<T, SharedRunRecord>) {
+        const auto run = std::make_shared<RunRecord>();
+        value = run;
+        return readCbor(stored, *run);
     } else if constexpr (requires { value.has_value(); }) {
         return readCbor(stored, value.emplace());
     } else if constexpr (std::ranges::range<T>) {
@@ -154,6 +208,30 @@ Result<RunRecord> RunRecord::fromStored(const QByteArray &stored)
     if (parsing.error != QCborError::NoError || !members.isArray() || !readCbor(members, run))
         return Error{ErrorCode::Corrupt, u"the record of its run cannot be read"_s};
     return run;
+}
+
+QByteArray earlierRunsToStored(const std::vector<EarlierRun> &runs)
+{
+    return runs.empty() ? QByteArray() : toCbor(runs).toCbor();
+}
+
+std::vector<EarlierRun> earlierRunsOf(const ConnectorMessage &source)
+{
+    std::vector<EarlierRun> runs;
+    if (source.earlierRuns.isEmpty() || !readCbor(QCborValue::fromCbor(source.earlierRuns), runs))
+        return {};
+
+    std::erase_if(runs, [](const EarlierRun &run) { return run.connectorMessages.empty(); });
+    for (EarlierRun &run : runs) {
+        for (ConnectorMessage &row : run.connectorMessages) {
+            row.messageId = source.messageId;
+            row.channelId = source.channelId;
+            row.channelName = source.channelName;
+            row.sourceMap = source.sourceMap;
+            row.raw = row.isSource() ? source.raw : run.connectorMessages.front().encoded;
+        }
+    }
+    return runs;
 }
 
 const RunRecord &runOf(const ConnectorMessage &row)
@@ -371,13 +449,35 @@ EarlierAttempt attemptOf(const ConnectorMessage &failed)
             .nack = nackCodes(error)};
 }
 
+QString concernName(StoredContentConcern concern)
+{
+    using enum StoredContentConcern;
+    switch (concern) {
+    case ChannelEdited: return u"channel-edited"_s;
+    case CodeEdited: return u"code-edited"_s;
+    case ConfigurationMapEdited: return u"configuration-map-edited"_s;
+    case LookupTableEdited: return u"lookup-table-edited"_s;
+    case EditsUnknown: return u"edits-unknown"_s;
+    case EarlierUndelivered: return u"earlier-undelivered"_s;
+    case FollowerSkipped: return u"follower-skipped"_s;
+    case PostprocessorSkipped: return u"postprocessor-skipped"_s;
+    case EarlierRun: return u"earlier-run"_s;
+    case ChannelWriter: return u"channel-writer"_s;
+    }
+    return {};
+}
+
 QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts)
 {
     QJsonArray all;
     for (const EarlierAttempt &each : attempts) {
+        QJsonArray concerns;
+        for (const StoredContentConcern concern : each.concerns)
+            concerns.append(concernName(concern));
         all.append(QJsonArray{each.metaDataId, each.connectorName, qint64(each.time),
                               int(each.sendResult), each.reason,
-                              each.way ? QJsonValue(int(*each.way)) : QJsonValue(), each.nack});
+                              each.way ? QJsonValue(int(*each.way)) : QJsonValue(), each.nack,
+                              concerns});
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
@@ -392,6 +492,10 @@ std::vector<EarlierAttempt> attemptsFromStored(const QByteArray &stored)
              std::clamp(SendResult(each[3].toInt()), SendResult::NotSent, SendResult::Routed),
              each[4].toString()});
         attempts.back().nack = each[6].toString();
+        for (const StoredContentConcern concern : concernsKeptWithRepair) {
+            if (each[7].toArray().contains(concernName(concern)))
+                attempts.back().concerns.insert(concern);
+        }
         if (each[5].isDouble()) {
             attempts.back().way = std::clamp(ReprocessWay(each[5].toInt()),
                                              ReprocessWay::StoredContent,

@@ -21,9 +21,6 @@ inline const QString filteredRepairError = u"The repair was filtered, and has se
 /// A destination that a run leaves out, with what it did to the maps when it last ran.
 struct SkippedDestination
 {
-    /// The `chainId` of one whose maps are hidden from this run, and only kept for a later repair.
-    static constexpr int noChain = -1;
-
     MetaDataId metaDataId = 0;
     int chainId = 0;
     int orderId = 0;
@@ -113,17 +110,45 @@ struct RunRecord
     int retryAfterMillis = 0; ///< The pause that the last response has asked for.
 
     std::vector<KeptPlace> keptPlaces = {};
+    /// A keyed digest of the credentials that the content was made with. It is recorded only if a
+    /// variable of the message supplies the server.
+    QByteArray credentialsDigest = {};
 
     /// Returns whether the record matters even if its connector succeeds. For the others, see
     /// WriteBatch::storeRun().
     bool isAlwaysStored() const;
     bool skips(MetaDataId destination) const;
+    /// For the record of a source: returns whether the run replaces one of the same message.
+    bool isInPlace() const { return !earlierStarts.empty(); }
 
     /// Returns the content row, which is CBOR.
     QByteArray toStored() const;
     /// Reverses toStored(). Fails with Corrupt.
     static Result<RunRecord> fromStored(const QByteArray &stored);
 };
+
+/// An attachment as it was when a run was replaced.
+struct KeptAttachment
+{
+    QString id; ///< By which the content of that run refers to it.
+    AttachmentInfo copy; ///< Its ID is that of the stored copy; see isKeptAttachmentId().
+};
+
+/// What a run had made when another one replaced it. See engine/model/earlier_runs.h.
+struct EarlierRun
+{
+    Timestamp replaced = 0;
+    /// The source, followed by the replaced destinations. They lack the stages before Encoded, and
+    /// what is the same in each run: the IDs of the message and the channel, and the source map.
+    std::vector<ConnectorMessage> connectorMessages = {};
+    std::vector<KeptAttachment> attachments = {};
+};
+
+/// Returns the content row for `runs`, which is CBOR.
+QByteArray earlierRunsToStored(const std::vector<EarlierRun> &runs);
+/// Returns the earlier runs that the source of a message has, oldest first. The result is empty if
+/// they cannot be read.
+std::vector<EarlierRun> earlierRunsOf(const ConnectorMessage &source);
 
 /// Returns the record of `row`, or an empty one. The reference is valid until the next editRun().
 const RunRecord &runOf(const ConnectorMessage &row);
@@ -190,6 +215,13 @@ SendResult resultOfFailures(const Message &message, MetaDataId destination);
 
 /// Returns what is kept of a connector message with the status ERROR when it is replaced.
 EarlierAttempt attemptOf(const ConnectorMessage &failed);
+/// The concerns that still matter once the stored content has been sent, because a receiver may
+/// then lack something.
+inline constexpr StoredContentConcern concernsKeptWithRepair[] = {
+    StoredContentConcern::EarlierUndelivered, StoredContentConcern::FollowerSkipped,
+    StoredContentConcern::PostprocessorSkipped};
+/// Returns the name of a concern in JSON and in searches, such as "follower-skipped".
+QString concernName(StoredContentConcern concern);
 /// Encodes attempts as a content row.
 QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts);
 /// Reverses attemptsToStored().

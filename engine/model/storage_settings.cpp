@@ -60,6 +60,7 @@ StorageSettings StorageSettings::forMode(StorageMode mode)
 bool StorageSettings::stores(ContentType type, bool isSource) const
 {
     switch (type) {
+    case ContentType::EarlierRuns:
     case ContentType::Raw: return storeRaw;
     case ContentType::ProcessedRaw: return storeProcessedRaw;
     case ContentType::Transformed: return storeTransformed;

@@ -225,7 +225,7 @@ ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
      ResponseError, SourceMap, FilteredBy, Warnings, ResolutionNote, EarlierAttempts, RunRecord,
-     ResolvedWarnings, WarningNote);
+     ResolvedWarnings, WarningNote, EarlierRuns);
 ENUM(Breakpoint::Kind, Line, Exception);
 ENUM(DebugStep, Continue, Into, Over, Out);
 ENUM(DeleteAllRequest::WhenRunning, Refuse, StopAndRestart);
@@ -285,10 +285,13 @@ ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
 ENUM(ReprocessRequest::Waiting, LeaveOut, Include);
+ENUM(ReprocessRequest::Preview, Skip, Run);
+ENUM(ReprocessRequest::Extent, AllMessages, FirstMessage);
 ENUM(ReprocessWay, StoredContent, ProcessAgain);
 ENUM(StoredContentObstacle, NoContent, Script, MapsNotStored, Address, Imported, Waiting);
 ENUM(StoredContentConcern, ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited,
-     EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped);
+     EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped, EarlierRun,
+     ChannelWriter);
 ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
 ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
@@ -392,7 +395,7 @@ STRUCT(Response, status, message, statusMessage, error, check, errorLocation, re
        routing);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
-STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason, way, nack);
+STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason, way, nack, concerns);
 STRUCT(Reprocessing, messageId, target, copies, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
@@ -427,20 +430,28 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        processedResponse, processedResponseDataType, sourceMap, connectorMap, channelMap,
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
        damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
-       revision, doubt, routes, queuePlace, run, earlierAttempts, resolvedWarnings, warningNote);
+       revision, doubt, routes, queuePlace, run, earlierAttempts, resolvedWarnings, warningNote,
+       earlierRuns);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen);
+       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen, remaining);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
-       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced, waiting, way, followers);
+       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced, waiting, way, followers,
+       confirmedServers, preview, extent, editedContent);
 STRUCT(PlannedMessages, count, ids);
-STRUCT(StoredContentPlan, possible, impossible, obstacles, concerns);
+STRUCT(StoredContentPlan, possible, impossible, obstacles, concerns, servers, serversToConfirm);
+STRUCT(ReprocessPreview::Difference, field, messages, before, after);
+STRUCT(ReprocessPreview::Example, messageId, destination, sent, encoded);
+STRUCT(ReprocessPreview, total, unknown, withoutContent, changed, added, same, addedAt,
+       lackingResponses, differences, examples, servers, obstacle);
+STRUCT(AddedRecords, messages, skipsHeader);
 STRUCT(Replacement, reason, by, wasSent);
 STRUCT(ReprocessPlan, channelId, isRepair, messages, sends, repeats, keptPlaces, scriptsRunAgain,
+       filteredBefore, behindFilter, preview, skippedWithValues, addedRecords, waitingElsewhere,
        storedContent, followers, skippedEarlier, lackingMaps, routedAgain, skippedBehindRoute,
        groups, waiting, copyable, corrected, keyColumn, outdated, unchecked, delivered, filtered,
        copies, notChosen, routed, resolved, imported, inProgress, unreadable, possiblyReplaced,

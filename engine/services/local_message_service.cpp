@@ -223,6 +223,14 @@ QFuture<Result<FieldStatistics>> LocalMessageService::fieldStatistics(
 QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
     const std::vector<ReprocessRequest> &requests)
 {
+    // A preview shows content, so the event log records it.
+    if (std::ranges::count(requests, ReprocessRequest::Preview::Run, &ReprocessRequest::preview)
+        > 0) {
+        return m_runner.job(u"Message Analysis Thread"_s, {u"Preview reprocessing"_s},
+                            [this, requests](const JobControl &control) {
+                                return m_reprocessing.plan(requests, control);
+                            });
+    }
     return m_runner.runCancelable(std::nullopt, [this, requests](std::stop_token stop) {
         return m_reprocessing.plan(requests, JobControl{std::move(stop)});
     });

@@ -2,6 +2,7 @@
 #include "engine/store/batch_applier.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/earlier_runs.h"
 #include "engine/store/failures.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/search_index.h"
@@ -313,7 +314,8 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
                 .toUtf8());
     };
     if (!operation.keepsSource)
-        RETURN_IF_ERROR(remove(u"d_ma"_s, {}));
+        RETURN_IF_ERROR(
+            remove(u"d_ma"_s, u" AND id NOT LIKE '"_s + keptAttachmentPrefix + u"%'"_s));
     for (const QString &id : std::as_const(operation.attachmentIds)) {
         RETURN_IF_ERROR(
             m_connection.query(u"DELETE FROM d_ma%1 WHERE message_id = ? AND id = ?"_s.arg(m_local),

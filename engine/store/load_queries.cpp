@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"
+#include "engine/model/earlier_runs.h"
 #include "engine/model/error_text.h"
 #include "engine/model/run_record.h"
 #include "engine/model/warning_state.h"
@@ -553,10 +554,12 @@ Result<std::vector<AttachmentInfo>> listAttachments(const ChannelRows &channel, 
                          "WHERE message_id = ? GROUP BY id ORDER BY id"_s.arg(channel.local),
                          {messageId}));
     std::vector<AttachmentInfo> attachments;
-    while (rows.next())
-        attachments.push_back({rows.value(0).toString(), rows.value(1).toString(),
-                               rows.value(2).toLongLong(),
-                               rows.value(3).toInt() == SpoolReference::segment});
+    while (rows.next()) {
+        if (const QString id = rows.value(0).toString(); !isKeptAttachmentId(id)) {
+            attachments.push_back({id, rows.value(1).toString(), rows.value(2).toLongLong(),
+                                   rows.value(3).toInt() == SpoolReference::segment});
+        }
+    }
     if (std::ranges::none_of(attachments, &AttachmentInfo::isStreamed))
         return attachments;
     ASSIGN_OR_RETURN(const auto references, spoolReferences(channel, messageId));

@@ -156,6 +156,7 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     }
     case ContentType::ResolutionNote: break;
     case ContentType::EarlierAttempts: owner.earlierAttempts = attemptsFromStored(content); break;
+    case ContentType::EarlierRuns: owner.earlierRuns = content; break;
     case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;
     case ContentType::Warnings:
     case ContentType::ResolvedWarnings:

@@ -218,7 +218,8 @@ public:
     /// Returns what WriteBatch::storeBatchPosition() last recorded for an input, if anything.
     virtual Result<std::optional<BatchPosition>> batchPosition(const ChannelId &channelId,
                                                                const QString &inputId) = 0;
-    /// Lists a message's attachments, sorted by ID. The list is empty for an unknown message.
+    /// Lists a message's attachments, sorted by ID, without those of its earlier runs. The list is
+    /// empty for an unknown message.
     virtual Result<std::vector<AttachmentInfo>> attachments(const ChannelId &channelId,
                                                             MessageId messageId) = 0;
     /// Returns an attachment with its content. Fails with NotFound if it does not exist.

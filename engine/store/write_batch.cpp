@@ -429,6 +429,8 @@ void WriteBatch::updateStatus(const ConnectorMessage &owner, MessageStatus previ
     storeRun(owner);
     if (owner.status == MessageStatus::Filtered && !owner.filteredBy.empty())
         storeContent(owner, ContentType::FilteredBy, rulesToStored(owner.filteredBy));
+    else if (previous == MessageStatus::Filtered && m_settings.enabled)
+        dropContent(owner, ContentType::FilteredBy);
 }
 
 void WriteBatch::updateSend(const ConnectorMessage &owner)

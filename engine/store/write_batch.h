@@ -62,10 +62,10 @@ public:
     void insertMessage(MessageId messageId, Timestamp receivedDate,
                        std::optional<MessageId> originalId = {},
                        std::optional<MessageOrigin> origin = {});
-    /// Prepares a message for reprocessing under the same ID. Deletes its attachments and the
-    /// connector messages of the source and of `destinations` (all, if unset), and undoes their
-    /// statistics unless the message was imported. The batch fails with NotFound if the message is
-    /// missing or unprocessed.
+    /// Prepares a message for reprocessing under the same ID. Deletes its attachments, except those
+    /// of earlier runs, and the connector messages of the source and of `destinations` (all, if
+    /// unset). Undoes their statistics unless the message was imported. The batch fails with
+    /// NotFound if the message is missing or unprocessed.
     void reopenMessage(MessageId messageId,
                        const std::optional<std::vector<MetaDataId>> &destinations);
     /// Like reopenMessage(), but keeps the source and all attachments other than `attachmentIds`.

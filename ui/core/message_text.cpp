@@ -61,6 +61,7 @@ QString contentLabel(ContentType type)
     case ContentType::Warnings: return MessageTextTr::tr("Warnings");
     case ContentType::FilteredBy:
     case ContentType::EarlierAttempts:
+    case ContentType::EarlierRuns:
     case ContentType::RunRecord:
     case ContentType::ResolvedWarnings:
     case ContentType::WarningNote:
@@ -381,11 +382,23 @@ QString reprocessWayLabel(ReprocessWay way)
                                               : MessageTextTr::tr("Process again");
 }
 
-QString nextAttemptLabel(ReprocessWay way)
+QString nextAttemptLabel(const EarlierAttempt &attempt)
 {
-    return way == ReprocessWay::StoredContent
-        ? MessageTextTr::tr("Then tried with the stored content")
-        : MessageTextTr::tr("Then processed again");
+    if (!attempt.way)
+        return {};
+    if (attempt.way == ReprocessWay::ProcessAgain)
+        return MessageTextTr::tr("Then processed again");
+
+    using enum StoredContentConcern;
+    QStringList parts{MessageTextTr::tr("Then tried with the stored content")};
+    if (attempt.concerns.contains(EarlierUndelivered))
+        parts += MessageTextTr::tr(
+            "It was made while an earlier destination had failed or was queued");
+    if (attempt.concerns.contains(FollowerSkipped))
+        parts += MessageTextTr::tr("A later destination did not run again");
+    if (attempt.concerns.contains(PostprocessorSkipped))
+        parts += MessageTextTr::tr("The postprocessor did not run again");
+    return parts.join(u" · "_s);
 }
 
 QString resultPartLabel(const QString &name)

@@ -59,7 +59,7 @@ QString sendResultLabel(SendResult result);
 /// Returns "Send the stored content" or "Process again".
 QString reprocessWayLabel(ReprocessWay way);
 /// Says how a message was sent again after an EarlierAttempt, as in "Then processed again".
-QString nextAttemptLabel(ReprocessWay way);
+QString nextAttemptLabel(const EarlierAttempt &attempt);
 
 /// Returns the label of a connector's result that a test calls `name`, such as "processedResponse",
 /// or an empty string if there is no such result.

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/code_template.h"
+#include "engine/model/earlier_runs.h"
 #include "engine/model/error_text.h"
 #include "engine/model/run_record.h"
 #include "engine/model/warning_state.h"
@@ -150,6 +151,8 @@ MessageDetails::MessageDetails(QWidget *parent)
             Q_EMIT scriptRequested(m_scriptLinks[number].first, m_scriptLinks[number].second);
         else if (link.scheme() == QLatin1String("endpoint") && number < m_endpointLinks.size())
             Q_EMIT endpointRequested(m_endpointLinks[number]);
+        else if (link.scheme() == QLatin1String("run") && number < m_earlierRuns.size())
+            Q_EMIT earlierRunRequested(m_earlierRuns[number]);
         else if (link.scheme() == QLatin1String("copy") && number < size_t(m_wholeErrors.size()))
             QApplication::clipboard()->setText(m_wholeErrors[qsizetype(number)]);
         else if (link.scheme() == QLatin1String("warning")
@@ -394,11 +397,23 @@ void MessageDetails::fillErrors()
         if (attempt.metaDataId != sourceMetaDataId)
             parts += sendResultLabel(attempt.sendResult);
         if (attempt.way)
-            parts += nextAttemptLabel(*attempt.way);
+            parts += nextAttemptLabel(attempt);
         cursor.insertBlock(gap);
         cursor.insertText(parts.join(u" · "_s), heading);
         cursor.insertBlock(QTextBlockFormat());
         cursor.insertText(shownError(m_mask ? maskedError(attempt.reason) : attempt.reason), quiet);
+    }
+
+    const bool canShowRuns = isSignalConnected(
+        QMetaMethod::fromSignal(&MessageDetails::earlierRunRequested));
+    m_earlierRuns = m_message && canShowRuns ? runsWithContentOf(*m_message)
+                                             : std::vector<EarlierRun>();
+    for (size_t at = 0; at < m_earlierRuns.size(); ++at) {
+        cursor.insertBlock(gap);
+        cursor.insertText(tr("Earlier run, replaced %1").arg(shortTime(m_earlierRuns[at].replaced))
+                              + u" · "_s,
+                          heading);
+        cursor.insertText(tr("Show its content"), linkFormat(u"run:%1"_s.arg(at)));
     }
 
     // Wrapping would move the caret away from the place that it marks in the line above.

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/model/channel_config.h"
-#include "engine/model/message.h"
+#include "engine/model/run_record.h"
 #include "engine/model/source_location.h"
 #include "ui/core/navigation_target.h"
 
@@ -70,6 +70,8 @@ Q_SIGNALS:
     /// The user clicked the link from a failure to its endpoint. There are such links only in an
     /// isolated workspace, and only if this is connected.
     void endpointRequested(const millrace::ui::EndpointPlace &place);
+    /// The user wants to see what a replaced run had made. It is offered only if this is connected.
+    void earlierRunRequested(const millrace::EarlierRun &run);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -89,6 +91,7 @@ private:
     std::vector<std::pair<MetaDataId, SourceLocation>> m_scriptLinks; ///< Indexed by link number.
     Diagnostics m_warningLinks; ///< Likewise.
     std::vector<EndpointPlace> m_endpointLinks; ///< Likewise.
+    std::vector<EarlierRun> m_earlierRuns; ///< Likewise.
     QStringList m_wholeErrors; ///< Full text of truncated errors, by link number.
     QTabBar *m_tabs;
     QAction *m_maximize = nullptr;

@@ -219,11 +219,15 @@ std::vector<StageKey> stagesFollowing(const Message *message, const ChannelConfi
     const bool isReached = stored || !message;
     const bool transforms = (stored && stored->transformed)
         || (isReached && config && config->transformer.hasEnabledStep());
+    // After a failure at the source, the reply to the sender is the only response that there is.
+    const ConnectorMessage *source = isReached ? nullptr
+                                               : findConnector(*message, sourceMetaDataId);
+    const bool showsReply = source && source->status == MessageStatus::Error && source->response;
     return {{sourceMetaDataId, ContentType::Raw},
             {transforms ? destination : sourceMetaDataId, ContentType::Transformed},
             {isReached ? destination : sourceMetaDataId, ContentType::Encoded},
             {destination, ContentType::Sent},
-            {destination, ContentType::Response}};
+            {showsReply ? sourceMetaDataId : destination, ContentType::Response}};
 }
 
 TextFormat formatOf(const Content &content, const std::optional<DataTypeConfig> &configured,

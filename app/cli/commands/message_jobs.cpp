@@ -49,6 +49,7 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"waiting"_s, outcome.waiting},
             {u"scriptsRanAgain"_s, outcome.scriptsRanAgain},
             {u"leftOpen"_s, outcome.leftOpen},
+            {u"remaining"_s, outcome.remaining},
             {u"job"_s, outcome.jobId},
             {u"failures"_s, failures},
             {u"endedBecause"_s, outcome.abortReason}};
@@ -170,6 +171,12 @@ Result<ExitCode> finishReprocessing(const CommandLine &line,
                              u"warning: %1 {message has|messages have} ended in an error"_s),
                    LogLevel::Warning);
     }
+    if (const Result<JobOutcome> outcome = job.result();
+        outcome && outcome->abortReason.isEmpty() && outcome->remaining > 0) {
+        printError(
+            u"the job is paused; \"reprocess --resume %1\" sends the rest"_s.arg(outcome->jobId),
+            LogLevel::Warning);
+    }
     return finishJob(line, job);
 }
 
@@ -260,6 +267,11 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (line.has(u"--include-resent"_s))
         request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
+    if (line.has(u"--only-first"_s))
+        request.extent = ReprocessRequest::Extent::FirstMessage;
+    if (line.has(u"--dry-run"_s))
+        request.preview = ReprocessRequest::Preview::Run;
+    request.confirmedServers = line.values(u"--confirm-server"_s);
     request.ignored = line.values(u"--ignore"_s);
     if (!line.has(u"--only-changed"_s) && !request.ignored.isEmpty())
         return Error{ErrorCode::Invalid, u"--ignore goes with --only-changed"_s};
@@ -322,10 +334,12 @@ ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
                    const std::vector<ChannelSnapshot> &channels)
 {
     const std::pair<ReprocessWay, QString> ways[] = {
-        {ReprocessWay::StoredContent, u"To send the stored content unchanged:"_s},
-        {ReprocessWay::ProcessAgain, u"To process the messages again from Raw:"_s}};
+        {ReprocessWay::StoredContent,
+         u"If the receiver was down, or its address or password was wrong, send the stored content:"_s},
+        {ReprocessWay::ProcessAgain,
+         u"If the content was wrong, or later steps wait for this delivery, process again:"_s}};
 
-    QString text = u"nothing was sent, because the failures can be sent again in two ways"_s;
+    QString text = u"nothing was sent, because you have to choose how; --dry-run shows a preview"_s;
     for (const auto &[way, heading] : ways) {
         text += u"\n\n%1\n  %2 --%3"_s.arg(heading, typedCommand(), reprocessWayName(way));
         for (const ReprocessPlan &plan : plans) {
@@ -337,6 +351,22 @@ ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
         }
     }
     return misused({ErrorCode::Invalid, text});
+}
+
+// Returns the options that are missing before stored content can be sent with the new credentials.
+QStringList missingConfirmations(const ReprocessRequest &request,
+                                 const std::vector<ReprocessPlan> &plans)
+{
+    QStringList options;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[server, count] : plan.storedContent.serversToConfirm) {
+            if (request.way == ReprocessWay::StoredContent
+                && !request.confirmedServers.contains(server))
+                options += u"--confirm-server "_s + server;
+        }
+    }
+    options.removeDuplicates();
+    return options;
 }
 
 Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
@@ -444,6 +474,13 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
 
     if (!request.way)
         return askForWay(plans, channels);
+    if (const QStringList missing = missingConfirmations(request, plans); !missing.isEmpty()) {
+        return misused(
+            {ErrorCode::Invalid,
+             u"nothing was sent, because the credentials have changed, and the stored content goes "
+             "to the server that a variable had supplied then. If the server has changed too, use "
+             "--process-again. Otherwise add %1"_s.arg(missing.join(u' '))});
+    }
 
     for (const ReprocessPlan &each : plans) {
         warnOfPlan(request, each, channels);
@@ -751,7 +788,10 @@ void addMessageJobCommands(CommandList &list)
         .flag("--only-changed", "Send again where the output would now differ")
         .option("--ignore", "FIELD", "With --only-changed: a field that may differ (repeatable)")
         .flag("--include-resent", "Also repeat what an unfinished resend has sent")
-        .flag("--dry-run", "Only say what would go where")
+        .option("--confirm-server", "SERVER",
+                "Let this server get changed credentials (repeatable)")
+        .flag("--only-first", "Send the oldest message, and leave the job paused")
+        .flag("--dry-run", "Only say what would go where, with a preview")
         .mode("--resume", "JOB", "Send the rest of a paused, canceled or interrupted job",
               OptionBuilder::Earlier::ExcludeIt)
         .flag("--stored-content", "Send the Sent content of the failures unchanged")

@@ -2,6 +2,7 @@
 #include "app/cli/commands/reprocess_plan_output.h"
 
 #include "app/cli/commands/console.h"
+#include "engine/model/run_record.h"
 
 #include <QJsonArray>
 
@@ -40,28 +41,31 @@ ReasonText reasonText(StoredContentObstacle obstacle)
     Q_UNREACHABLE();
 }
 
-ReasonText reasonText(StoredContentConcern concern)
+QString concernText(StoredContentConcern concern)
 {
     using enum StoredContentConcern;
     const QString predates = u"the content was made before %1 was edited"_s;
     switch (concern) {
-    case ChannelEdited: return {u"channel-edited"_s, predates.arg(u"the channel"_s)};
-    case CodeEdited: return {u"code-edited"_s, predates.arg(u"a code template or global script"_s)};
-    case ConfigurationMapEdited:
-        return {u"configuration-map-edited"_s, predates.arg(u"the configuration map"_s)};
-    case LookupTableEdited: return {u"lookup-table-edited"_s, predates.arg(u"a lookup table"_s)};
-    case EditsUnknown:
-        return {u"edits-unknown"_s, u"it is not known whether the content predates an edit"_s};
+    case ChannelEdited: return predates.arg(u"the channel"_s);
+    case CodeEdited: return predates.arg(u"a code template or global script"_s);
+    case ConfigurationMapEdited: return predates.arg(u"the configuration map"_s);
+    case LookupTableEdited: return predates.arg(u"a lookup table"_s);
+    case EditsUnknown: return u"it is not known whether the content predates an edit"_s;
     case EarlierUndelivered:
-        return {u"earlier-undelivered"_s,
-                u"the content was made while an earlier destination had failed or was queued"_s};
+        return u"the content was made while an earlier destination had failed or was queued"_s;
     case FollowerSkipped:
-        return {u"follower-skipped"_s,
-                u"a later destination that was filtered or not reached will not run"_s};
-    case PostprocessorSkipped:
-        return {u"postprocessor-skipped"_s, u"the postprocessor will not run"_s};
+        return u"a later destination that was filtered or not reached will not run"_s;
+    case PostprocessorSkipped: return u"the postprocessor will not run"_s;
+    case EarlierRun: return u"the content is that of an earlier run, because the last made none"_s;
+    case ChannelWriter:
+        return u"another channel runs its scripts on it, and its files and global values may now be another message's"_s;
     }
     Q_UNREACHABLE();
+}
+
+ReasonText reasonText(StoredContentConcern concern)
+{
+    return {concernName(concern), concernText(concern)};
 }
 
 ReasonText reasonText(ReplacementReason reason)
@@ -109,7 +113,59 @@ QJsonObject storedContentJson(const StoredContentPlan &stored)
     return {{u"possible"_s, stored.possible},
             {u"impossible"_s, plannedMessagesJson(stored.impossible)},
             {u"obstacles"_s, planCountsJson(stored.obstacles)},
-            {u"concerns"_s, planCountsJson(stored.concerns)}};
+            {u"concerns"_s, planCountsJson(stored.concerns)},
+            {u"serversToConfirm"_s, planCountsJson(stored.serversToConfirm)}};
+}
+
+QJsonValue previewJson(const std::optional<ReprocessPreview> &preview)
+{
+    if (!preview)
+        return {};
+
+    QJsonArray differences;
+    for (const ReprocessPreview::Difference &difference : preview->differences) {
+        QJsonObject json{{u"field"_s, difference.field}, {u"messages"_s, difference.messages}};
+        if (difference.before && difference.after) {
+            json.insert(u"before"_s, *difference.before);
+            json.insert(u"after"_s, *difference.after);
+        }
+        differences.append(json);
+    }
+
+    QJsonObject json{{u"covered"_s, preview->covered()},
+                     {u"total"_s, preview->total},
+                     {u"same"_s, preview->same},
+                     {u"changed"_s, preview->changed},
+                     {u"added"_s, preview->added},
+                     {u"addedAt"_s, planCountsJson(preview->addedAt)},
+                     {u"withoutContent"_s, preview->withoutContent},
+                     {u"unknown"_s, preview->unknown},
+                     {u"lackingResponses"_s, preview->lackingResponses},
+                     {u"differences"_s, differences}};
+    if (!preview->obstacle.isEmpty())
+        json.insert(u"obstacle"_s, preview->obstacle);
+    return json;
+}
+
+QJsonArray plannedDestinationsJson(const ReprocessPlan &plan, std::optional<ReprocessWay> way)
+{
+    const bool sendsStored = way == ReprocessWay::StoredContent;
+    ServersByDestination servers = plan.preview ? plan.preview->servers : ServersByDestination();
+    if (sendsStored)
+        servers = plan.storedContent.servers;
+
+    QJsonArray destinations;
+    for (const auto &[id, count] : plan.sends) {
+        QJsonObject json{{u"metaDataId"_s, id},
+                         {u"messages"_s, count},
+                         {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}};
+        if (!sendsStored && plan.behindFilter.contains(id))
+            json.insert(u"upTo"_s, true);
+        if (servers.contains(id))
+            json.insert(u"servers"_s, QJsonArray::fromStringList(servers[id]));
+        destinations.append(json);
+    }
+    return destinations;
 }
 
 QJsonObject processAgainJson(const ReprocessPlan &plan)
@@ -117,18 +173,12 @@ QJsonObject processAgainJson(const ReprocessPlan &plan)
     return {{u"followers"_s, planCountsJson(plan.followers)},
             {u"skippedEarlier"_s, planCountsJson(plan.skippedEarlier)},
             {u"routed"_s, planCountsJson(plan.routedAgain)},
-            {u"lackingMaps"_s, plan.lackingMaps}};
+            {u"lackingMaps"_s, plan.lackingMaps},
+            {u"preview"_s, previewJson(plan.preview)}};
 }
 
 QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<ReprocessWay> way)
 {
-    QJsonArray destinations;
-    for (const auto &[id, count] : plan.sends) {
-        destinations.append(
-            QJsonObject{{u"metaDataId"_s, id},
-                        {u"messages"_s, count},
-                        {u"repeated"_s, plan.repeats.contains(id) ? plan.repeats.at(id) : 0}});
-    }
     QJsonObject groups;
     for (const SendResult result : allSendResults)
         groups.insert(sendResultName(result),
@@ -149,7 +199,8 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<Reprocess
          QJsonArray::fromVariantList(
              QVariantList(plan.outdated.newerIds.begin(), plan.outdated.newerIds.end()))},
         {u"outdated"_s, plan.keyColumn.isEmpty() ? QJsonValue() : QJsonValue(plan.outdated.count)},
-        {u"destinations"_s, destinations},
+        {u"destinations"_s, plannedDestinationsJson(plan, way)},
+        {u"filteredBefore"_s, planCountsJson(plan.filteredBefore)},
         {u"unchecked"_s, plan.unchecked},
         {u"way"_s, way ? QJsonValue(reprocessWayName(*way)) : QJsonValue()},
         {u"storedContent"_s, storedContentJson(plan.storedContent)},
@@ -230,6 +281,12 @@ QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,
             facts += forMessages(count,
                                  u"the stored content cannot be sent, because "_s
                                      + reasonText(obstacle).because);
+        for (const auto &[server, count] : plan.storedContent.serversToConfirm) {
+            facts += forMessages(
+                count,
+                u"a variable has supplied the server %1, which gets the changed credentials"_s.arg(
+                    server));
+        }
         return facts;
     }
 
@@ -255,7 +312,8 @@ QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,
             u"later destinations of a chain will not see the responses and maps of skipped ones, which are not stored"_s);
     }
     for (const auto &[id, count] : plan.followers) {
-        const QString result = plan.sends.contains(id) ? u"runs too"_s : u"is left out"_s;
+        const bool runs = plan.sends.contains(id) || plan.filteredBefore.contains(id);
+        const QString result = runs ? u"runs too"_s : u"is left out"_s;
         facts += forMessages(count,
                              destinationText(plan, id, channels)
                                  + u" was filtered or not reached after the failure, and "_s

@@ -57,8 +57,6 @@ Result<void> QueueCorrection::begin(RawMessage &raw)
     const auto run = std::make_shared<RunRecord>(*raw.run);
     const std::vector<KeptPlace> planned = std::exchange(run->keptPlaces, {});
     raw.run = run;
-    if (raw.batch && raw.batch->sequenceId > 1) // The first message of the edit has the place.
-        return {};
 
     const std::unique_ptr<MessageReader> reader = m_compiled.store->openReader();
     for (const auto &destination : m_compiled.destinations) {

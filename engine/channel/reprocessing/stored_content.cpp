@@ -4,6 +4,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/model/earlier_runs.h"
 #include "engine/model/script_text.h"
 
 namespace millrace {
@@ -155,24 +156,26 @@ bool StoredContentCheck::hasUsableContent(const Message &message, MetaDataId id)
     return hasLeft || m_warningPolicy.check(ofContent).ok();
 }
 
-std::optional<StoredContentObstacle> StoredContentCheck::obstacleAt(const Message &message,
-                                                                    MetaDataId id) const
+StoredContentVerdict StoredContentCheck::judge(const Message &stored, MetaDataId id) const
 {
     using Obstacle = StoredContentObstacle;
     const ConnectorConfig &destination = *m_channel.connector(id);
-    if (message.importId)
-        return Obstacle::Imported;
+    if (stored.importId)
+        return {Obstacle::Imported};
     if (isScriptDestination(destination))
-        return Obstacle::Script;
+        return {Obstacle::Script};
+
+    const std::optional<EarlierRun> earlier = earlierContentOf(stored, id);
+    const Message message = earlier ? withEarlierContent(stored, *earlier) : stored;
     if (!hasUsableContent(message, id) || !m_properties.contains(id))
-        return Obstacle::NoContent;
+        return {Obstacle::NoContent};
 
     // The destination may have had another type then, or have been a script.
     ConnectorMessage row = *connectorAt(message, id);
     const auto sent = readSentContent(row.sent->data);
     if (!sent || sent->name != destination.properties.attribute("class")
         || sent->flag("useScript", false))
-        return Obstacle::NoContent;
+        return {Obstacle::NoContent};
 
     const StateBeforeSend state = stateBeforeSend(row);
     row.connectorMap = state.connectorMap;
@@ -182,10 +185,42 @@ std::optional<StoredContentObstacle> StoredContentCheck::obstacleAt(const Messag
     maps.configuration = m_configuration->current();
 
     if (needsUnstoredValues(destination, *sent, {&row, maps}))
-        return Obstacle::MapsNotStored;
-    if (!updateAddress(row, m_properties.at(id), maps).ok())
-        return Obstacle::Address;
-    return std::nullopt;
+        return {Obstacle::MapsNotStored};
+    const Result<bool> isReaddressed = updateAddress(row, m_properties.at(id), maps);
+    if (!isReaddressed)
+        return {Obstacle::Address};
+
+    StoredContentVerdict verdict{.concerns = concernsAt(message, id),
+                                 .server = *isReaddressed ? serverOf(id, row.sent->data)
+                                                          : m_properties.at(id).serverOf(*sent),
+                                 .needsConfirmation = exposesCredentials({&row, maps})};
+    if (earlier)
+        verdict.concerns.insert(StoredContentConcern::EarlierRun);
+    return verdict;
+}
+
+QString StoredContentCheck::serverOf(MetaDataId id, const QByteArray &sent) const
+{
+    const auto properties = readSentContent(sent);
+    return properties && m_properties.contains(id) ? m_properties.at(id).serverOf(*properties)
+                                                   : QString();
+}
+
+// Suppose that a step has put the server into a variable, and the user has since corrected both
+// that step and the token. Nothing shows that the address has changed, so the old server would get
+// the new token.
+bool StoredContentCheck::exposesCredentials(const TemplateScope &scope) const
+{
+    const ConnectorMessage &row = *scope.message;
+    const OutgoingProperties &properties = m_properties.at(row.metaDataId);
+    if (!properties.hasVariableServer() || m_inputs.editsSince(runOf(row).inputs).empty()
+        || properties.variableServerWithCredentials(&row.sent->data, scope).isEmpty())
+        return false;
+
+    QStringList unset;
+    const Result<PropertyTree> current = properties.fromSent(row.sent->data, scope, unset);
+    return !current
+        || m_inputs.digestOf(properties.credentialsIn(*current)) != runOf(row).credentialsDigest;
 }
 
 std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &message,
@@ -199,6 +234,8 @@ std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &mes
     }
     if (m_hasPostprocessor)
         concerns.insert(StoredContentConcern::PostprocessorSkipped);
+    if (m_channel.connector(id)->transportName == "Channel Writer"_L1)
+        concerns.insert(StoredContentConcern::ChannelWriter);
     return concerns;
 }
 

@@ -6,6 +6,7 @@
 /// recorded facts are used; no script is searched. Thread-safe.
 
 #include "engine/channel/channel_inputs.h"
+#include "engine/channel/message_warnings.h"
 #include "engine/channel/outgoing_properties.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_jobs.h"
@@ -27,6 +28,17 @@ StateBeforeSend stateBeforeSend(const ConnectorMessage &row);
 Result<bool> updateAddress(ConnectorMessage &row, const OutgoingProperties &properties,
                            const ScriptMaps &sharedMaps);
 
+/// What is known about sending the stored content of one failure.
+struct StoredContentVerdict
+{
+    /// If it is set, the content cannot be sent, and the other members are empty.
+    std::optional<StoredContentObstacle> obstacle = {};
+    /// FollowerSkipped is left to the caller, because it depends on other messages.
+    std::set<StoredContentConcern> concerns = {};
+    QString server = {}; ///< See OutgoingProperties::serverOf().
+    bool needsConfirmation = false; ///< See StoredContentPlan::serversToConfirm.
+};
+
 /// Judges stored content against one version of a channel, which it does not keep alive.
 class StoredContentCheck
 {
@@ -39,14 +51,15 @@ public:
     const ChannelInputs &inputs() const { return m_inputs; }
     bool hasPostprocessor() const { return m_hasPostprocessor; } ///< Its own, or the global one.
 
-    /// Returns why the content of an enabled destination cannot be sent, or nothing if it can.
-    std::optional<StoredContentObstacle> obstacleAt(const Message &message, MetaDataId id) const;
-    /// Returns the concerns at a destination without an obstacle. FollowerSkipped is left to the
-    /// caller, because it depends on other messages.
-    std::set<StoredContentConcern> concernsAt(const Message &message, MetaDataId id) const;
+    /// Judges the latest content of an enabled destination that lacks `message`.
+    StoredContentVerdict judge(const Message &message, MetaDataId id) const;
+    /// Returns the server that Sent content of a destination names, or an empty string.
+    QString serverOf(MetaDataId id, const QByteArray &sent) const;
 
 private:
     bool hasUsableContent(const Message &message, MetaDataId id) const;
+    std::set<StoredContentConcern> concernsAt(const Message &message, MetaDataId id) const;
+    bool exposesCredentials(const TemplateScope &scope) const;
 
     ChannelConfig m_channel;
     ChannelInputs m_inputs;

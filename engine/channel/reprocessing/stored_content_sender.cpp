@@ -5,6 +5,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/destination_chain.h"
+#include "engine/channel/reprocessing/kept_runs.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/script_contexts.h"
@@ -41,9 +42,18 @@ Result<void> StoredContentSender::send(const QString &inputId)
     trail.permitLimit = m_compiled.sourceSettings.processingThreads;
     m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
 
-    ConnectorMessage row = rowWithContentOf(*connectorAt(m_message, id), *destination);
+    const std::optional<EarlierRun> earlier = earlierContentOf(m_message, id);
+    const Message latest = earlier ? withEarlierContent(m_message, *earlier) : m_message;
+    m_source = latest.connectorMessages.front();
+    m_processing.storage = storageToFinish(m_compiled, m_source);
+    ConnectorMessage row = rowWithContentOf(*connectorAt(latest, id), *destination);
     RETURN_IF_ERROR(updateAddress(row, destination->properties(), sharedMaps(m_compiled)));
-    storeStart(row, inputId);
+
+    WriteBatch batch = newBatch(Transaction::Source);
+    batch.reopenDestinations(row.messageId, {id}, unneededAttachments(row, earlier));
+    if (earlier)
+        RETURN_IF_ERROR(restoreAttachmentsOf(*earlier, row, batch));
+    storeStart(row, inputId, std::move(batch));
     RETURN_IF_ERROR(m_pending.waitUntilWritten());
 
     RETURN_IF_ERROR(runDestination(*destination, std::move(row)));
@@ -80,6 +90,7 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     RunRecord &run = editRun(row);
     run.inputs = failedRun.inputs;
     run.addressDigest = failedRun.addressDigest;
+    run.credentialsDigest = failedRun.credentialsDigest;
     run.inexactKeys = failedRun.inexactKeys;
     run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
     run.addedAttachments = state.addedAttachments;
@@ -87,18 +98,52 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     return row;
 }
 
-void StoredContentSender::storeStart(const ConnectorMessage &row, const QString &inputId)
+// Returns the attachments that the response transformer is going to add again.
+QStringList StoredContentSender::unneededAttachments(const ConnectorMessage &row,
+                                                     const std::optional<EarlierRun> &earlier) const
 {
-    const std::vector<MetaDataId> replaced{row.metaDataId};
     QStringList unneeded = runOf(m_source).replacedAttachments;
     // An earlier run may have replaced an attachment that the stored content still refers to.
     unneeded.removeIf([&](const QString &id) {
-        return row.sent->data.contains(id.toUtf8()) || isAttachmentNeeded(m_message, replaced, id);
+        return row.sent->data.contains(id.toUtf8())
+            || isAttachmentNeeded(m_message, {row.metaDataId}, id)
+            || (earlier && std::ranges::count(earlier->attachments, id, &KeptAttachment::id) > 0);
     });
-    m_source.responseMap.remove(responseMapKey(row.metaDataId));
+    return unneeded;
+}
 
-    WriteBatch batch = newBatch(Transaction::Source);
-    batch.reopenDestinations(row.messageId, replaced, unneeded);
+// Afterward, the scripts of `row` see the attachments of its own run, and those of later runs do
+// not see the restored ones.
+Result<void> StoredContentSender::restoreAttachmentsOf(const EarlierRun &earlier,
+                                                       ConnectorMessage &row, WriteBatch &batch)
+{
+    ASSIGN_OR_RETURN(
+        std::vector<Attachment> attachments,
+        attachmentsToRestore(*m_compiled.store->openReader(), m_message, earlier, row.sent->data));
+    QStringList &hiddenHere = editRun(row).replacedAttachments;
+    for (const ConnectorMessage &other : m_message.connectorMessages)
+        hiddenHere += runOf(other).addedAttachments;
+    for (const KeptAttachment &kept : earlier.attachments)
+        hiddenHere.removeAll(kept.id);
+
+    QStringList &hiddenLater = editRun(m_source).replacedAttachments;
+    if (const ConnectorMessage *replaced = connectorAt(m_message, row.metaDataId))
+        hiddenLater += runOf(*replaced).addedAttachments;
+    for (Attachment &attachment : attachments) {
+        if (std::ranges::count(m_message.attachments, attachment.id, &AttachmentInfo::id) == 0)
+            hiddenLater += attachment.id;
+        batch.storeAttachment(row.messageId, std::move(attachment));
+    }
+    return {};
+}
+
+void StoredContentSender::storeStart(const ConnectorMessage &row, const QString &inputId,
+                                     WriteBatch batch)
+{
+    m_source.responseMap.remove(responseMapKey(row.metaDataId));
+    if (const MessageStatus stored = m_message.connectorMessages.front().status;
+        stored != m_source.status)
+        storeRestoredSource(m_source, stored, batch);
     batch.storeRun(m_source);
     batch.storeEarlierAttempts(m_source);
     batch.storeMaps(m_source);
@@ -111,7 +156,7 @@ void StoredContentSender::storeStart(const ConnectorMessage &row, const QString 
     batch.storeContent(row, ContentType::Sent, row.sent->data);
     batch.storeWarnings(row);
     batch.updateSend(row);
-    keepFailuresOpen(m_compiled, m_source, replaced, batch);
+    keepFailuresOpen(m_compiled, m_source, {row.metaDataId}, batch);
     m_pending.submit(std::move(batch), m_processing.durability, DuringOutage::Refuse);
 }
 

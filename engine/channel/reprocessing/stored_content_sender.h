@@ -3,14 +3,16 @@
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/processing_context.h"
+#include "engine/model/run_record.h"
 
 namespace millrace {
 
 /// Implements ReprocessWay::StoredContent for one destination of a processed message.
 ///
 /// The first commit replaces the failed connector message by a RECEIVED one with the same Sent
-/// content. DestinationProcessor sends or queues that, and the last commit marks the message as
-/// processed again. No other connector runs, and neither does the postprocessor.
+/// content, or with that of earlierContentOf(). DestinationProcessor sends or queues that, and the
+/// last commit marks the message as processed again. No other connector runs, and neither does the
+/// postprocessor.
 ///
 /// A returned error means that the message remains as last committed. An instance handles one
 /// message on one thread.
@@ -33,7 +35,11 @@ public:
 private:
     ConnectorMessage rowWithContentOf(const ConnectorMessage &failed,
                                       const Destination &destination) const;
-    void storeStart(const ConnectorMessage &row, const QString &inputId);
+    QStringList unneededAttachments(const ConnectorMessage &row,
+                                    const std::optional<EarlierRun> &earlier) const;
+    Result<void> restoreAttachmentsOf(const EarlierRun &earlier, ConnectorMessage &row,
+                                      WriteBatch &batch);
+    void storeStart(const ConnectorMessage &row, const QString &inputId, WriteBatch batch);
     Result<void> recoverAt(MetaDataId id);
     void failInterrupted(ConnectorMessage row);
     Result<void> runDestination(Destination &destination, ConnectorMessage row);

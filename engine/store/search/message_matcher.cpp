@@ -259,8 +259,8 @@ QString MessageMatcher::contentClause() const
                      [](const Text &text) { return text.condition.types.empty(); }))
         clause += u" AND content_type IN (%1)"_s.arg(numberList(types));
     else
-        clause += u" AND content_type NOT IN (%1)"_s.arg(
-            numberList(std::vector{ContentType::FilteredBy, ContentType::RunRecord}));
+        clause += u" AND content_type NOT IN (%1)"_s.arg(numberList(std::vector{
+            ContentType::FilteredBy, ContentType::RunRecord, ContentType::EarlierRuns}));
 
     // A field can be at another connector. The source holds the earlier attempts of all of them.
     const bool hasField = std::ranges::any_of(

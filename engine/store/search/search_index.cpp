@@ -38,12 +38,13 @@ Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuild
     // Content that is too large arrives empty, and then fails to decode.
     const QString sql = u"SELECT message_id, metadata_id, content_type, data_type,"
                         " CASE WHEN length(content) <= %1 THEN content END FROM d_mc%2"
-                        " WHERE message_id BETWEEN %3 AND %4 AND content_type <> %5"_s
+                        " WHERE message_id BETWEEN %3 AND %4 AND content_type NOT IN (%5, %6)"_s
                             .arg(WordListBuilder::maxContentBytes)
                             .arg(channel.local)
                             .arg(first)
                             .arg(first + wordGroupMessages - 1)
-                            .arg(int(ContentType::RunRecord));
+                            .arg(int(ContentType::RunRecord))
+                            .arg(int(ContentType::EarlierRuns));
     constexpr int rowsPerFetch = 64;
     std::map<ContentType, QByteArray> lastListed;
     return channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, [&](const RawRow &raw) {

@@ -112,8 +112,11 @@ QByteArrayList shownLines(ContentType type, const QByteArray &stored,
     QByteArrayList lines;
     if (type == ContentType::EarlierAttempts) {
         for (const EarlierAttempt &attempt : attemptsFromStored(stored)) {
-            if (connectors.empty() || std::ranges::count(connectors, attempt.metaDataId) > 0)
-                lines += attempt.reason.toUtf8();
+            if (!connectors.empty() && std::ranges::count(connectors, attempt.metaDataId) == 0)
+                continue;
+            lines += attempt.reason.toUtf8();
+            for (const StoredContentConcern concern : attempt.concerns)
+                lines += concernName(concern).toUtf8();
         }
         return lines;
     }

@@ -73,7 +73,7 @@ def job(box, command, *arguments):
 
 
 def repair(box, *arguments):
-    return job(box, "reprocess", "--status", "ERROR", *arguments)
+    return job(box, "reprocess", "--status", "ERROR", "--process-again", *arguments)
 
 
 def outcomes(box, failed_again=0):
@@ -100,7 +100,7 @@ def a_repair_sends_each_message_once_and_in_order(box):
     box.serve(write_channel(box))
     set_faults(box, "two")
     send(box, "a", "b", "c")
-    expect(job(box, "reprocess", "--id", 1)["endedInError"], 1)
+    expect(job(box, "reprocess", "--id", 1, "--process-again")["endedInError"], 1)
     expect(outcomes(box), ["failed"] * 3)
     set_faults(box)
     box.serve(write_channel(box, ward="B"))
@@ -250,7 +250,7 @@ def a_failure_at_the_source_keeps_the_choice_of_destinations(box):
     set_faults(box, "source")
     box.send_all("lab", "ab", destinationIds=[2])
     set_faults(box)
-    job(box, "reprocess", "--id", 1)
+    job(box, "reprocess", "--id", 1, "--process-again")
     job(box, "reprocess", "--id", 2, "--resend")
     expect((received(box, "one"), received(box, "two")), ([], ["a", "b"]))
 
@@ -262,7 +262,7 @@ def after_a_kill_a_repair_sends_only_the_rest(box):
     set_faults(box, "two")
     send(box, *texts)
     set_faults(box, "two", text="m70")
-    box.spawn("reprocess", "--channel", "lab", "--status", "ERROR")
+    box.spawn("reprocess", "--channel", "lab", "--status", "ERROR", "--process-again")
     until(lambda: "m70" in received(box, "two"), "the middle of the repair")
     box.kill()
     set_faults(box)
@@ -281,7 +281,10 @@ def simultaneous_repairs_send_once(box):
     set_faults(box, "two")
     send(box, *texts)
     set_faults(box)
-    jobs = [box.spawn("reprocess", "--channel", "lab", "--status", "ERROR") for _ in range(3)]
+    jobs = [
+        box.spawn("reprocess", "--channel", "lab", "--status", "ERROR", "--process-again")
+        for _ in range(3)
+    ]
     expect(sum(json.loads(each.communicate()[0])["done"] for each in jobs), 40)
     expect(received(box, "two"), texts)
 

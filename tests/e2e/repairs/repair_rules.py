@@ -166,7 +166,7 @@ def a_repair_after_a_resend_in_place_brings_no_old_values_back(box):
     box.serve(chain(box, lookup, sender, step="$c('v', 'new');"))
     reprocess(box, "--resend", "--overwrite", "--destination", "2")
     reprocess(box, "--overwrite")
-    expect(last.received, [b"old 7", b"new ${id}", b"new 7"])
+    expect(last.received, [b"old 7", b"new 7", b"new 7"])
 
 
 @check

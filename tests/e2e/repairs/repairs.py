@@ -111,7 +111,10 @@ def a_response_transformer_that_fails_does_not_cause_a_repeat(box):
     expect((results(box), outcomes(box)), (["accepted", "may-have-arrived"], ["failed"] * 2))
     expect((repair(box)[0]["done"], len(peer.received)), (0, 2))
     plan = repair(box, "--include", "accepted", "--dry-run")[0]
-    expect(plan["destinations"], [{"metaDataId": 1, "messages": 1, "repeated": 1}])
+    expect(
+        plan["destinations"],
+        [{"metaDataId": 1, "messages": 1, "repeated": 1, "servers": [f"127.0.0.1:{peer.port}"]}],
+    )
 
 
 @check
@@ -178,7 +181,8 @@ def a_routed_failure_is_repaired_where_it_happened(box):
     plan = repair(box, "--dry-run", name="in")[0]
     expect((plan["messages"], plan["laterChannels"][0]["messages"]), (1, 3))
     result, warnings = repair(box, "--stored-content", name="in")
-    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 3))
+    expect((result["done"], result["skipped"], len(warnings.splitlines())), (4, 0, 4))
+    assert "for 1 message, another channel runs its scripts on it" in warnings
     assert '3 messages have failed in "out"' in warnings and "1 message has ended in" in warnings
     assert "for 3 messages, the content was made before the channel was edited" in warnings
     for name in "in", "out":

@@ -249,7 +249,8 @@ def results_follow_the_queue(box):
     peer = Peer(box, Http, reply(500))
     box.serve(box.channel("out", destination=http_sender(peer)))
     box.send_all("out", "abcd")
-    expect(reprocess(box)[0]["endedInError"], 4)  # A receiver that answers causes no pause.
+    expect(reprocess(box, code=1)[0]["endedInError"], 3)
+    box.run("reprocess", "--resume", 1)  # It does not repeat what the receiver has refused.
     queue = {"queueEnabled": True, "retryIntervalMillis": 20}
     box.serve(box.channel("out", destination=http_sender(peer, **queue)))
     expect(reprocess(box)[0]["waiting"], 4)

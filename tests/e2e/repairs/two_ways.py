@@ -181,7 +181,7 @@ def stored_content_is_impossible_where_the_send_reads_more(box):
     result = reprocess(box, "--stored-content")
     expect((result["done"], result["leftOpen"], peer.received), (1, 1, [b"a"]))
     plan = reprocess(box, "--dry-run")
-    expect((plan["way"], plan["processAgain"]["skippedEarlier"]), ("process-again", {"1": 1}))
+    expect((plan["way"], plan["processAgain"]["skippedEarlier"]), (None, {"1": 1}))
 
 
 @check
@@ -288,7 +288,7 @@ def a_run_that_ends_at_the_source_hides_neither_routes_nor_content(box):
 
     accept(first, last)
     reprocess(box, "--stored-content")
-    expect((first.received, last.received, outcomes(box)), ([b"a"], [], ["failed"]))
+    expect((first.received, last.received, outcomes(box)), ([b"a"], [b"a"], ["delivered"]))
 
 
 @check
@@ -313,6 +313,87 @@ def a_postprocessor_sees_the_new_response_after_a_kill(box):
     gate.write_text("open")
     box.serve()
     expect(outcomes(box, "audit"), ["delivered"])
+
+
+@check
+def no_way_is_preselected_that_may_send_the_values_of_another_message(box):
+    peer = Peer(box, Http, reply(200))
+    file = f"'{box.folder}/report'"
+    writer = destination(box, script_writer("return;"), f"FileUtil.write({file}, false, msg);")
+    reader = destination(box, http_sender(peer), f"FileUtil.read({file}); throw 'broken';")
+    box.serve(chain(box, writer, reader))
+    box.send_all("out", "abc")
+    expect_question(box)
+
+    box.run("delete-messages", "--channel", "out", "--all", "--restart")
+    route = "Channel Writer", "VmDispatcher", {"channelId": "stopped"}
+    box.serve(box.channel("out", None, route, "$g('mrn', msg);"))
+    box.send_all("out", "abc")
+    expect(stored_plan(box)["concerns"], {"channel-writer": 3})
+    expect_question(box)
+
+
+@check
+def changed_credentials_go_to_the_server_of_a_variable_only_after_confirmation(box):
+    old, new = Peer(box, Http, reply(401)), Peer(box, Http, reply(200))
+
+    def serve(peer, password):
+        login = {"useAuthentication": True, "username": "lab", "password": password}
+        sender = http_sender(peer, host="${url}", usePreemptiveAuthentication=True, **login)
+        box.serve(box.channel("out", None, sender, f"$c('url', '{peer.url}' + msg);"))
+
+    serve(old, "first")
+    box.send_all("out", "a")
+    serve(new, "first")
+    expect(stored_plan(box)["serversToConfirm"], {})
+
+    accept(old)
+    serve(new, "second")
+    server = f"127.0.0.1:{old.port}"
+    for way, peer in ("--stored-content", old), ("--process-again", new):
+        [planned] = reprocess(box, way, "--dry-run")["destinations"]
+        expect(planned["servers"], [f"127.0.0.1:{peer.port}"])
+    said = box.run("reprocess", "--channel", "out", "--all", "--stored-content", code=2).stderr
+    assert f"--confirm-server {server}" in said.decode() and not old.received, said
+
+    reprocess(box, "--stored-content", "--confirm-server", server)
+    expect((old.received, new.received), ([b"a"], []))
+
+
+@check
+def a_preview_says_what_would_change_and_has_no_effects(box):
+    lab, billing = Peer(box, Http, reply(500)), Peer(box, Http)
+
+    def serve(step):
+        waiting = destination(box, http_sender(billing), rule=AFTER_SUCCESS)
+        file = chain(box, destination(box, http_sender(lab)), waiting, step=step + ROUTE)
+        box.serve(box.channel("audit"), file)
+
+    serve("")
+    box.send_all("out", "abcd")
+    accept(lab, billing)
+    serve("if (msg == 'a') msg = 'A'; if (msg == 'b') throw 'broken';")
+    plan = reprocess(box, "--dry-run")
+    preview = plan["processAgain"]["preview"]
+    counts = [preview[each] for each in ("covered", "changed", "withoutContent", "added")]
+    expect((counts, preview["addedAt"]), ([4, 1, 1, 2], {"2": 3}))
+    expect([each["metaDataId"] for each in plan["destinations"]], [1])
+    expect((plan["way"], lab.received, len(outcomes(box, "audit"))), (None, [], 4))
+
+
+@check
+def only_the_first_leaves_the_job_paused(box):
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("out", None, http_sender(peer)))
+    box.send_all("out", "abc")
+    accept(peer)
+    result = reprocess(box, "--only-first")
+    expect((result["remaining"], peer.received), (2, [b"a"]))
+    expect(json.loads(box.output("jobs", "--json"))[0]["state"], "paused")
+
+    box.serve()
+    box.run("reprocess", "--resume", result["job"])
+    expect(peer.received, [b"a", b"b", b"c"])
 
 
 if __name__ == "__main__":

@@ -62,7 +62,7 @@ private Q_SLOTS:
         const Request withWaiting = with(&Request::waiting, Request::Waiting::Include);
         const Request edit = with(&Request::recipients, Request::Recipients::Edited);
         const auto unsent = [](MetaDataId id, std::vector<MetaDataId> preceding = {}) {
-            return DestinationFacts{id, Failed, NotSent, false, std::nullopt, preceding};
+            return DestinationFacts{id, Failed, NotSent, false, {}, preceding};
         };
         const auto replaced = [](DestinationFacts facts) {
             facts.replacement = Replacement{ReplacementReason::EarlierTry};

@@ -15,7 +15,9 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
     SOURCES
         compare_page.cpp
         copy_editor.cpp
+        copy_questions.cpp
         earlier_jobs.cpp
+        earlier_run_window.cpp
         error_groups_view.cpp
         field_columns.cpp
         fields_view.cpp
@@ -31,6 +33,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
+        preview_comparison.cpp
         reprocess_form.cpp
         reprocess_groups.cpp
         reprocess_plan_text.cpp

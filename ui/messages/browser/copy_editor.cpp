@@ -105,6 +105,7 @@ CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidg
     m_text->document()->setModified(false);
     m_carriageReturns->setHidden(m_lineEnds.areAllCr());
     setFocusProxy(m_text);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &CopyEditor::textChanged);
 
     ValueMap sourceMap = source.sourceMap;
     removeRunEntries(sourceMap);
@@ -153,6 +154,18 @@ RawMessage CopyEditor::message() const
     copy.sourceMap = m_sourceMap->sourceMap();
     copy.reprocessing = Reprocessing{m_original};
     return copy;
+}
+
+RawMessage CopyEditor::newBatch() const
+{
+    RawMessage batch = message();
+    batch.reprocessing.reset();
+    // These describe the original's place in its batch, and the header of that.
+    for (const QString &key : batch.sourceMap.keys()) {
+        if (key.startsWith(u"batch"))
+            batch.sourceMap.remove(key);
+    }
+    return batch;
 }
 
 QByteArray CopyEditor::content() const

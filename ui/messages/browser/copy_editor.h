@@ -31,6 +31,11 @@ public:
 
     /// Returns the copy for MessageService::send(), without its destinations.
     RawMessage message() const;
+    /// Returns the text as a new input of the source, which has no link to the original.
+    RawMessage newBatch() const;
+
+Q_SIGNALS:
+    void textChanged();
 
 private:
     QByteArray content() const;

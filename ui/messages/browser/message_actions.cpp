@@ -415,13 +415,19 @@ void MessageActions::sendCopy(const ChannelId &channel, const RawMessage &copy)
     m_form->setEnabled(false);
     m_bar->show(MessageBar::Kind::Info, tr("Reprocessing…"));
     whenReady(m_form, m_messageService.send(channel, copy),
-              [this, channel](const Result<SendOutcome> &sent) {
+              [this, channel, isBatch = !copy.reprocessing](const Result<SendOutcome> &sent) {
                   m_form->setEnabled(true);
                   if (!sent)
                       return showFailure(sent.error());
 
                   m_form->dismiss();
-                  showCopy(channel, sent->messageId);
+                  if (isBatch) {
+                      m_bar->show(
+                          MessageBar::Kind::Info, tr("The text was sent as a new batch."),
+                          tr("Once its messages are delivered, mark the original as resolved."));
+                  } else {
+                      showCopy(channel, sent->messageId);
+                  }
                   if (channel == m_channel)
                       Q_EMIT messageCreated(sent->messageId);
                   Q_EMIT done();
@@ -469,6 +475,8 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
                         if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
                             && channels == std::vector{m_channel})
                             Q_EMIT messageCreated(outcome.lastMessageId);
+                        if (outcome.remaining > 0 && outcome.abortReason.isEmpty())
+                            showResultsOf(outcome.jobId); // That is only the first message.
                     });
 }
 
@@ -558,6 +566,13 @@ void MessageActions::showReprocessed(const JobOutcome &outcome)
     if (!outcome.abortReason.isEmpty()) {
         m_bar->show(MessageBar::Kind::Error, tr("The job is paused."),
                     outcome.abortReason + u". "_s + text,
+                    {{tr("Resume"), [this, id] { resume(id); }}});
+        return;
+    }
+    if (outcome.remaining > 0) {
+        const bool isGood = outcome.endedInError + outcome.filtered + outcome.failed == 0;
+        m_bar->show(isGood ? MessageBar::Kind::Info : MessageBar::Kind::Error, text,
+                    tr("The job is paused, with %1 to go.").arg(counted(outcome.remaining)),
                     {{tr("Resume"), [this, id] { resume(id); }}});
         return;
     }

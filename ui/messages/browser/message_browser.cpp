@@ -9,6 +9,7 @@
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
 #include "ui/core/message_text.h"
+#include "ui/messages/browser/earlier_run_window.h"
 #include "ui/messages/browser/error_groups_view.h"
 #include "ui/messages/browser/field_columns.h"
 #include "ui/messages/browser/fields_view.h"
@@ -19,6 +20,7 @@
 #include "ui/messages/browser/message_reports.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/preview_comparison.h"
 #include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/browser/search_status.h"
 #include "ui/messages/browser/status_legend.h"
@@ -137,7 +139,9 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_errorGroups = m_list->errorGroups();
     m_status = new SearchStatus(messageService, *m_model, *m_searchBar, this);
     m_splitter->addWidget(m_list);
-    m_splitter->addWidget(m_panes);
+    m_viewer = new QStackedWidget;
+    m_viewer->addWidget(m_panes);
+    m_splitter->addWidget(m_viewer);
     layout->addWidget(m_searchBar);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
@@ -224,7 +228,7 @@ void MessageBrowser::followChanges()
 MessageBrowser::~MessageBrowser()
 {
     // These emit signals while they are destroyed, when this is only a QWidget.
-    for (const QObject *part : std::initializer_list<QObject *>{m_body, m_list, m_panes})
+    for (const QObject *part : std::initializer_list<QObject *>{m_body, m_viewer, m_list, m_panes})
         part->disconnect(this);
     m_table->selectionModel()->disconnect(this);
     m_table->disconnect(this);
@@ -306,8 +310,30 @@ QWidget *MessageBrowser::buildFormArea()
         makeRoomFor(form);
         form->setFocus(Qt::OtherFocusReason);
         connect(form, &ReprocessForm::dismissed, this, focusList);
+        connect(form, &ReprocessForm::comparisonRequested, this, &MessageBrowser::showPreview);
+        connect(form, &ReprocessForm::previewDiscarded, this, &MessageBrowser::closePreview);
     });
     return area;
+}
+
+void MessageBrowser::showPreview(const std::vector<ReprocessPlan> &plans)
+{
+    closePreview();
+    if (view() == View::Fields)
+        setView(View::List);
+
+    auto *comparison = new PreviewComparison(m_messageService);
+    connect(comparison, &PreviewComparison::closeRequested, this, &MessageBrowser::closePreview);
+    comparison->setPlans(plans, jobScope());
+    m_viewer->setCurrentIndex(m_viewer->addWidget(comparison));
+}
+
+void MessageBrowser::closePreview()
+{
+    if (QWidget *comparison = m_viewer->widget(1)) {
+        m_viewer->removeWidget(comparison);
+        comparison->deleteLater();
+    }
 }
 
 // Only the user discards an edit.
@@ -626,6 +652,10 @@ void MessageBrowser::connectActions()
     });
     connect(m_panes, &MessagePanes::storageRequested, this,
             [this] { Q_EMIT storageRequested(m_panes->channel().id); });
+    connect(m_panes->details(), &MessageDetails::earlierRunRequested, this,
+            [this](const EarlierRun &run) {
+                (new EarlierRunWindow(m_messageService, *m_panes, run, this))->show();
+            });
     connect(m_panes, &MessagePanes::attachmentRequested, this,
             [this](MessageId message, const QString &id) {
                 const ChannelId channel = m_panes->channel().id;
@@ -648,8 +678,10 @@ void MessageBrowser::connectActions()
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         if (m_table->hasFocus())
             m_actions->panel()->dismiss();
-        if (ReprocessForm *form = m_actions->form(); form && m_table->hasFocus())
+        if (ReprocessForm *form = m_actions->form(); form && m_table->hasFocus()) {
+            closePreview(); // The user wants to see that row.
             form->followSelection(jobScope());
+        }
     });
 }
 
@@ -810,7 +842,7 @@ void MessageBrowser::addViewCommands()
             hidden->setHidden(isOn);
             updateSplit();
             Q_EMIT statusTextChanged();
-            if (losesFocus && hidden == m_panes)
+            if (losesFocus && hidden == m_viewer)
                 m_table->setFocus();
             else if (losesFocus)
                 m_panes->focusPane(m_panes->activePane());
@@ -822,7 +854,7 @@ void MessageBrowser::addViewCommands()
         m_splitter->widget(0));
     add(createCommand("messages.maximizeTable", tr("Maximize table"), {}, Qt::SHIFT | Qt::Key_F7,
                       tr("Give the message's room to the table"), this),
-        m_panes);
+        m_viewer);
 
     QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
     columns->setObjectName(u"columnMenu"_s);
@@ -899,7 +931,8 @@ void MessageBrowser::connectState()
     connect(m_model, &QAbstractItemModel::rowsInserted, this, update);
     connect(m_model, &QAbstractItemModel::rowsRemoved, this, update);
     connect(m_panes, &MessagePanes::statusTextChanged, this, &MessageBrowser::statusTextChanged);
-    connect(m_body, &QStackedWidget::currentChanged, this, &MessageBrowser::statusTextChanged);
+    for (QStackedWidget *stack : {m_body, m_viewer})
+        connect(stack, &QStackedWidget::currentChanged, this, &MessageBrowser::statusTextChanged);
     updateActions();
 }
 

@@ -137,6 +137,9 @@ private:
     void addOutcomesTo(JobScope &scope) const;
     QWidget *buildFormArea();
     void closeForm();
+    /// Puts a comparison with the previewed content in the place of the message panes.
+    void showPreview(const std::vector<ReprocessPlan> &plans);
+    void closePreview();
     void leaveSearch(const QString &next);
     void connectTable();
     void buildReports();
@@ -198,6 +201,7 @@ private:
     MessagePanes *m_panes = nullptr;
     QSplitter *m_splitter = nullptr;
     QStackedWidget *m_body = nullptr; ///< Holds m_splitter and m_fields.
+    QStackedWidget *m_viewer = nullptr; ///< The message panes, and at times a PreviewComparison.
     QTabBar *m_views = nullptr;
     ErrorGroupsView *m_errorGroups = nullptr;
     FieldsView *m_fields = nullptr;

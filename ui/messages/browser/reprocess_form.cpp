@@ -4,25 +4,24 @@
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
 #include "ui/messages/browser/copy_editor.h"
+#include "ui/messages/browser/copy_questions.h"
 #include "ui/messages/browser/reprocess_groups.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/browser/reprocess_ways.h"
+#include "ui/messages/browser/side_panel.h"
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/menu_button.h"
-#include "ui/widgets/pane_header.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
-#include <QComboBox>
 #include <QFormLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QMouseEvent>
-#include <QScrollArea>
 
 namespace millrace::ui {
 
@@ -48,76 +47,70 @@ protected:
 } // namespace
 
 ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWidget *parent)
-    : QFrame(parent), m_service(service), m_scope(scope), m_extent(new QComboBox),
+    : QFrame(parent), m_service(service), m_scope(scope),
+      m_extent(new ScopeBox(
+          scope,
+          {JobScope::Extent::Selected, JobScope::Extent::Matching, JobScope::Extent::SameCause})),
       m_to(new MenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
       m_groups(new ReprocessGroups(scope)), m_ways(new ReprocessWays(scope)),
-      m_deploysFirst(new QCheckBox), m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
+      m_questions(new CopyQuestions(scope)), m_deploysFirst(new QCheckBox),
+      m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
       m_warning(createPlanLabel(u"jobWarning"_s, Token::Error)),
-      m_start(new QPushButton(tr("Reprocess")))
+      m_start(new QPushButton(tr("Reprocess"))), m_startFirst(new QPushButton(tr("Only the first")))
 {
     setObjectName(u"reprocessForm"_s);
     setAccessibleName(tr("Reprocess"));
     setProperty("helpKeyword", u"Reprocess"_s);
-    setBackgroundRole(QPalette::Base);
-    setAutoFillBackground(true);
     setFocusProxy(m_extent);
 
-    auto *line = new QWidget;
-    line->setFixedHeight(1);
-    line->setBackgroundRole(QPalette::Mid);
-    line->setAutoFillBackground(true);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(new PaneHeader(tr("Reprocess")));
-    column->addWidget(createBody(), 1);
-    column->addWidget(line);
-    column->addLayout(createFooter());
-    fillScopes();
+    QVBoxLayout *body = createBody();
+    layOutSidePanel(this, tr("Reprocess"), body, createFooter());
+    if (!m_scope.selected.empty() && m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
+        m_extent->setExtent(JobScope::Extent::Matching);
 
     connect(m_extent, &QComboBox::currentIndexChanged, this, &ReprocessForm::scopeChanged);
     connect(m_edits, &QCheckBox::clicked, this, &ReprocessForm::editingToggled);
     connect(m_deploysFirst, &QCheckBox::toggled, this, &ReprocessForm::plan);
-    connect(m_ways, &ReprocessWays::changed, this, &ReprocessForm::plan);
+    connect(m_ways, &ReprocessWays::wayChanged, this, &ReprocessForm::planKeepingPreview);
+    connect(m_ways, &ReprocessWays::followersChanged, this, &ReprocessForm::plan);
+    connect(m_ways, &ReprocessWays::comparisonRequested, this,
+            [this] { Q_EMIT comparisonRequested(m_plans); });
+    connect(m_questions, &CopyQuestions::changed, this, &ReprocessForm::plan);
+    connect(m_questions, &CopyQuestions::filterRequested, this, &ReprocessForm::filterRequested);
+    onMaskChanged(this, [this] {
+        if (m_previews && !isHidden())
+            planKeepingPreview(); // The preview quotes values.
+    });
     connect(m_groups, &ReprocessGroups::changed, this, &ReprocessForm::plan);
     connect(m_groups, &ReprocessGroups::resolveRequested, this, &ReprocessForm::resolveRequested);
     connect(m_groups, &ReprocessGroups::filterRequested, this, [this](const QString &filter) {
         if (!m_scope.filter.isEmpty()) {
-            m_extent->setItemText(m_extent->findData(int(JobScope::Extent::Matching)),
-                                  tr("All of the original search"));
+            m_extent->setLabel(JobScope::Extent::Matching, tr("All of the original search"));
         }
         Q_EMIT filterRequested(filter);
     });
-    connect(m_start, &QPushButton::clicked, this, &ReprocessForm::submit);
+    connect(m_start, &QPushButton::clicked, this,
+            [this] { submit(ReprocessRequest::Extent::AllMessages); });
+    connect(m_startFirst, &QPushButton::clicked, this,
+            [this] { submit(ReprocessRequest::Extent::FirstMessage); });
     scopeChanged();
 }
 
-QWidget *ReprocessForm::createBody()
+QVBoxLayout *ReprocessForm::createBody()
 {
-    auto *body = new QWidget;
-    m_body = new QVBoxLayout(body);
-    m_body->setContentsMargins(scaled(14, this), scaled(10, this), scaled(14, this),
-                               scaled(10, this));
+    m_body = createPanelLayout(this);
     m_body->setSpacing(scaled(14, this));
     m_body->addLayout(createScopeRows());
     m_body->addWidget(m_groups);
     m_body->addWidget(m_ways);
     m_body->addStretch();
-
-    auto *area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setBackgroundRole(QPalette::Base);
-    area->setWidgetResizable(true);
-    area->setWidget(body);
-    return area;
+    return m_body;
 }
 
 QLayout *ReprocessForm::createScopeRows()
 {
     m_extent->setObjectName(u"reprocessScope"_s);
     m_extent->setAccessibleName(tr("Messages"));
-    m_extent->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_to->setObjectName(u"reprocessTo"_s);
     m_to->setMenu(new CheckListMenu(m_to));
     m_edits->setObjectName(u"editFirst"_s);
@@ -144,20 +137,25 @@ QLayout *ReprocessForm::createFooter()
     m_start->setObjectName(u"jobStart"_s);
     m_start->setProperty("primary", true);
     m_start->setAutoDefault(true);
+    m_startFirst->setObjectName(u"jobStartFirst"_s);
+    m_startFirst->setToolTip(
+        tr("Send the oldest message and open it. The job stays paused until you resume it."));
+    m_startFirst->hide();
+    m_questions->hide();
     auto *cancel = new QPushButton(tr("Cancel"));
     cancel->setObjectName(u"jobCancel"_s);
     connect(cancel, &QPushButton::clicked, this, &ReprocessForm::dismiss);
 
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_start);
+    buttons->addWidget(m_startFirst);
     buttons->addWidget(cancel);
     buttons->addWidget(createOptions());
     buttons->addStretch(); // The corner is for notices.
 
-    auto *footer = new QVBoxLayout;
-    footer->setContentsMargins(m_body->contentsMargins());
-    footer->setSpacing(scaled(8, this));
+    QVBoxLayout *footer = createPanelLayout(this);
     footer->addWidget(m_groups->remarks()); // Warnings must not be scrolled out of sight.
+    footer->addWidget(m_questions);
     footer->addWidget(m_deploysFirst);
     footer->addWidget(m_summary);
     footer->addWidget(m_warning);
@@ -186,29 +184,13 @@ QWidget *ReprocessForm::createOptions()
     return button;
 }
 
-void ReprocessForm::fillScopes()
-{
-    using Extent = JobScope::Extent;
-    const auto offer = [this](Extent each) { m_extent->addItem(m_scope.label(each), int(each)); };
-    if (!m_scope.selected.empty())
-        offer(Extent::Selected);
-    offer(Extent::Matching);
-    if (m_scope.sameCause)
-        offer(Extent::SameCause);
-
-    if (m_scope.selected.empty())
-        m_extent->setCurrentIndex(m_extent->count() - 1);
-    else if (m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
-        m_extent->setCurrentIndex(m_extent->findData(int(Extent::Matching)));
-}
-
 void ReprocessForm::setSameCause(const MessageQuery &query)
 {
     if (!m_scope.replaceSameCause(query))
         return;
 
     constexpr auto sameCause = JobScope::Extent::SameCause;
-    m_extent->setItemText(m_extent->findData(int(sameCause)), m_scope.label(sameCause));
+    m_extent->setLabel(sameCause, m_scope.label(sameCause));
     if (extent() == sameCause)
         scopeChanged();
 }
@@ -216,8 +198,7 @@ void ReprocessForm::setSameCause(const MessageQuery &query)
 void ReprocessForm::followSelection(const JobScope &current)
 {
     constexpr auto selected = JobScope::Extent::Selected;
-    const int row = m_extent->findData(int(selected));
-    if (row < 0)
+    if (!m_extent->offers(selected))
         return;
 
     const bool isNewChoice = current.selected != m_scope.selected && current.selectedCount() > 1
@@ -230,8 +211,8 @@ void ReprocessForm::followSelection(const JobScope &current)
 
     // The label of a single message has its ID.
     const bool isEarlier = current.selected != m_scope.selected && m_scope.selectedCount() > 1;
-    m_extent->setItemText(
-        row,
+    m_extent->setLabel(
+        selected,
         isEarlier ? tr("The %1 messages selected earlier").arg(grouped(m_scope.selectedCount()))
                   : m_scope.label(selected));
     if (isNewChoice && extent() == selected)
@@ -270,6 +251,7 @@ void ReprocessForm::fillDestinations()
         }
         if (!isEditing() && std::ssize(*m_destinations) == menu->actions().size())
             m_destinations.reset();
+        m_questions->forgetSkipped();
         plan();
     };
 
@@ -291,9 +273,13 @@ void ReprocessForm::fillDestinations()
 void ReprocessForm::showDestinations()
 {
     const auto isIncluded = [this](MetaDataId id) {
-        if (m_destinations)
+        if (!isEditing())
+            return !m_destinations || std::ranges::count(*m_destinations, id) > 0;
+        const ReprocessPlan &plan = m_plans.front();
+        if (plan.messages == 0 && m_destinations)
             return std::ranges::count(*m_destinations, id) > 0;
-        return !isEditing() || m_plans.front().sends.contains(id);
+        return m_questions->sendsBatch() || plan.sends.contains(id)
+            || plan.filteredBefore.contains(id);
     };
 
     QStringList names;
@@ -319,6 +305,7 @@ bool ReprocessForm::isEditing() const
 void ReprocessForm::editingToggled()
 {
     m_extent->setEnabled(!isEditing());
+    m_questions->setVisible(isEditing());
     if (m_editor)
         m_editorCover->setVisible(isEditing());
     plan();
@@ -339,6 +326,10 @@ void ReprocessForm::loadOriginal()
         m_editorCover = coveredWhileMasked(m_editor);
         m_body->insertWidget(m_body->indexOf(m_groups), m_editorCover, 1);
         m_editorCover->show();
+        connect(m_editor, &CopyEditor::textChanged, this, [this] {
+            if (m_questions->forgetRecords())
+                plan();
+        });
         m_editor->markRefusedField(*message, m_scope.channel(message->channelId).config);
         if (!isMaskOn())
             m_editor->setFocus(Qt::OtherFocusReason);
@@ -350,7 +341,7 @@ void ReprocessForm::loadOriginal()
 
 JobScope::Extent ReprocessForm::extent() const
 {
-    return JobScope::Extent(m_extent->currentData().toInt());
+    return m_extent->extent();
 }
 
 MessageId ReprocessForm::onlyMessage() const
@@ -369,6 +360,7 @@ ReprocessRequest ReprocessForm::requestFor(const MessageSelection &messages) con
     if (m_deploysFirst->isChecked())
         request.plannedVersion = ReprocessRequest::Version::Saved;
     request.way = m_ways->chosen();
+    request.confirmedServers = m_ways->confirmedServers();
     if (m_destinations || m_ways->restrictedChannels().contains(messages.query.channelId))
         request.followers = m_ways->followersIn(messages.query.channelId);
     m_groups->applyTo(request);
@@ -383,6 +375,9 @@ std::vector<ReprocessRequest> ReprocessForm::requests() const
         edited.recipients = ReprocessRequest::Recipients::Edited;
         edited.waiting = ReprocessRequest::Waiting::Include;
         edited.way.reset();
+        edited.editedContent = m_editor->message().content;
+        if (const auto wider = m_questions->widerDestinations())
+            edited.destinations = wider;
         return {edited};
     }
 
@@ -448,7 +443,24 @@ bool ReprocessForm::hasUnsavedEdits(const std::vector<ChannelId> &channels) cons
         channels, [this](const ChannelId &id) { return m_scope.channel(id).hasUnsavedEdits; });
 }
 
+void ReprocessForm::cancelPlanning()
+{
+    m_planning.cancel();
+    m_latestPlan.discard();
+    m_previewing.cancel();
+    m_latestPreview.discard();
+}
+
 void ReprocessForm::plan()
+{
+    cancelPlanning();
+    m_previews.reset();
+    m_ways->setPreviewNotice(tr("Previewing…"));
+    Q_EMIT previewDiscarded();
+    planKeepingPreview();
+}
+
+void ReprocessForm::planKeepingPreview()
 {
     requestPlans([this] {
         // The focus has been waiting at the scope, unless the user has moved on.
@@ -464,6 +476,7 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
     if (m_start->hasFocus()) // It would move on to Cancel.
         m_summary->setFocus(Qt::OtherFocusReason);
     m_start->setEnabled(false);
+    m_startFirst->setEnabled(false);
     m_summary->setText(tr("Finding out what would go where…"));
     m_overwrites->setEnabled(m_groups->includesCopies() && !isEditing());
     if (isEditing() && !m_editor)
@@ -478,9 +491,47 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
                   if (!plans)
                       return m_summary->setText(plans.error().message);
                   m_plans = *plans;
+                  addPreviewsToPlans();
                   showPlans();
+                  if (!m_previews && !isEditing() && !m_ways->isHidden())
+                      requestPreview();
                   arrived();
               });
+}
+
+// A preview takes a while, and chooses nothing. So it follows the plan, and holds nothing up.
+void ReprocessForm::requestPreview()
+{
+    m_previews.emplace();
+    if (hasUnsavedEdits(channelsToDeploy()))
+        return m_ways->setPreviewNotice(tr("Save the changes to see a preview."));
+
+    std::vector<ReprocessRequest> repairs = requests();
+    std::erase_if(repairs, std::not_fn(&ReprocessRequest::isRepair));
+    for (ReprocessRequest &request : repairs)
+        request.preview = ReprocessRequest::Preview::Run;
+
+    m_previewing = m_service.planReprocess(repairs);
+    const auto show = [this](const Result<std::vector<ReprocessPlan>> &plans) {
+        m_ways->setPreviewNotice(plans ? QString()
+                                       : tr("There is no preview: %1").arg(plans.error().message));
+        for (const ReprocessPlan &each : plans ? *plans : std::vector<ReprocessPlan>()) {
+            if (each.preview)
+                m_previews->emplace(each.channelId, *each.preview);
+        }
+        addPreviewsToPlans();
+        if (m_planning.isFinished()) // Otherwise the next plans are about to be shown.
+            showPlans();
+    };
+    whenReady(this, m_previewing, m_latestPreview.start().guard(show));
+}
+
+void ReprocessForm::addPreviewsToPlans()
+{
+    for (ReprocessPlan &each : m_plans) {
+        if (each.isRepair && m_previews && m_previews->contains(each.channelId))
+            each.preview = m_previews->at(each.channelId);
+    }
 }
 
 void ReprocessForm::showPlans()
@@ -497,47 +548,63 @@ void ReprocessForm::showPlans()
                          ? ReprocessWays::UnsavedEdits::DeployedFirst
                          : ReprocessWays::UnsavedEdits::None);
     if (wasForStoredContent && !m_ways->chosen())
-        return plan();
+        return planKeepingPreview();
 
     m_groups->setPlans(m_plans);
+    if (isEditing())
+        m_questions->setPlan(m_plans.front());
     showDestinations();
     const QString missing = missingStep();
     m_summary->setText(missing.isEmpty() ? summary() : missing);
     m_warning->setText(reprocessPlanWarning(m_plans));
     m_warning->setHidden(m_warning->text().isEmpty());
 
-    const bool hasWork = std::ranges::any_of(
-        m_plans, [](const ReprocessPlan &each) { return each.messages > 0; });
-    m_start->setText(hasWork ? startText() : tr("Reprocess"));
-    m_start->setEnabled(hasWork && missing.isEmpty());
+    qint64 messages = 0;
+    for (const ReprocessPlan &each : m_plans)
+        messages += each.messages;
+    m_start->setText(messages > 0 ? startText() : tr("Reprocess"));
+    m_start->setEnabled(messages > 0 && missing.isEmpty());
+    m_startFirst->setVisible(messages > 1 && onlyMessage() == 0);
+    m_startFirst->setEnabled(m_start->isEnabled());
 }
 
 QString ReprocessForm::missingStep() const
 {
+    if (isEditing() && (m_questions->sendsBatch() || !m_questions->missingStep().isEmpty()))
+        return m_questions->missingStep();
+
     const bool omitsAllFailures = isEditing() && m_plans.front().sends.empty()
-        && !m_plans.front().groups.empty();
+        && m_plans.front().filteredBefore.empty() && !m_plans.front().groups.empty();
     if (omitsAllFailures || (m_destinations && m_destinations->empty()))
         return tr("Select at least one destination.");
     if (isEditing())
         return {};
     if (m_groups->copiesOnlyChanged() && hasUnsavedEdits(channelsToDeploy()))
         return tr("Save the changes first. Only a saved version can be compared.");
+    if (m_ways->lacksConfirmation())
+        return tr("Confirm that the server may get the credentials, or process again.");
     return m_ways->way() ? QString() : tr("Choose how the failed messages are sent again.");
 }
 
 QString ReprocessForm::summary() const
 {
-    QStringList lines{reprocessPlanText(m_plans, m_scope)};
+    if (isEditing() && m_questions->sendsBatch()) {
+        return tr("Sends the text through the source to all destinations, as new messages. Message "
+                  "%1 stays as it is.")
+            .arg(grouped(onlyMessage()));
+    }
+
+    QStringList lines{
+        reprocessPlanText(m_plans, m_ways->way().value_or(ReprocessWay::ProcessAgain), m_scope)};
     if (isEditing()) {
         for (const auto &[id, count] : m_plans.front().keptPlaces) {
             lines += tr("The edited copy takes the original's place in the queue of “%1”.")
                          .arg(m_scope.destinationName(m_plans.front().channelId, id));
         }
-        lines += scriptFacts(m_plans, m_scope);
+        lines += scriptFacts(m_plans, m_scope).all();
     }
     if (m_overwrites->isEnabled() && m_overwrites->isChecked()) {
-        lines += tr("No copies are made. The previous results of the delivered messages are "
-                    "permanently replaced.");
+        lines += tr("No copies are made. The new results take the place of the previous ones.");
     }
 
     lines += laterChannelNotes();
@@ -582,6 +649,8 @@ QStringList ReprocessForm::laterChannelNotes() const
 
 QString ReprocessForm::startText() const
 {
+    if (isEditing() && m_questions->sendsBatch())
+        return tr("Send the batch");
     if (const MessageId id = onlyMessage())
         return tr("Reprocess message %1").arg(grouped(id));
 
@@ -592,13 +661,13 @@ QString ReprocessForm::startText() const
 
     // A message with several destinations can count as both.
     if (failures > 0 && copies > 0)
-        return tr("Reprocess %1 + %2 messages").arg(grouped(failures), grouped(copies));
-    return failures + copies == 1 ? tr("Reprocess 1 message")
-                                  : tr("Reprocess %1 messages").arg(grouped(failures + copies));
+        return tr("Reprocess %1 + %2").arg(grouped(failures), grouped(copies));
+    return tr("Reprocess %1").arg(grouped(failures + copies));
 }
 
-void ReprocessForm::submit()
+void ReprocessForm::submit(ReprocessRequest::Extent extent)
 {
+    m_submittedExtent = extent;
     m_submitted = m_plans;
     if (isEditing())
         Q_EMIT deployRequested(channelsToDeploy());
@@ -616,12 +685,14 @@ void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
         // Among many messages of a busy channel, that count never stands still.
         const bool isNewlyOutdated = isEditing() && now.outdated.count > before.outdated.count;
         return now.messages == before.messages && now.sends == before.sends
-            && now.repeats == before.repeats && now.keptPlaces == before.keptPlaces
-            && !isNewlyOutdated;
+            && now.filteredBefore == before.filteredBefore && now.repeats == before.repeats
+            && now.keptPlaces == before.keptPlaces && !isNewlyOutdated;
     };
     requestPlans([this, isSame, proceed] {
         if (m_start->isEnabled() && std::ranges::equal(m_plans, m_submitted, isSame))
             return proceed();
+        if (isEditing() && !m_questions->missingStep().isEmpty())
+            return; // The form now asks a question.
 
         const QString notice = tr(
             "Nothing was sent, because the plan has changed. Check it again.");
@@ -634,8 +705,10 @@ void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
 void ReprocessForm::startJob()
 {
     std::vector<ReprocessRequest> all = requests();
-    for (ReprocessRequest &request : all)
+    for (ReprocessRequest &request : all) {
         request.way = m_ways->way();
+        request.extent = m_submittedExtent;
+    }
 
     const std::vector<ChannelId> toDeploy = channelsToDeploy();
     dismiss();
@@ -653,9 +726,14 @@ void ReprocessForm::sendCopy()
         RawMessage copy = m_editor->message();
         if (copy.content.isEmpty())
             return m_summary->setText(tr("Not sent, because the content is empty."));
+        if (m_questions->sendsBatch())
+            return Q_EMIT sendRequested(now.channelId, m_editor->newBatch());
+
         copy.destinationIds.emplace();
-        for (const auto &[id, count] : now.sends)
-            copy.destinationIds->push_back(id);
+        for (const auto *planned : {&now.sends, &now.filteredBefore}) {
+            for (const auto &[id, count] : *planned)
+                copy.destinationIds->push_back(id);
+        }
         Q_EMIT sendRequested(now.channelId, copy);
     });
 }
@@ -664,9 +742,9 @@ void ReprocessForm::dismiss()
 {
     if (isHidden())
         return;
-    m_planning.cancel();
-    m_latestPlan.discard();
+    cancelPlanning();
     hide();
+    Q_EMIT previewDiscarded();
     Q_EMIT dismissed();
 }
 

@@ -10,7 +10,6 @@
 #include <QFuture>
 
 class QCheckBox;
-class QComboBox;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
@@ -22,8 +21,10 @@ class MessageService;
 namespace millrace::ui {
 
 class CopyEditor;
+class CopyQuestions;
 class ReprocessGroups;
 class ReprocessWays;
+class ScopeBox;
 
 /// The form beside the Message Browser in which the user sends stored messages again.
 ///
@@ -37,7 +38,7 @@ class ReprocessForm : public QFrame
 public:
     /// `service` must outlive this object.
     ReprocessForm(MessageService &service, const JobScope &scope, QWidget *parent = nullptr);
-    ~ReprocessForm() override { m_planning.cancel(); }
+    ~ReprocessForm() override { cancelPlanning(); }
 
     /// Returns whether the user is editing a copy, which closing the form would discard.
     bool isEditing() const;
@@ -65,6 +66,10 @@ Q_SIGNALS:
     void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
     /// The user wants the list to show some of the messages of the plan.
     void filterRequested(const QString &filter);
+    /// The user wants to see the ReprocessPreview::examples of `plans`.
+    void comparisonRequested(const std::vector<millrace::ReprocessPlan> &plans);
+    /// The preview that comparisonRequested() was about no longer applies.
+    void previewDiscarded();
     void earlierJobsRequested();
     void dismissed();
 
@@ -72,11 +77,10 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    QWidget *createBody();
+    QVBoxLayout *createBody();
     QLayout *createScopeRows();
     QLayout *createFooter();
     QWidget *createOptions();
-    void fillScopes();
     void scopeChanged();
     void fillDestinations();
     void showDestinations();
@@ -93,14 +97,18 @@ private:
     std::vector<ChannelId> channelsToDeploy() const;
     bool hasUnsavedEdits(const std::vector<ChannelId> &channels) const;
 
+    void cancelPlanning();
+    void planKeepingPreview();
     void requestPlans(const std::function<void()> &arrived);
+    void requestPreview();
+    void addPreviewsToPlans();
     void showPlans();
     /// Returns what the user has to do before the form can be submitted, or an empty string.
     QString missingStep() const;
     QString summary() const;
     QStringList laterChannelNotes() const;
     QString startText() const;
-    void submit();
+    void submit(ReprocessRequest::Extent extent);
     /// Plans again, and calls `proceed` unless the result differs from what the user has submitted.
     void ifStillAsSubmitted(const std::function<void()> &proceed);
     void startJob();
@@ -113,17 +121,24 @@ private:
     LatestRequest m_latestPlan;
     std::vector<ReprocessPlan> m_plans;
     std::vector<ReprocessPlan> m_submitted;
+    ReprocessRequest::Extent m_submittedExtent = ReprocessRequest::Extent::AllMessages;
     bool m_awaitsFirstPlan = true;
+    QFuture<Result<std::vector<ReprocessPlan>>> m_previewing;
+    LatestRequest m_latestPreview;
+    /// By channel. Unset until they have been requested.
+    std::optional<std::map<ChannelId, ReprocessPreview>> m_previews;
 
-    QComboBox *m_extent;
+    ScopeBox *m_extent;
     QPushButton *m_to;
     QCheckBox *m_edits;
     ReprocessGroups *m_groups;
     ReprocessWays *m_ways;
+    CopyQuestions *m_questions;
     QCheckBox *m_deploysFirst;
     QLabel *m_summary;
     QLabel *m_warning;
     QPushButton *m_start;
+    QPushButton *m_startFirst;
     QAction *m_overwrites = nullptr;
     QVBoxLayout *m_body = nullptr;
     CopyEditor *m_editor = nullptr; ///< Null until the original has been loaded.

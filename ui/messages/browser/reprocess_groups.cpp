@@ -372,7 +372,7 @@ void ReprocessGroups::showCopies(const std::vector<ReprocessPlan> &plans)
         std::vector<ReprocessPlan> copies = plans;
         std::erase_if(copies, [](const ReprocessPlan &plan) { return plan.isRepair; });
         note += tr("All scripts run again for these.");
-        note += scriptFacts(copies, m_scope);
+        note += scriptFacts(copies, m_scope).all();
     }
     m_copies.setNote(note);
     m_copies.setMessages(messagesIn(plans, &ReprocessPlan::copyable));

@@ -2,7 +2,9 @@
 #include "ui/messages/browser/reprocess_plan_text.h"
 
 #include "engine/base/literals.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
@@ -58,14 +60,12 @@ QString concernText(StoredContentConcern concern)
 {
     using enum StoredContentConcern;
     switch (concern) {
-    case ChannelEdited: return ReprocessPlanTr::tr("It was made before the channel was edited.");
+    case ChannelEdited: return ReprocessPlanTr::tr("The channel has been edited since.");
     case CodeEdited:
-        return ReprocessPlanTr::tr(
-            "It was made before a code template or global script was edited.");
+        return ReprocessPlanTr::tr("A code template or global script has been edited since.");
     case ConfigurationMapEdited:
-        return ReprocessPlanTr::tr("It was made before the configuration map was edited.");
-    case LookupTableEdited:
-        return ReprocessPlanTr::tr("It was made before a lookup table was edited.");
+        return ReprocessPlanTr::tr("The configuration map has been edited since.");
+    case LookupTableEdited: return ReprocessPlanTr::tr("A lookup table has been edited since.");
     case EditsUnknown:
         return ReprocessPlanTr::tr("It is not known whether it was made before an edit.");
     case EarlierUndelivered:
@@ -75,8 +75,23 @@ QString concernText(StoredContentConcern concern)
         return ReprocessPlanTr::tr(
             "A later destination that was filtered or not reached will not run.");
     case PostprocessorSkipped: return ReprocessPlanTr::tr("The postprocessor will not run.");
+    case EarlierRun:
+        return ReprocessPlanTr::tr(
+            "The last run has made no content, so that of an earlier run is sent.");
+    case ChannelWriter:
+        return ReprocessPlanTr::tr(
+            "Another channel runs its scripts on it. Files and global values "
+            "may now be those of another message.");
     }
     Q_UNREACHABLE();
+}
+
+// These apply to most repairs of a channel with several destinations, and rarely matter.
+bool isCommonConcern(StoredContentConcern concern)
+{
+    using enum StoredContentConcern;
+    return concern == EditsUnknown || concern == EarlierUndelivered || concern == FollowerSkipped
+        || concern == PostprocessorSkipped || concern == ChannelWriter;
 }
 
 QString replacementText(MessageId id, const Replacement &replacement)
@@ -112,24 +127,53 @@ QString settledEndpoint(const JobChannel &channel, MetaDataId id)
     return endpoint.contains(u':') && !endpoint.contains(u'$') ? endpoint : QString();
 }
 
-// Returns texts such as "3 to “EHR”".
-QStringList plannedSends(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
+QStringList plannedServers(const ReprocessPlan &plan, MetaDataId id, ReprocessWay way,
+                           const JobScope &scope)
 {
-    std::map<std::pair<ChannelId, MetaDataId>, qint64> counts;
+    ServersByDestination known = plan.preview ? plan.preview->servers : ServersByDestination();
+    if (plan.isRepair && way == ReprocessWay::StoredContent)
+        known = plan.storedContent.servers;
+    if (known.contains(id))
+        return known.at(id);
+
+    const QString endpoint = settledEndpoint(scope.channel(plan.channelId), id);
+    return endpoint.isEmpty() ? QStringList() : QStringList{endpoint};
+}
+
+// Returns texts such as "up to 3 to “EHR” at ehr:6661".
+QStringList plannedSends(const std::vector<ReprocessPlan> &plans, ReprocessWay way,
+                         const JobScope &scope)
+{
+    struct Sends
+    {
+        qint64 count = 0;
+        bool mayBeFewer = false;
+        QStringList servers = {};
+    };
+    std::map<std::pair<ChannelId, MetaDataId>, Sends> byDestination;
     for (const ReprocessPlan &plan : plans) {
-        for (const auto &[id, count] : plan.sends)
-            counts[{plan.channelId, id}] += count;
+        const bool runsFilters = !plan.isRepair || way == ReprocessWay::ProcessAgain;
+        for (const auto &[id, count] : plan.sends) {
+            Sends &sum = byDestination[{plan.channelId, id}];
+            sum.count += count;
+            sum.mayBeFewer |= runsFilters && plan.behindFilter.contains(id);
+            if (sum.servers.isEmpty() || plan.isRepair)
+                sum.servers += plannedServers(plan, id, way, scope);
+        }
     }
 
     QStringList sends;
-    for (const auto &[destination, count] : counts) {
-        const auto &[channel, id] = destination;
-        const QString name = scope.destinationName(channel, id);
-        const QString endpoint = counts.size() == 1 ? settledEndpoint(scope.channel(channel), id)
-                                                    : QString();
-        sends += endpoint.isEmpty()
-            ? ReprocessPlanTr::tr("%1 to “%2”").arg(grouped(count), name)
-            : ReprocessPlanTr::tr("%1 to “%2” at %3").arg(grouped(count), name, endpoint);
+    for (auto &[destination, sum] : byDestination) {
+        const QString name = scope.destinationName(destination.first, destination.second);
+        const QString count = sum.mayBeFewer
+            ? ReprocessPlanTr::tr("up to %1").arg(grouped(sum.count))
+            : grouped(sum.count);
+        constexpr qsizetype maxServers = 3;
+        if (sum.servers.size() > maxServers)
+            sum.servers = sum.servers.first(maxServers) << u"…"_s;
+        sends += sum.servers.isEmpty()
+            ? ReprocessPlanTr::tr("%1 to “%2”").arg(count, name)
+            : ReprocessPlanTr::tr("%1 to “%2” at %3").arg(count, name, sum.servers.join(u" / "_s));
     }
 
     constexpr qsizetype maxDestinations = 6;
@@ -176,15 +220,118 @@ QString routesText(const std::map<ChannelId, qint64> &routes, const JobScope &sc
     return parts.join(u", "_s);
 }
 
+// Returns the names of the destinations that are keys of `counts` in any of `plans`.
+QStringList destinationsIn(const std::vector<ReprocessPlan> &plans,
+                           std::map<MetaDataId, qint64> ReprocessPlan::*counts,
+                           const JobScope &scope)
+{
+    QStringList names;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[id, count] : plan.*counts)
+            names += scope.destinationName(plan.channelId, id);
+    }
+    names.removeDuplicates();
+    return names;
+}
+
+// Returns a text such as "OBX-6 MEQ → mmol/L".
+QString differenceText(const ReprocessPreview::Difference &difference)
+{
+    // The names in XML and JSON can be data, such as a patient's ID.
+    const QString &field = difference.field;
+    const bool hidesName = isMaskOn() && (field.startsWith(u'/') || field.startsWith(u'$'));
+    QString name = hidesName ? masked(field) : field;
+    if (field.contains("/settings/"_L1))
+        name = ReprocessPlanTr::tr("the setting %1").arg(field.section(u'/', 2));
+    else if (field.endsWith("/attachments"_L1) && field.startsWith(u'd'))
+        name = ReprocessPlanTr::tr("an attachment");
+    else if (field.startsWith(u'd') && field.contains(u'/'))
+        name = ReprocessPlanTr::tr("the content");
+    if (!difference.before || !difference.after)
+        return ReprocessPlanTr::tr("%1 changes").arg(name);
+
+    const auto shown = [&field](const QString &value) {
+        if (value.isEmpty())
+            return ReprocessPlanTr::tr("(empty)");
+        return isMaskOn() ? maskedField(field, value) : value;
+    };
+    return u"%1 %2 → %3"_s.arg(name, shown(*difference.before), shown(*difference.after));
+}
+
+QStringList previewFindings(const ReprocessPlan &plan, qint64 covered, const JobScope &scope)
+{
+    QStringList findings;
+    const auto add = [&findings, covered](const QString &text, qint64 count) {
+        if (count == covered)
+            findings += text;
+        else if (count > 0)
+            findings += ReprocessPlanTr::tr("%1 in %2").arg(text, grouped(count));
+    };
+
+    constexpr size_t maxFields = 2;
+    const ReprocessPreview &preview = *plan.preview;
+    for (size_t at = 0; at < std::min(maxFields, preview.differences.size()); ++at)
+        add(differenceText(preview.differences[at]), preview.differences[at].messages);
+    if (preview.differences.size() > maxFields)
+        findings += ReprocessPlanTr::tr("more fields change");
+    for (const auto &[id, count] : preview.addedAt) {
+        add(ReprocessPlanTr::tr("new content for “%1”")
+                .arg(scope.destinationName(plan.channelId, id)),
+            count);
+    }
+    add(ReprocessPlanTr::tr("nothing to send, because of a filter or an error"),
+        preview.withoutContent);
+    add(ReprocessPlanTr::tr("the same content"), preview.same);
+    add(ReprocessPlanTr::tr("unknown, because a script needs more than a preview has"),
+        preview.unknown);
+    return findings;
+}
+
 } // namespace
 
-QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
+QString previewText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
 {
-    const QStringList sends = plannedSends(plans, scope);
+    qint64 covered = 0;
+    qint64 total = 0;
+    QString obstacle;
+    for (const ReprocessPlan &plan : plans) {
+        if (!plan.preview)
+            continue;
+        covered += plan.preview->covered();
+        total += plan.preview->total;
+        if (!plan.preview->obstacle.isEmpty())
+            obstacle = plan.preview->obstacle;
+    }
+    if (total == 0)
+        return {};
+    if (covered == 0) {
+        return obstacle.isEmpty() ? ReprocessPlanTr::tr("A preview would take too long.")
+                                  : ReprocessPlanTr::tr("There is no preview: %1").arg(obstacle);
+    }
+
+    QStringList findings;
+    for (const ReprocessPlan &plan : plans) {
+        if (plan.preview)
+            findings += previewFindings(plan, covered, scope);
+    }
+    const QString list = findings.join(u"; "_s);
+    if (total == 1)
+        return ReprocessPlanTr::tr("Preview: %1").arg(list);
+    if (covered == total)
+        return ReprocessPlanTr::tr("Preview of all %1: %2").arg(grouped(total), list);
+    return ReprocessPlanTr::tr("Preview of %1 of %2: %3")
+        .arg(grouped(covered), grouped(total), list);
+}
+
+QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, ReprocessWay way,
+                          const JobScope &scope)
+{
+    const QStringList sends = plannedSends(plans, way, scope);
+    const QStringList refiltered = destinationsIn(plans, &ReprocessPlan::filteredBefore, scope);
     const QStringList leftOut = plannedOmissions(plans);
     QString text = sends.isEmpty()
         ? ReprocessPlanTr::tr("Sends nothing.")
-        : ReprocessPlanTr::tr("Sends %1, in the original order.").arg(sends.join(u", "_s));
+        : ReprocessPlanTr::tr("Sends %1, oldest first.").arg(sends.join(u", "_s));
     const bool hasOthers = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
         return plan.alreadyResent.count + plan.possiblyReplaced.count + plan.dropped.count
             + plan.uncompared.count + plan.copyable.count + plan.waiting.count + plan.notChosen
@@ -192,7 +339,12 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
             > 0;
     });
 
-    if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
+    if (!refiltered.isEmpty()) {
+        const QString sentence = ReprocessPlanTr::tr(
+                                     "The filters of %1 decide again on what they have filtered.")
+                                     .arg(refiltered.join(u", "_s));
+        text = sends.isEmpty() ? sentence : text + u' ' + sentence;
+    } else if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
         text += u' '
             + ReprocessPlanTr::tr("Only the source runs, as no destination is to get them.");
     else if (sends.isEmpty() && leftOut.isEmpty() && !hasOthers)
@@ -207,7 +359,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, const JobScop
     return text;
 }
 
-QStringList storedContentFacts(const std::vector<ReprocessPlan> &plans)
+WayFacts storedContentFacts(const std::vector<ReprocessPlan> &plans)
 {
     StoredContentPlan all;
     for (const ReprocessPlan &plan : plans) {
@@ -218,44 +370,53 @@ QStringList storedContentFacts(const std::vector<ReprocessPlan> &plans)
             all.concerns[concern] += count;
     }
 
-    QStringList facts;
+    WayFacts facts;
     for (const auto &[obstacle, count] : all.obstacles) {
-        facts += all.possible == 0
+        facts.notable += all.possible == 0
             ? ReprocessPlanTr::tr("Not possible: %1.").arg(obstacleText(obstacle))
             : ReprocessPlanTr::tr("Leaves %1 undelivered: %2.")
                   .arg(grouped(count), obstacleText(obstacle));
     }
     for (const auto &[concern, count] : all.concerns) {
-        facts += count == all.possible
+        (isCommonConcern(concern) ? facts.details : facts.notable) += count == all.possible
             ? concernText(concern)
             : ReprocessPlanTr::tr("%1 (%2 of them)").arg(concernText(concern), grouped(count));
     }
     return facts;
 }
 
-QStringList scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
+WayFacts scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
 {
-    QStringList facts;
-    if (const auto routes = sumOverPlans(plans, &ReprocessPlan::routedAgain); !routes.empty())
-        facts += ReprocessPlanTr::tr("The scripts had routed %1, and may repeat that.")
-                     .arg(routesText(routes, scope));
-
-    QStringList skipped;
-    for (const ReprocessPlan &plan : plans) {
-        for (const auto &[id, count] : plan.skippedEarlier)
-            skipped += scope.destinationName(plan.channelId, id);
+    WayFacts facts;
+    if (const auto routes = sumOverPlans(plans, &ReprocessPlan::routedAgain); !routes.empty()) {
+        facts.notable += ReprocessPlanTr::tr("The scripts had routed %1, and may repeat that.")
+                             .arg(routesText(routes, scope));
     }
-    if (!skipped.isEmpty()) {
-        facts += ReprocessPlanTr::tr(
-                     "Skips %1, whose files and global values may now be those of another message.")
-                     .arg(skipped.join(u", "_s));
+
+    if (const QStringList skipped = destinationsIn(plans, &ReprocessPlan::skippedEarlier, scope);
+        !skipped.isEmpty()) {
+        // If there is no other way, this is the reason why none is preselected.
+        const bool isOnlyWay = std::ranges::all_of(
+            plans, [](const ReprocessPlan &plan) { return plan.storedContent.possible == 0; });
+        (isOnlyWay ? facts.notable : facts.details) +=
+            ReprocessPlanTr::tr("Skips %1. If a later destination reads a file or a global value "
+                                "from there, it may get that of another message.")
+                .arg(skipped.join(u", "_s));
     }
 
     if (const qint64 lacking = sumOverPlans(plans, &ReprocessPlan::lackingMaps); lacking > 0) {
-        facts += ReprocessPlanTr::tr(
-                     "Later destinations of a chain will not see the responses and "
-                     "maps of skipped ones, which are not stored. Messages affected: %1.")
-                     .arg(grouped(lacking));
+        facts.notable += ReprocessPlanTr::tr(
+                             "Later destinations of a chain will not see the responses and "
+                             "maps of skipped ones, which are not stored. Messages affected: %1.")
+                             .arg(grouped(lacking));
+    }
+
+    const auto lacksResponses = [](const ReprocessPlan &plan) {
+        return plan.preview && plan.preview->lackingResponses > 0;
+    };
+    if (std::ranges::any_of(plans, lacksResponses)) {
+        facts.details += ReprocessPlanTr::tr(
+            "In the preview, later destinations see a simulated success of the earlier ones.");
     }
     return facts;
 }

@@ -2,23 +2,26 @@
 #include "ui/messages/browser/reprocess_ways.h"
 
 #include "ui/core/message_text.h"
-#include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QRadioButton>
+#include <QToolButton>
 
 namespace millrace::ui {
 
 ReprocessWays::ReprocessWays(const JobScope &scope, QWidget *parent)
     : QWidget(parent), m_scope(scope), m_buttons(new QButtonGroup(this)),
-      m_prompt(new ColorLabel(tr("Choose one."), Token::Text2)),
-      m_storedFacts(createPlanLabel(u"storedContentFacts"_s, Token::Text2)),
-      m_againFacts(createPlanLabel(u"processAgainFacts"_s, Token::Text2))
+      m_prompt(new ColorLabel(Token::Text2)),
+      m_confirms(new QCheckBox(tr("Send the current credentials there"))),
+      m_serverWarning(createPlanLabel(u"serverWarning"_s, Token::Warning)),
+      m_preview(createPlanLabel(u"repairPreview"_s, Token::Text)),
+      m_compare(new LinkButton(tr("Compare")))
 {
     auto *title = new QLabel(tr("How"));
     title->setFont(semibold(font()));
@@ -32,66 +35,187 @@ ReprocessWays::ReprocessWays(const JobScope &scope, QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(scaled(4, this));
     column->addLayout(heading);
-    addWay(ReprocessWay::StoredContent, m_storedFacts);
-    m_followerLayout = addWay(ReprocessWay::ProcessAgain, m_againFacts);
+    m_stored = addWay(ReprocessWay::StoredContent, u"storedContent"_s,
+                      tr("If the receiver was down, or its address or password was wrong."));
+    m_confirms->setObjectName(u"confirmServers"_s);
+    m_stored.layout->addWidget(m_serverWarning);
+    m_stored.layout->addWidget(m_confirms);
+    m_again = addWay(ReprocessWay::ProcessAgain, u"processAgain"_s,
+                     tr("If the content was wrong, or later steps wait for this delivery."));
+    addPreview();
+    addDetails();
     hide();
 
+    connect(m_confirms, &QCheckBox::clicked, this, &ReprocessWays::wayChanged);
     connect(m_buttons, &QButtonGroup::idClicked, this, [this](int id) {
         m_chosen = ReprocessWay(id);
-        Q_EMIT changed();
+        Q_EMIT wayChanged();
     });
 }
 
-// Returns the indented layout below the button.
-QVBoxLayout *ReprocessWays::addWay(ReprocessWay way, QLabel *facts)
+ReprocessWays::Choice ReprocessWays::addWay(ReprocessWay way, const QString &name,
+                                            const QString &use)
 {
     auto *button = new QRadioButton(reprocessWayLabel(way));
     button->setObjectName(reprocessWayName(way));
+    button->setToolTip(use);
     m_buttons->addButton(button, int(way));
     layout()->addWidget(button);
 
-    auto *details = new QVBoxLayout;
-    details->setContentsMargins(scaled(22, this), 0, 0, scaled(4, this));
-    details->addWidget(facts);
-    static_cast<QBoxLayout *>(layout())->addLayout(details);
-    return details;
+    const Choice choice{createPlanLabel(name + "Facts"_L1, Token::Warning),
+                        createPlanLabel(name + "Details"_L1, Token::Text2), new QVBoxLayout};
+    QLabel *advice = createPlanLabel(name + "Use"_L1, Token::Text2);
+    advice->setText(use);
+    choice.layout->setContentsMargins(scaled(22, this), 0, 0, scaled(6, this));
+    choice.layout->setSpacing(scaled(2, this));
+    choice.layout->addWidget(advice);
+    choice.layout->addWidget(choice.notable);
+    static_cast<QBoxLayout *>(layout())->addLayout(choice.layout);
+    return choice;
+}
+
+void ReprocessWays::addPreview()
+{
+    m_compare->setObjectName(u"comparePreview"_s);
+    m_compare->setToolTip(tr("Show the stored and the previewed content side by side"));
+    connect(m_compare, &LinkButton::clicked, this, &ReprocessWays::comparisonRequested);
+
+    auto *row = new QHBoxLayout;
+    row->setSpacing(scaled(12, this));
+    row->addWidget(m_preview, 1);
+    row->addWidget(m_compare, 0, Qt::AlignTop);
+    m_again.layout->addLayout(row);
+}
+
+void ReprocessWays::addDetails()
+{
+    auto *details = new QWidget;
+    m_followerLayout = new QVBoxLayout(details);
+    m_followerLayout->setContentsMargins(scaled(22, this), 0, 0, 0);
+    m_followerLayout->addWidget(m_stored.details);
+    m_followerLayout->addWidget(m_again.details);
+    details->hide();
+
+    auto *button = new QToolButton;
+    button->setObjectName(u"wayDetails"_s);
+    button->setText(tr("Details"));
+    button->setCheckable(true);
+    button->setAutoRaise(true);
+    button->setArrowType(Qt::RightArrow);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(button, &QToolButton::toggled, this, [button, details](bool isOpen) {
+        button->setArrowType(isOpen ? Qt::DownArrow : Qt::RightArrow);
+        details->setVisible(isOpen);
+    });
+
+    static_cast<QBoxLayout *>(layout())->addWidget(button, 0, Qt::AlignLeft);
+    layout()->addWidget(details);
 }
 
 void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edits)
 {
-    std::erase_if(plans, [](const ReprocessPlan &plan) { return !plan.isRepair; });
+    const bool hasCopies =
+        std::erase_if(plans, [](const ReprocessPlan &plan) { return !plan.isRepair; }) > 0;
     const bool canSendStored = std::ranges::any_of(
         plans, [](const ReprocessPlan &plan) { return plan.storedContent.possible > 0; });
     const bool hasOthers = std::ranges::any_of(
         plans, [](const ReprocessPlan &plan) { return plan.storedContent.impossible.count > 0; });
     setVisible(canSendStored || hasOthers);
 
-    QStringList storedFacts = storedContentFacts(plans);
+    WayFacts storedFacts = storedContentFacts(plans);
     m_preselected = preselectedWay(plans);
     if (!canSendStored) {
         m_chosen.reset();
     } else if (edits == UnsavedEdits::DeployedFirst) {
-        storedFacts.prepend(tr("It was made without the unsaved changes."));
+        storedFacts.notable.prepend(tr("It was made without the unsaved changes."));
         m_preselected.reset();
     }
-    if (storedFacts.isEmpty())
-        storedFacts += tr("It is sent unchanged. Only the response transformer runs.");
+    storedFacts.details.prepend(
+        tr("The stored content is sent unchanged. Only the response transformer runs."));
+    WayFacts againFacts = scriptFacts(plans, m_scope);
+    againFacts.details.prepend(tr("Processing again runs all scripts, which repeat their effects. "
+                                  "The earlier content is kept."));
 
-    m_prompt->setVisible(!m_preselected);
-    m_storedFacts->setText(storedFacts.join(u'\n'));
-    const QStringList againFacts{tr("All scripts run again, and the stored content is replaced.")};
-    m_againFacts->setText((againFacts + scriptFacts(plans, m_scope)).join(u'\n'));
+    QStringList prompts;
+    if (hasCopies)
+        prompts += tr("Only for the failures.");
+    if (!m_preselected && !m_chosen)
+        prompts += tr("Choose one.");
+    m_prompt->setText(prompts.join(u' '));
+    showFacts(ReprocessWay::StoredContent, storedFacts);
+    showFacts(ReprocessWay::ProcessAgain, againFacts);
+    showServers(plans);
+    showPreview(plans);
     showFollowers(plans);
 
     QAbstractButton *stored = m_buttons->button(int(ReprocessWay::StoredContent));
     QAbstractButton *again = m_buttons->button(int(ReprocessWay::ProcessAgain));
     stored->setEnabled(canSendStored);
-    stored->setAccessibleDescription(m_storedFacts->text());
-    again->setAccessibleDescription(m_againFacts->text());
     m_buttons->setExclusive(false); // Otherwise one button would stay checked.
     stored->setChecked(way() == ReprocessWay::StoredContent);
     again->setChecked(way() == ReprocessWay::ProcessAgain);
     m_buttons->setExclusive(true);
+}
+
+void ReprocessWays::showFacts(ReprocessWay way, const WayFacts &facts)
+{
+    const Choice &choice = way == ReprocessWay::StoredContent ? m_stored : m_again;
+    choice.notable->setText(facts.notable.join(u'\n'));
+    choice.notable->setHidden(facts.notable.isEmpty());
+    choice.details->setText(facts.details.join(u' '));
+
+    QAbstractButton *button = m_buttons->button(int(way));
+    button->setAccessibleDescription((QStringList{button->toolTip()} + facts.all()).join(u' '));
+}
+
+void ReprocessWays::showServers(const std::vector<ReprocessPlan> &plans)
+{
+    QStringList servers;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[server, count] : plan.storedContent.serversToConfirm)
+            servers += server;
+    }
+    servers.removeDuplicates();
+    if (std::exchange(m_servers, servers) != servers)
+        m_confirms->setChecked(false);
+
+    m_serverWarning->setText(
+        tr("The credentials have changed, but it still goes to %1, which a "
+           "variable had supplied. If the server has changed too, process again.")
+            .arg(servers.join(u", "_s)));
+    m_serverWarning->setHidden(servers.isEmpty());
+    m_confirms->setVisible(!servers.isEmpty() && way() == ReprocessWay::StoredContent);
+}
+
+void ReprocessWays::showPreview(const std::vector<ReprocessPlan> &plans)
+{
+    if (const QString text = previewText(plans, m_scope); !text.isEmpty())
+        m_preview->setText(text);
+    m_compare->setVisible(std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
+        return plan.preview && !plan.preview->examples.empty();
+    }));
+}
+
+void ReprocessWays::setPreviewNotice(const QString &text)
+{
+    m_preview->setText(text);
+    m_compare->hide();
+}
+
+void ReprocessWays::forgetChoice()
+{
+    m_chosen.reset();
+    m_confirms->setChecked(false);
+}
+
+QStringList ReprocessWays::confirmedServers() const
+{
+    return m_confirms->isChecked() ? m_servers : QStringList();
+}
+
+bool ReprocessWays::lacksConfirmation() const
+{
+    return way() == ReprocessWay::StoredContent && confirmedServers() != m_servers;
 }
 
 void ReprocessWays::showFollowers(const std::vector<ReprocessPlan> &plans)
@@ -106,7 +230,7 @@ void ReprocessWays::showFollowers(const std::vector<ReprocessPlan> &plans)
                 box->setToolTip(tr("This destination comes after a failure, and was filtered or "
                                    "not reached. Its filter decides again."));
                 box->setChecked(true);
-                connect(box, &QCheckBox::toggled, this, &ReprocessWays::changed);
+                connect(box, &QCheckBox::toggled, this, &ReprocessWays::followersChanged);
                 m_followerLayout->addWidget(box);
             }
 

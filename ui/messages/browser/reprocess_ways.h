@@ -3,6 +3,7 @@
 
 #include "engine/model/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
+#include "ui/messages/browser/reprocess_plan_text.h"
 
 #include <QWidget>
 
@@ -13,9 +14,11 @@ class QVBoxLayout;
 
 namespace millrace::ui {
 
-/// The part of the Reprocess form in which the user chooses how failures are sent again. It shows
-/// what speaks against each way, and hides itself while no failure is included. No operation can
-/// fail. UI thread only.
+class LinkButton;
+
+/// The part of the Reprocess form in which the user chooses how failures are sent again. It says
+/// when to use each way and what speaks against it, and hides itself while no failure is included.
+/// No operation can fail. UI thread only.
 class ReprocessWays : public QWidget
 {
     Q_OBJECT
@@ -28,23 +31,45 @@ public:
 
     /// Shows the facts of `plans`. Forgets the user's choice if it has become impossible.
     void setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edits);
+    /// Shows `text` in place of the preview, until the plans have one.
+    void setPreviewNotice(const QString &text);
     /// Returns the way that the user has clicked.
     std::optional<ReprocessWay> chosen() const { return m_chosen; }
     /// Returns the chosen or else the preselected way. Unset if the user has to choose.
     std::optional<ReprocessWay> way() const { return m_chosen ? m_chosen : m_preselected; }
     /// Makes the next plans decide again whether the user has to choose.
-    void forgetChoice() { m_chosen.reset(); }
+    void forgetChoice();
+    /// Returns the value of ReprocessRequest::confirmedServers.
+    QStringList confirmedServers() const;
+    /// Returns whether the chosen way needs a confirmation that the user has not given.
+    bool lacksConfirmation() const;
     /// Returns the value of ReprocessRequest::followers for `channel`.
     std::vector<MetaDataId> followersIn(const ChannelId &channel) const;
     /// Returns the channels in which the user has unchecked a follower.
     std::set<ChannelId> restrictedChannels() const;
 
 Q_SIGNALS:
-    /// The user has changed a choice, so the plans are out of date.
-    void changed();
+    /// The user has chosen a way or confirmed a server. The preview stays valid.
+    void wayChanged();
+    /// The user has changed which destinations run.
+    void followersChanged();
+    void comparisonRequested();
 
 private:
-    QVBoxLayout *addWay(ReprocessWay way, QLabel *facts);
+    /// The widgets of one way.
+    struct Choice
+    {
+        QLabel *notable = nullptr; ///< See WayFacts.
+        QLabel *details = nullptr;
+        QVBoxLayout *layout = nullptr; ///< Indented below its button.
+    };
+
+    Choice addWay(ReprocessWay way, const QString &name, const QString &use);
+    void addPreview();
+    void addDetails();
+    void showFacts(ReprocessWay way, const WayFacts &facts);
+    void showServers(const std::vector<ReprocessPlan> &plans);
+    void showPreview(const std::vector<ReprocessPlan> &plans);
     void showFollowers(const std::vector<ReprocessPlan> &plans);
 
     const JobScope m_scope;
@@ -52,8 +77,13 @@ private:
     std::optional<ReprocessWay> m_preselected;
     QButtonGroup *m_buttons;
     QLabel *m_prompt;
-    QLabel *m_storedFacts;
-    QLabel *m_againFacts;
+    Choice m_stored;
+    Choice m_again;
+    QStringList m_servers; ///< Those that m_confirms is about.
+    QCheckBox *m_confirms;
+    QLabel *m_serverWarning;
+    QLabel *m_preview;
+    LinkButton *m_compare;
     QVBoxLayout *m_followerLayout = nullptr;
     std::map<std::pair<ChannelId, MetaDataId>, QCheckBox *> m_followers;
 };

@@ -140,7 +140,7 @@ private:
                                            sendResultLabel(attempt.sendResult),
                                            reason(attempt.reason));
             if (attempt.way)
-                m_lines.last() += u" · "_s + nextAttemptLabel(*attempt.way);
+                m_lines.last() += u" · "_s + nextAttemptLabel(attempt);
         }
     }
 

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/message_jobs/message_jobs.h"
+
+#include <chrono>
+
+namespace millrace {
+
+class ReprocessPlanner;
+struct PreviewSetup;
+class PreviewRunner;
+
+/// Runs as many of the failed messages `ids` through a preview as it can in `time`, and compares
+/// the results with their stored content. `planner` must be for ReprocessWay::ProcessAgain.
+///
+/// The result only informs the user, so a channel that cannot be previewed is no error. Blocks.
+/// Fails with Stopped if `control` is stopped, or with the reader's error.
+Result<ReprocessPreview> previewRepair(const std::vector<MessageId> &ids,
+                                       const ReprocessPlanner &planner, const PreviewSetup &setup,
+                                       std::chrono::milliseconds time, MessageReader &reader,
+                                       const PreviewRunner &previews, const JobControl &control);
+
+} // namespace millrace

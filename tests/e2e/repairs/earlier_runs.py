@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests that processing a message again loses nothing of the run that it replaces."""
+
+import json
+import pathlib
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from harness import check, expect, main
+from repair_channels import accept, chain, destination, outcomes, reprocess
+from scripted_peers import Http, Peer, http_sender, reply
+
+ONLY_ONCE = "return $('reprocessed') != true;"
+AFTER_SUCCESS = "return $r('d1').getStatus() == Status.SENT;"
+
+
+def consuming_step(box, names):
+    """Writes a report for each message, and returns a step that attaches it and deletes its file."""
+    for name in names:
+        (box.folder / name).write_text(f"report {name}")
+    return f"""var path = '{box.folder}/' + msg;
+        $c('report', addAttachment(FileUtil.read(path), 'text/plain').getAttachmentId());
+        FileUtil.deleteFile(new java.io.File(path));"""
+
+
+def paused_job(box, *options):
+    done = box.run("reprocess", "--channel", "out", "--all", *options, code=1)
+    return json.loads(done.stdout)
+
+
+def kept_attachments(box, message):
+    options = "--channel", "out", "--id", message["messageId"], "--attachment"
+    return [
+        box.output("attachment", *options, attachment["id"])
+        for run in message["earlierRuns"]
+        for attachment in run["attachments"]
+    ]
+
+
+@check
+def a_report_whose_file_is_gone_can_still_be_read_and_sent(box):
+    peer = Peer(box, Http, reply(500))
+    sender = http_sender(peer, content="${report}")
+    box.serve(box.channel("out", None, sender, consuming_step(box, "abcde")))
+    box.send_all("out", "abcde")
+
+    accept(peer)
+    for _ in range(2):
+        result = paused_job(box, "--process-again")
+        expect((result["done"], result["remaining"], peer.received), (3, 2, []))
+    expect(kept_attachments(box, box.engine.messages("out")[0]), ["report a"])
+
+    box.serve()
+    expect(reprocess(box, "--dry-run")["storedContent"]["concerns"], {"earlier-run": 3})
+    reprocess(box, "--stored-content")
+    expect(peer.received, [b"report %c" % each for each in b"abcde"])
+    expect(outcomes(box), ["delivered"] * 5)
+
+
+@check
+def a_report_is_kept_before_any_destination_has_made_content(box):
+    broken = destination(box, http_sender(Peer(box, Http)), "throw 'broken';")
+    box.serve(chain(box, broken, step=consuming_step(box, "a")))
+    box.send_all("out", "a")
+    for _ in range(3):
+        reprocess(box, "--process-again")
+        expect(kept_attachments(box, box.engine.messages("out")[0]), ["report a"])
+
+
+@check
+def all_of_a_chain_is_sent_after_its_first_step_has_failed(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(500))
+    step = "if ($('reprocessed') == true) throw 'gone';"
+    box.serve(
+        chain(box, destination(box, http_sender(first), step), destination(box, http_sender(last)))
+    )
+    box.send_all("out", "a")
+    reprocess(box, "--process-again")
+
+    accept(first, last)
+    reprocess(box, "--stored-content")
+    expect((first.received, last.received, outcomes(box)), ([b"a"], [b"a"], ["delivered"]))
+
+
+@check
+def a_waiting_message_without_new_content_pauses_the_job_at_once(box):
+    peer = Peer(box, Http, reply(503))
+    sender = http_sender(peer, queueEnabled=True, retryIntervalMillis=20)
+    box.serve(chain(box, destination(box, sender, rule=ONLY_ONCE)))
+    box.send_all("out", "abcdefgh")
+
+    result = paused_job(box, "--include", "waiting", "--process-again")
+    expect((result["done"], result["remaining"]), (1, 7))
+    expect(outcomes(box), ["failed"] + ["waiting"] * 7)
+
+    peer.answer = reply(200)
+    box.wait_for("out", sent=7)
+    reprocess(box, "--stored-content")
+    box.wait_for("out", sent=8)
+    expect(peer.received[-1], b"a")
+
+
+@check
+def a_delivered_message_stays_so_if_the_new_run_makes_nothing(box):
+    peer = Peer(box, Http, reply(200))
+    step = "if ($('reprocessed') == true && msg == 'b') throw 'gone';"
+    box.serve(chain(box, destination(box, http_sender(peer), rule=ONLY_ONCE), step=step))
+    box.send_all("out", "ab")
+
+    def deliveries():
+        rows = [each["connectorMessages"][1] for each in box.engine.messages("out")]
+        return [
+            (row["sendDate"], row["content"]["sent"], row["content"]["response"]) for row in rows
+        ]
+
+    before = deliveries()
+    result = reprocess(box, "--resend", "--overwrite")
+    expect((result["filtered"], result["endedInError"]), (1, 1))
+    expect((outcomes(box), peer.received), (["delivered"] * 2, [b"a", b"b"]))
+    expect(deliveries(), before)
+
+
+@check
+def the_reply_that_the_sender_got_is_never_replaced(box):
+    peer = Peer(box, Http, reply(500, b"no"))
+    box.serve(box.channel("out", None, http_sender(peer), settings={"responseVariable": "d1"}))
+    box.send_all("out", "a")
+    box.serve()
+
+    def stored_reply():
+        return box.engine.messages("out")[0]["connectorMessages"][0]["content"]["response"]
+
+    told = stored_reply()
+    assert told
+    accept(peer, body=b"yes")
+    reprocess(box, "--process-again")
+    box.serve()
+    expect((outcomes(box), stored_reply()), (["delivered"], told))
+
+
+@check
+def deleting_content_deletes_the_earlier_runs(box):
+    peer = Peer(box, Http, reply(500))
+    settings = {"removeContentOnCompletion": True, "removeAttachmentsOnCompletion": True}
+    step = "$c('report', addAttachment('secret', 'text/plain').getAttachmentId());"
+    box.serve(box.channel("out", None, http_sender(peer, content="${report}"), step, settings))
+    box.send_all("out", "a")
+    reprocess(box, "--process-again")
+    [[kept]] = [each["attachments"] for each in box.engine.messages("out")[0]["earlierRuns"]]
+
+    accept(peer)
+    reprocess(box, "--process-again")
+    assert "earlierRuns" not in box.engine.messages("out")[0]
+    box.run("attachment", "--channel", "out", "--id", 1, "--attachment", kept["id"], code=1)
+
+
+@check
+def a_skipped_later_step_is_recorded_with_the_repair(box):
+    first, last = Peer(box, Http, reply(500)), Peer(box, Http)
+    waiting = destination(box, http_sender(last), rule=AFTER_SUCCESS)
+    box.serve(chain(box, destination(box, http_sender(first)), waiting))
+    box.send_all("out", "a")
+    accept(first, last)
+    box.send_all("out", "b")
+
+    reprocess(box, "--stored-content")
+    [found] = box.engine.messages("out", "--query", "follower-skipped")
+    expect(found["earlierAttempts"][0]["concerns"], ["follower-skipped"])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
