@@ -21,6 +21,8 @@ from .model import Rule
 from .queue_trial import QueueTrial, QueueWorkspace, queue_scenario
 from .repair_scenario import RepairWorkspace, repair_scenario
 from .repair_trial import RepairTrial
+from .report_scenario import ReportWorkspace, report_scenario
+from .report_trial import ReportTrial
 from .trial import Trial
 from .way_scenario import WayWorkspace, way_scenario
 from .way_trial import WayTrial
@@ -47,8 +49,8 @@ def parse_options():
     parser.add_argument(
         "--repairs",
         nargs="?",
-        const="both",
-        choices=["site", "ways", "both"],
+        const="all",
+        choices=["site", "ways", "reports", "all"],
         help="play operators who repair, instead of faults",
     )
     parser.add_argument(
@@ -106,11 +108,14 @@ def trials_of(options, seed):
     elif not options.repairs:
         yield f"{seed}", Trial(Workspace(Generator(*arguments).scenario(), options))
 
-    if options.repairs in ("site", "both"):
+    if options.repairs in ("site", "all"):
         workspace = RepairWorkspace(repair_scenario(*arguments), options)
         yield f"{seed}-site", RepairTrial(workspace, seed)
-    if options.repairs in ("ways", "both"):
+    if options.repairs in ("ways", "all"):
         yield f"{seed}-ways", WayTrial(WayWorkspace(way_scenario(*arguments), options), seed)
+    if options.repairs in ("reports", "all"):
+        workspace = ReportWorkspace(report_scenario(*arguments), options)
+        yield f"{seed}-reports", ReportTrial(workspace, seed)
 
 
 def run_seed(options, seed):

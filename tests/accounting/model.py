@@ -64,6 +64,8 @@ class Rule(Enum):
     UNCONFIRMED = "Unconfirmed is said where a delivery cannot be known, and only there"
     RESULT = "A send result says no more than is known"
     IN_PLACE = "A repair adds no message, keeps Raw, and keeps the attempt that it replaces"
+    KEPT = "No job removes Sent content, the attachments that it needs, or a delivery"
+    SENDABLE = "A failure whose content could be sent still can"
     EFFECTS = "A script's effects repeat only where the plan has announced it"
     STORED = "Stored content arrives byte for byte"
     SUPERSEDED = "A correction arrives, and what it has superseded is never sent"

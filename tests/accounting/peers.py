@@ -187,7 +187,7 @@ class Sender:
     def offer(self, batch):
         """Sends the messages as one input, and returns the acknowledgment code or None."""
         if self.transport is Transport.FILE:
-            return self._record(batch, self._drop(content_of(batch)))
+            return self._record(batch, self.drop(batch[0].id, content_of(batch)))
         self._close_connections()
         try:
             return self._record(batch, self._read_code(self._transmit(batch)))
@@ -218,10 +218,11 @@ class Sender:
             self.told[message.id].append(code)
         return code
 
-    def _drop(self, content):
+    def drop(self, name, content):
+        """Writes a file for the File Reader, and waits until that has read it."""
         hidden = self.folder / ".new"
         hidden.write_bytes(content)
-        file = hidden.rename(self.folder / id_in(content))
+        file = hidden.rename(self.folder / name)
         until(
             lambda: not file.exists(), f"the file {file.name} to be read", seconds=120, pause=0.02
         )

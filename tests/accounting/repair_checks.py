@@ -107,6 +107,7 @@ class Oracle:
         self.lineage.update(self.rows)
 
         if after_repair:
+            yield from self._check_kept(before)
             yield from self._check_in_place(before)
             yield from self._check_held_back(before)
             yield from self._check_content(before)
@@ -229,6 +230,12 @@ class Oracle:
             (hop.link.name, hop.passed) for hop in self._hops_below(channel, message_id)
         }
 
+    def _check_kept(self, before):
+        for name, rows in before.items():
+            for key, earlier in rows.items():
+                if lost := self.rows[name][key].lost_since(earlier):
+                    yield Rule.KEPT, earlier.id, f"message {key} of {name} has lost the content of {lost}"
+
     def _check_in_place(self, before):
         for channel in self.channels:
             for key, row in self.rows[channel.name].items():
@@ -268,7 +275,11 @@ class Oracle:
         keys = self.rows_of(channel, attempt.id).keys()
         is_new = channel.mode is Mode.DISABLED or bool(keys - earlier.keys())
         rows = [earlier[key] for key in keys & earlier.keys()]
-        stored = [row.sent(number) for row in rows if number in row.open_failures]
+        stored = [
+            row.sent(number)
+            for row in rows
+            if deciding_connector(channel, row, number) in row.open_failures
+        ]
         return Rule.STORED, stored + fresh * is_new
 
     def _has_answer(self, channel, number, message_id, before):
@@ -441,10 +452,11 @@ class Oracle:
             for row in self.rows_of(channel, message_id).values()
         ):
             return True
-        if target := link.target:  # It answers AR if all its destinations filter a message.
-            return target.reports_destinations and (
-                is_unstored(link) or all(message_id in each.filters for each in target.destinations)
+        if target := link.target:  # It answers AR if its source or all its destinations filter.
+            is_filtered = self._runs(target.name, DROPPED, message_id) or all(
+                message_id in each.filters for each in target.destinations
             )
+            return target.reports_destinations and bool(is_unstored(link) or is_filtered)
         # After a timeout, even a refusal leaves the sender in doubt.
         return any(
             each.behavior not in (Behavior.ACCEPT, Behavior.REFUSE) or answers(link, Behavior.LATE)

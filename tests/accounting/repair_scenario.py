@@ -238,13 +238,26 @@ class Row(StoredMessage):
         self.closed_failures = [number for number in own if number in closed]
         # Raw does not tell twins apart. This is MSH-4 after the preprocessor.
         self.id = self.connectors[0]["metaData"]["SOURCE"]
+        self.runs = [document, *reversed(document.get("earlierRuns", []))]  # newest first
+
+    def sent_contents(self):
+        """Yields the run, the number and the body of each stored request of a TCP or HTTP Sender."""
+        for run in self.runs:
+            for connector in run["connectorMessages"]:
+                if stored := connector["content"]["sent"]:
+                    properties = ET.fromstring(stored["text"])
+                    body = properties.findtext("template") or properties.findtext("content")
+                    yield run, connector["metaDataId"], body
 
     def sent(self, number):
-        """Returns the stored body of a TCP or HTTP Sender's request, or None."""
-        if not (stored := self.connectors[number]["content"]["sent"]):
-            return None
-        properties = ET.fromstring(stored["text"])
-        return properties.findtext("template") or properties.findtext("content")
+        """Returns the latest body that was made for this destination, or None."""
+        return next((body for _, each, body in self.sent_contents() if each == number), None)
+
+    def lost_since(self, earlier):
+        """Returns the destinations with Sent content that only an `earlier` Row has."""
+        bodies = {each[1:] for each in earlier.sent_contents()}
+        bodies -= {each[1:] for each in self.sent_contents()}
+        return {number for number, _ in bodies}
 
 
 class RepairWorkspace(Workspace):

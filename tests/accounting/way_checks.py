@@ -61,6 +61,7 @@ class WayOracle:
         self.faultless = {}  # by place: the content from the deployed revision
         self.rows, self.keys = {}, {}  # by message ID
         self._contents = {}  # by place
+        self._made = {}  # by place: the last of `_contents` that has got as far as Sent content
         self._may_lack = set()  # places
         self._runs_seen, self._attempts_seen = 0, collections.Counter()
 
@@ -73,7 +74,7 @@ class WayOracle:
         return [f"{row.outcome}, {row.statuses}", f"scripts: {', '.join(runs)}"]
 
     def note_edit(self, concern):
-        for (number, id), content in self._contents.items():
+        for (number, id), content in [*self._contents.items(), *self._made.items()]:
             content.edits.add(concern)
             if self.rows[id].statuses.get(number) == "QUEUED":  # Its plan is older than the edit.
                 content.may_differ.add(REVISION)
@@ -85,12 +86,32 @@ class WayOracle:
         return predecessors(self.entry, number) if number else []
 
     def _failures(self, row, repair):
-        return [each for each in row.open_failures if each in (0, *repair.destinations)]
+        """The failure of the source stands for the destinations that it has left unreached."""
+        unreached = set(self.numbers) - row.statuses.keys()
+        is_source_chosen = not unreached or unreached & set(repair.destinations)
+        chosen = [0] * bool(is_source_chosen) + repair.destinations
+        return [each for each in row.open_failures if each in chosen]
+
+    def _lacking(self, row, repair):
+        """Returns the chosen destinations that have failed, or that a failure has left unreached."""
+        failures = set(self._failures(row, repair))
+        return [
+            number
+            for number in repair.destinations
+            if number in failures
+            or (number not in row.statuses and failures & {0, *self._earlier(number)})
+        ]
 
     def _sendable(self, row, repair):
-        """Returns the chosen failures that have stored content."""
-        failures = self._failures(row, repair)
-        return [n for n in failures if n and row.sent(n) and not self.links[n].target]
+        """Returns those of _lacking() that have stored content, from whichever run."""
+        return [n for n in self._lacking(row, repair) if row.sent(n) and not self.links[n].target]
+
+    def _is_impossible(self, row, repair):
+        """Returns whether sending the stored content leaves a chosen failure open."""
+        failures = set(self._failures(row, repair))
+        if 0 in failures:
+            failures = set(self._lacking(row, repair)) or failures
+        return not failures <= set(self._sendable(row, repair))
 
     def _followers(self, row, failures):
         unreached = {each for each in self.numbers if each not in row.statuses and 0 in failures}
@@ -106,11 +127,19 @@ class WayOracle:
         failures = self._failures(row, repair)
         return {*failures, *self._followers(row, failures)} & set(repair.destinations)
 
+    def _skips_earlier(self, row, repair):
+        """Returns whether Process again leaves out a destination that has run before a chosen one."""
+        processed = self._processed(row, repair)
+        earlier = {each for number in processed for each in self._earlier(number)}
+        return bool(earlier & row.statuses.keys() - processed)
+
     def _concerns(self, row, repair):
         """Returns the facts that a plan must name for a message, and those that it may."""
         sendable, required, allowed = self._sendable(row, repair), set(), set()
         for number in sendable:
-            content = self._contents[number, row.id]
+            content = self._made[number, row.id]
+            if not row.connectors.get(number, {}).get("content", {}).get("sent"):
+                required.add("earlier-run")
             may_be_regenerated = self.links[number].regenerates and content.edits
             if content.was_interrupted or may_be_regenerated:
                 allowed |= {"edits-unknown", *content.edits}
@@ -135,7 +164,7 @@ class WayOracle:
     def check_plan(self, repair):
         rows, facts = [self.rows[each] for each in repair.ids], repair.plan["storedContent"]
         possible = sum(bool(self._sendable(row, repair)) for row in rows)
-        impossible = sum(self._sendable(row, repair) != self._failures(row, repair) for row in rows)
+        impossible = sum(self._is_impossible(row, repair) for row in rows)
         if (facts["possible"], facts["impossible"]["count"]) != (possible, impossible):
             yield Rule.FACTS, None, f"{possible} are possible and {impossible} are not, but it has {facts}"
 
@@ -154,7 +183,8 @@ class WayOracle:
 
         way = None
         if not possible:
-            way = Way.PROCESS_AGAIN.value
+            skips_earlier = any(self._skips_earlier(row, repair) for row in rows)
+            way = None if skips_earlier else Way.PROCESS_AGAIN.value
         elif not (impossible or least or repair.names(*most)):
             way = Way.STORED_CONTENT.value
         if repair.plan["way"] != way:
@@ -209,7 +239,7 @@ class WayOracle:
             self._may_lack.add((POSTPROCESSOR, row.id))
 
         for number in sendable:
-            content = self._contents[number, row.id]
+            content = self._contents[number, row.id] = self._made[number, row.id]
             content.is_repaired, content.stored = True, row.sent(number)
             if repair.names("channel-edited", "edits-unknown"):
                 content.may_differ.add(REVISION)
@@ -236,6 +266,8 @@ class WayOracle:
             link, place = self.links[number], (number, row.id)
             content = Content(statuses, was_interrupted=bool(repair and repair.was_killed))
             self._contents[place] = content
+            if row.connectors.get(number, {}).get("content", {}).get("sent"):
+                self._made[place] = content
 
             # Of a skipped destination, a script can read only the maps and the response.
             if link.watches_response or link.watches in ran:
@@ -273,6 +305,10 @@ class WayOracle:
             ran = sorted(set(ran))
         if ran != sorted(expected):
             yield Rule.EFFECTS, row.id, f"the connectors {ran} ran instead of {sorted(expected)}"
+
+        regenerating = {n for n in self.numbers if self.links[n].regenerates}
+        if lost := row.lost_since(before) - regenerating:
+            yield Rule.KEPT, row.id, f"it has lost the content of {lost}"
 
         chosen = self._chosen(before, repair)
         for number, status in before.statuses.items():

@@ -230,7 +230,9 @@ class WayWorkspace(RepairWorkspace):
         values = ChannelScripts(self.scenario.entry, self.top).values
         for name in "effects", "broken", *(each.label for each in values):
             (self.top / name).touch()
+        self.add_receivers()
 
+    def add_receivers(self):
         for each in self.scenario.using(Transport.TCP, Transport.HTTP):
             peer = RefusingReceiver(each, lambda name=each.name: self._on_attempt(name))
             peer.set_up(True)
