@@ -1254,6 +1254,18 @@
         <source>No destination has sent anything</source>
         <translation>Kein Ziel hat etwas gesendet</translation>
     </message>
+    <message>
+        <source>It was made while an earlier destination had failed or was queued</source>
+        <translation>Er entstand, während ein früheres Ziel fehlgeschlagen war oder wartete</translation>
+    </message>
+    <message>
+        <source>A later destination did not run again</source>
+        <translation>Ein späteres Ziel lief nicht erneut</translation>
+    </message>
+    <message>
+        <source>The postprocessor did not run again</source>
+        <translation>Der Postprocessor lief nicht erneut</translation>
+    </message>
 </context>
 <context>
     <name>PathFeed</name>
@@ -4967,10 +4979,6 @@
         <translation>Sendet nichts.</translation>
     </message>
     <message>
-        <source>Sends %1, in the original order.</source>
-        <translation>Sendet %1, in der ursprünglichen Reihenfolge.</translation>
-    </message>
-    <message>
         <source>Left out: %1.</source>
         <translation>Ausgelassen: %1.</translation>
     </message>
@@ -5043,22 +5051,6 @@
         <translation>der Inhalt ist bereits in der Warteschlange</translation>
     </message>
     <message>
-        <source>It was made before the channel was edited.</source>
-        <translation>Er entstand vor einer Änderung des Kanals.</translation>
-    </message>
-    <message>
-        <source>It was made before a code template or global script was edited.</source>
-        <translation>Er entstand vor der Änderung einer Codevorlage oder eines globalen Skripts.</translation>
-    </message>
-    <message>
-        <source>It was made before the configuration map was edited.</source>
-        <translation>Er entstand vor einer Änderung der Konfigurations-Map.</translation>
-    </message>
-    <message>
-        <source>It was made before a lookup table was edited.</source>
-        <translation>Er entstand vor der Änderung einer Nachschlagetabelle.</translation>
-    </message>
-    <message>
         <source>It is not known whether it was made before an edit.</source>
         <translation>Ob er vor einer Änderung entstand, ist nicht bekannt.</translation>
     </message>
@@ -5111,8 +5103,112 @@
         <translation>Die Skripte hatten %1 weitergeleitet und können das wiederholen.</translation>
     </message>
     <message>
-        <source>Skips %1, whose files and global values may now be those of another message.</source>
-        <translation>Überspringt %1. Dateien und globale Werte von dort können inzwischen zu einer anderen Nachricht gehören.</translation>
+        <source>The channel has been edited since.</source>
+        <translation>Der Kanal wurde seitdem bearbeitet.</translation>
+    </message>
+    <message>
+        <source>A code template or global script has been edited since.</source>
+        <translation>Eine Codevorlage oder ein globales Skript wurde seitdem bearbeitet.</translation>
+    </message>
+    <message>
+        <source>The configuration map has been edited since.</source>
+        <translation>Die Konfigurations-Map wurde seitdem bearbeitet.</translation>
+    </message>
+    <message>
+        <source>A lookup table has been edited since.</source>
+        <translation>Eine Nachschlagetabelle wurde seitdem bearbeitet.</translation>
+    </message>
+    <message>
+        <source>The last run has made no content, so that of an earlier run is sent.</source>
+        <translation>Der letzte Lauf hat keinen Inhalt erzeugt, daher wird der eines früheren Laufs gesendet.</translation>
+    </message>
+    <message>
+        <source>Another channel runs its scripts on it. Files and global values may now be those of another message.</source>
+        <translation>Ein anderer Kanal führt seine Skripte darauf aus. Dateien und globale Werte können jetzt zu einer anderen Nachricht gehören.</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis zu %1</translation>
+    </message>
+    <message>
+        <source>the setting %1</source>
+        <translation>die Einstellung %1</translation>
+    </message>
+    <message>
+        <source>an attachment</source>
+        <translation>ein Anhang</translation>
+    </message>
+    <message>
+        <source>the content</source>
+        <translation>der Inhalt</translation>
+    </message>
+    <message>
+        <source>%1 changes</source>
+        <translation>%1 ändert sich</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>more fields change</source>
+        <translation>weitere Felder ändern sich</translation>
+    </message>
+    <message>
+        <source>new content for “%1”</source>
+        <translation>neuer Inhalt für „%1“</translation>
+    </message>
+    <message>
+        <source>nothing to send, because of a filter or an error</source>
+        <translation>nichts zu senden, wegen eines Filters oder Fehlers</translation>
+    </message>
+    <message>
+        <source>the same content</source>
+        <translation>derselbe Inhalt</translation>
+    </message>
+    <message>
+        <source>unknown, because a script needs more than a preview has</source>
+        <translation>unbekannt, weil ein Skript mehr braucht, als eine Vorschau hat</translation>
+    </message>
+    <message>
+        <source>A preview would take too long.</source>
+        <translation>Eine Vorschau würde zu lange dauern.</translation>
+    </message>
+    <message>
+        <source>There is no preview: %1</source>
+        <translation>Es gibt keine Vorschau: %1</translation>
+    </message>
+    <message>
+        <source>Preview: %1</source>
+        <translation>Vorschau: %1</translation>
+    </message>
+    <message>
+        <source>Preview of all %1: %2</source>
+        <translation>Vorschau aller %1: %2</translation>
+    </message>
+    <message>
+        <source>Preview of %1 of %2: %3</source>
+        <translation>Vorschau für %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>Sends %1, oldest first.</source>
+        <translation>Sendet %1, die älteste zuerst.</translation>
+    </message>
+    <message>
+        <source>The filters of %1 decide again on what they have filtered.</source>
+        <translation>Die Filter von %1 entscheiden erneut über das, was sie gefiltert haben.</translation>
+    </message>
+    <message>
+        <source>Skips %1. If a later destination reads a file or a global value from there, it may get that of another message.</source>
+        <translation>Überspringt %1. Liest ein späteres Ziel von dort eine Datei oder einen globalen Wert, kann es den einer anderen Nachricht erhalten.</translation>
+    </message>
+    <message>
+        <source>In the preview, later destinations see a simulated success of the earlier ones.</source>
+        <translation>In der Vorschau sehen spätere Ziele einen simulierten Erfolg der früheren.</translation>
     </message>
 </context>
 <context>
@@ -6256,6 +6352,10 @@
     <message>
         <source>a destination filters the sample, so try its steps with another</source>
         <translation>ein Ziel filtert das Beispiel aus; prüfen Sie seine Schritte mit einem anderen</translation>
+    </message>
+    <message>
+        <source>The result is not as expected</source>
+        <translation>Das Ergebnis ist nicht wie erwartet</translation>
     </message>
 </context>
 <context>
@@ -8911,11 +9011,6 @@
         <translation>Den Kanal speichern</translation>
     </message>
     <message>
-        <source>%1 changed since it was deployed</source>
-        <comment>names of code templates</comment>
-        <translation>%1 seit der Bereitstellung geändert</translation>
-    </message>
-    <message>
         <source>Send</source>
         <translation>Senden</translation>
     </message>
@@ -8930,6 +9025,11 @@
     <message>
         <source>Edited since deployment</source>
         <translation>Seit der Bereitstellung geändert</translation>
+    </message>
+    <message>
+        <source>Code changed since deployment: %1</source>
+        <comment>names of code templates</comment>
+        <translation>Code seit der Bereitstellung geändert: %1</translation>
     </message>
 </context>
 <context>
@@ -10432,6 +10532,57 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::CopyQuestions</name>
+    <message>
+        <source>Show the waiting message</source>
+        <translation>Wartende Nachricht anzeigen</translation>
+    </message>
+    <message>
+        <source>Keep them, because the edit does not affect them</source>
+        <translation>Beibehalten, weil die Änderung sie nicht betrifft</translation>
+    </message>
+    <message>
+        <source>Run it too, with the edited message</source>
+        <translation>Auch ausführen, mit der geänderten Nachricht</translation>
+    </message>
+    <message>
+        <source>Send it as one message</source>
+        <translation>Als eine Nachricht senden</translation>
+    </message>
+    <message>
+        <source>Send it as a new batch</source>
+        <translation>Als neuen Batch senden</translation>
+    </message>
+    <message>
+        <source>The copy skips %1, which has left variables or a response for the original. Later steps can read them.</source>
+        <translation>Die Kopie überspringt %1, das Variablen oder eine Antwort zum Original hinterlassen hat. Spätere Schritte können sie lesen.</translation>
+    </message>
+    <message>
+        <source>The edit adds records, but a copy is never split.</source>
+        <translation>Die Änderung fügt Datensätze hinzu, aber eine Kopie wird nie geteilt.</translation>
+    </message>
+    <message>
+        <source>Messages that a new batch would make of it: %1.</source>
+        <translation>Nachrichten, die ein neuer Batch daraus machen würde: %1.</translation>
+    </message>
+    <message>
+        <source>A batch must begin with its header, or its first record is lost.</source>
+        <translation>Ein Batch muss mit seiner Kopfzeile beginnen, sonst geht sein erster Datensatz verloren.</translation>
+    </message>
+    <message>
+        <source>It is waiting in “%1” as message %2. Correct it there, so that the wrong one is not sent as well.</source>
+        <translation>Sie wartet in „%1“ als Nachricht %2. Dort korrigieren, damit nicht auch die falsche gesendet wird.</translation>
+    </message>
+    <message>
+        <source>Choose how the added records are sent.</source>
+        <translation>Wählen, wie die hinzugefügten Datensätze gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Choose what happens with the skipped destination.</source>
+        <translation>Wählen, was mit dem übersprungenen Ziel geschieht.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::DashboardModel</name>
     <message>
         <source>Disabled</source>
@@ -11036,6 +11187,14 @@
     <message>
         <source>Channels without a destination</source>
         <translation>Kanäle ohne Ziel</translation>
+    </message>
+    <message>
+        <source>This version changes credentials, and waiting messages keep the server that a variable has given them. If that is the wrong server, stop the destination before you deploy, and then process the waiting messages again.</source>
+        <translation>Diese Version ändert Zugangsdaten, und wartende Nachrichten behalten den Server, den ihnen eine Variable gegeben hat. Ist das der falsche Server, das Ziel vor dem Bereitstellen stoppen und die wartenden Nachrichten dann neu verarbeiten.</translation>
+    </message>
+    <message>
+        <source>Servers that would get the credentials</source>
+        <translation>Server, die die Zugangsdaten erhalten würden</translation>
     </message>
 </context>
 <context>
@@ -11673,6 +11832,13 @@
     <message>
         <source>No messages have been reprocessed yet.</source>
         <translation>Bisher wurden keine Nachrichten neu verarbeitet.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EarlierRunWindow</name>
+    <message>
+        <source>Message %1 before it was processed again at %2</source>
+        <translation>Nachricht %1, bevor sie um %2 neu verarbeitet wurde</translation>
     </message>
 </context>
 <context>
@@ -13820,10 +13986,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Scope</source>
-        <translation>Welche</translation>
-    </message>
-    <message>
         <source>Also clear current statistics</source>
         <translation>Auch die aktuellen Zähler auf null setzen</translation>
     </message>
@@ -14104,20 +14266,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Eine herausgenommene Nachricht gilt als fehlgeschlagen und lässt sich später neu verarbeiten oder erledigen. Eine Korrektur mit „Neu verarbeiten“ erhält dagegen die Reihenfolge.</translation>
     </message>
     <message>
-        <source>The message is taken out of its queue, and is not sent there.</source>
-        <translation>Die Nachricht wird aus ihrer Warteschlange genommen und dort nicht gesendet.</translation>
-    </message>
-    <message>
-        <source>A message that a queue is retrying is taken out, and is not sent there. Those that have not been tried stay in the queue.</source>
-        <translation>Eine Nachricht, die eine Warteschlange wiederholt, wird herausgenommen und dort nicht gesendet. Noch nicht versuchte bleiben in der Warteschlange.</translation>
-    </message>
-    <message>
         <source>Nothing is sent. These failures are no longer counted, and Reprocess can only copy them. Their statuses and statistics stay as they are.</source>
         <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und „Neu verarbeiten“ kann sie nur noch kopieren. Status und Statistik bleiben unverändert.</translation>
-    </message>
-    <message>
-        <source>Waiting messages stay in their queues.</source>
-        <translation>Wartende Nachrichten bleiben in ihren Warteschlangen.</translation>
     </message>
     <message>
         <source>Mark as resolved</source>
@@ -14146,6 +14296,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Warnings that a user has resolved are counted again.</source>
         <translation>Von einem Benutzer erledigte Warnungen werden wieder gezählt.</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Waiting messages stay in their queues. To stop their attempts, use Take out of queue.</source>
+        <translation>Wartende Nachrichten bleiben in ihren Warteschlangen. Ihre Versuche enden, wenn sie aus der Warteschlange genommen werden.</translation>
     </message>
 </context>
 <context>
@@ -15718,6 +15876,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Close a failure or warning with a note, without sending anything</source>
         <translation>Einen Fehlschlag oder eine Warnung mit einer Notiz abschließen, ohne etwas zu senden</translation>
     </message>
+    <message>
+        <source>The text was sent as a new batch.</source>
+        <translation>Der Text wurde als neuer Batch gesendet.</translation>
+    </message>
+    <message>
+        <source>Once its messages are delivered, mark the original as resolved.</source>
+        <translation>Sobald seine Nachrichten zugestellt sind, das Original als erledigt markieren.</translation>
+    </message>
+    <message>
+        <source>The job is paused, with %1 to go.</source>
+        <translation>Der Auftrag ist pausiert, offen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -16126,6 +16296,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show endpoint</source>
         <translation>Endpunkt anzeigen</translation>
+    </message>
+    <message>
+        <source>Earlier run, replaced %1</source>
+        <translation>Früherer Lauf, ersetzt %1</translation>
+    </message>
+    <message>
+        <source>Show its content</source>
+        <translation>Inhalt anzeigen</translation>
     </message>
 </context>
 <context>
@@ -17409,6 +17587,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::PreviewComparison</name>
+    <message>
+        <source>Message to compare</source>
+        <translation>Zu vergleichende Nachricht</translation>
+    </message>
+    <message>
+        <source>Back to the selected message</source>
+        <translation>Zurück zur ausgewählten Nachricht</translation>
+    </message>
+    <message>
+        <source>Message %1 to “%2”</source>
+        <translation>Nachricht %1 an „%2“</translation>
+    </message>
+    <message>
+        <source>Stored content</source>
+        <translation>Gespeicherter Inhalt</translation>
+    </message>
+    <message>
+        <source>Preview of Process again</source>
+        <translation>Vorschau der neuen Verarbeitung</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::PreviewFooter</name>
     <message>
         <source>Channel to run</source>
@@ -17813,6 +18014,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Line %1: %2</source>
         <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>Correct it</source>
+        <translation>Korrigieren</translation>
+    </message>
+    <message>
+        <source>Write %1</source>
+        <translation>Ersetzen durch %1</translation>
     </message>
 </context>
 <context>
@@ -18479,6 +18688,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Double-click an entry to copy it.</source>
         <translation>Ein Doppelklick kopiert einen Eintrag.</translation>
     </message>
+    <message>
+        <source>API: %1</source>
+        <translation>API: %1</translation>
+    </message>
+    <message>
+        <source>Search for a task or name</source>
+        <translation>Aufgabe oder Namen suchen</translation>
+    </message>
+    <message>
+        <source>Insert</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Code</translation>
+    </message>
+    <message>
+        <source>For another script: %1.</source>
+        <translation>Für ein anderes Skript: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReferencePage</name>
@@ -18658,10 +18891,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die bearbeitete Kopie übernimmt den Platz des Originals in der Warteschlange von „%1“.</translation>
     </message>
     <message>
-        <source>No copies are made. The previous results of the delivered messages are permanently replaced.</source>
-        <translation>Es entstehen keine Kopien. Die bisherigen Ergebnisse der zugestellten Nachrichten werden endgültig ersetzt.</translation>
-    </message>
-    <message>
         <source>“%1” is not started: deploy it first.</source>
         <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
     </message>
@@ -18682,18 +18911,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1 verarbeiten</translation>
     </message>
     <message>
-        <source>Reprocess %1 + %2 messages</source>
-        <translation>%1 + %2 neu verarbeiten</translation>
-    </message>
-    <message>
-        <source>Reprocess 1 message</source>
-        <translation>1 Nachricht verarbeiten</translation>
-    </message>
-    <message>
-        <source>Reprocess %1 messages</source>
-        <translation>%1 Nachrichten verarbeiten</translation>
-    </message>
-    <message>
         <source>Not sent, because the content is empty.</source>
         <translation>Nicht gesendet, da der Inhalt leer ist.</translation>
     </message>
@@ -18712,6 +18929,50 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The %1 messages selected earlier</source>
         <translation>Die %1 zuvor ausgewählten Nachrichten</translation>
+    </message>
+    <message>
+        <source>Only the first</source>
+        <translation>Nur die erste</translation>
+    </message>
+    <message>
+        <source>Send the oldest message and open it. The job stays paused until you resume it.</source>
+        <translation>Die älteste Nachricht senden und öffnen. Der Auftrag bleibt pausiert, bis er fortgesetzt wird.</translation>
+    </message>
+    <message>
+        <source>Previewing…</source>
+        <translation>Vorschau läuft…</translation>
+    </message>
+    <message>
+        <source>Save the changes to see a preview.</source>
+        <translation>Die Änderungen speichern, um eine Vorschau zu sehen.</translation>
+    </message>
+    <message>
+        <source>There is no preview: %1</source>
+        <translation>Es gibt keine Vorschau: %1</translation>
+    </message>
+    <message>
+        <source>Confirm that the server may get the credentials, or process again.</source>
+        <translation>Bestätigen, dass der Server die Zugangsdaten erhalten darf, oder neu verarbeiten.</translation>
+    </message>
+    <message>
+        <source>Sends the text through the source to all destinations, as new messages. Message %1 stays as it is.</source>
+        <translation>Sendet den Text als neue Nachrichten durch die Quelle an alle Ziele. Nachricht %1 bleibt, wie sie ist.</translation>
+    </message>
+    <message>
+        <source>No copies are made. The new results take the place of the previous ones.</source>
+        <translation>Es entstehen keine Kopien. Die neuen Ergebnisse treten an die Stelle der bisherigen.</translation>
+    </message>
+    <message>
+        <source>Send the batch</source>
+        <translation>Batch senden</translation>
+    </message>
+    <message>
+        <source>Reprocess %1 + %2</source>
+        <translation>%1 + %2 erneut verarbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess %1</source>
+        <translation>%1 erneut verarbeiten</translation>
     </message>
 </context>
 <context>
@@ -18852,6 +19113,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Their output is not stored, they are unfinished, or a script needs files, the network, Java or a value from a skipped destination, or sends with shared code that has changed.</source>
         <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk, Java oder einen Wert eines übersprungenen Ziels oder sendet mit geändertem gemeinsamem Code.</translation>
     </message>
+    <message>
+        <source>The column that identifies the patient</source>
+        <translation>Die Spalte, die den Patienten identifiziert</translation>
+    </message>
+    <message>
+        <source>Patient in column %1</source>
+        <translation>Patient in Spalte %1</translation>
+    </message>
+    <message>
+        <source>Choose a column</source>
+        <translation>Spalte wählen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReprocessWays</name>
@@ -18868,20 +19141,52 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Er entstand ohne die ungespeicherten Änderungen.</translation>
     </message>
     <message>
-        <source>It is sent unchanged. Only the response transformer runs.</source>
-        <translation>Er wird unverändert gesendet. Nur der Antwort-Transformer läuft.</translation>
-    </message>
-    <message>
-        <source>All scripts run again, and the stored content is replaced.</source>
-        <translation>Alle Skripte laufen erneut, und der gespeicherte Inhalt wird ersetzt.</translation>
-    </message>
-    <message>
         <source>This destination comes after a failure, and was filtered or not reached. Its filter decides again.</source>
         <translation>Dieses Ziel folgt auf einen Fehler und wurde gefiltert oder nicht erreicht. Sein Filter entscheidet erneut.</translation>
     </message>
     <message>
         <source>Also run “%1” (%2)</source>
         <translation>Auch „%1“ ausführen (%2)</translation>
+    </message>
+    <message>
+        <source>Send the current credentials there</source>
+        <translation>Die aktuellen Zugangsdaten dorthin senden</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>If the receiver was down, or its address or password was wrong.</source>
+        <translation>Wenn der Empfänger ausgefallen oder seine Adresse oder sein Passwort falsch war.</translation>
+    </message>
+    <message>
+        <source>If the content was wrong, or later steps wait for this delivery.</source>
+        <translation>Wenn der Inhalt falsch war oder spätere Schritte auf diese Zustellung warten.</translation>
+    </message>
+    <message>
+        <source>Show the stored and the previewed content side by side</source>
+        <translation>Den gespeicherten Inhalt und die Vorschau nebeneinander anzeigen</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>The stored content is sent unchanged. Only the response transformer runs.</source>
+        <translation>Der gespeicherte Inhalt wird unverändert gesendet. Nur der Antwort-Transformer läuft.</translation>
+    </message>
+    <message>
+        <source>Processing again runs all scripts, which repeat their effects. The earlier content is kept.</source>
+        <translation>Die neue Verarbeitung führt alle Skripte aus, die ihre Wirkungen wiederholen. Der frühere Inhalt bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Only for the failures.</source>
+        <translation>Nur für die Fehlschläge.</translation>
+    </message>
+    <message>
+        <source>The credentials have changed, but it still goes to %1, which a variable had supplied. If the server has changed too, process again.</source>
+        <translation>Die Zugangsdaten haben sich geändert, aber der Inhalt geht weiter an %1, das eine Variable geliefert hatte. Hat sich auch der Server geändert, neu verarbeiten.</translation>
     </message>
 </context>
 <context>
@@ -19815,6 +20120,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 changed</source>
         <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>%1 of %2 filtered</source>
+        <translation>%1 von %2 gefiltert</translation>
     </message>
 </context>
 <context>
@@ -21859,6 +22168,21 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::SideTabs</name>
+    <message>
+        <source>Message trees and script reference</source>
+        <translation>Nachrichtenbäume und Skriptreferenz</translation>
+    </message>
+    <message>
+        <source>Message trees</source>
+        <translation>Nachrichtenbäume</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referenz</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::SourceMapEditor</name>
     <message>
         <source>Source map</source>
@@ -22613,6 +22937,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show the message trees</source>
         <translation>Nachrichtenbäume anzeigen</translation>
+    </message>
+    <message>
+        <source>Maximize</source>
+        <translation>Maximieren</translation>
     </message>
 </context>
 <context>
@@ -24842,6 +25170,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show re&amp;visions</source>
         <translation>Re&amp;visionen anzeigen</translation>
+    </message>
+    <message>
+        <source>Replace usages…</source>
+        <translation>Verwendungen ersetzen…</translation>
+    </message>
+    <message>
+        <source>Replace the name at the cursor in all scripts</source>
+        <translation>Den Namen am Cursor in allen Skripten ersetzen</translation>
     </message>
 </context>
 <context>
