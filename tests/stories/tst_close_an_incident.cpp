@@ -129,7 +129,7 @@ private Q_SLOTS:
         QVERIFY(m_person->choose("reprocessScope", u"All that failed this way"_s)); // 5, 6
         QVERIFY(waitForIdle());
         QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, in"_s), qPrintable(plan()));
-        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150 messages"_s);
+        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150"_s);
         QCOMPARE(m_person->see<QAbstractButton>("deployFirst")->text(),
                  u"Save and deploy the changes first"_s);
         m_person->keepScreen("incident-2-plan");

@@ -145,7 +145,7 @@ private Q_SLOTS:
         QVERIFY(m_person->click("group-delivered") && waitForIdle());
         QVERIFY(!isChecked("stored-content") && !isChecked("process-again"));
         QVERIFY(!m_person->find("jobStart")->isEnabled());
-        QCOMPARE(text("storedContentFacts"), u"It was made before the channel was edited."_s);
+        QCOMPARE(text("storedContentFacts"), u"The channel has been edited since."_s);
         m_person->keepScreen("queue-6-choice");
 
         // Neither Show nor reading a message changes the scope.

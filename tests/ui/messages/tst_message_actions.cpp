@@ -276,7 +276,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 4."_s);
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 2"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
     QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
     toggle("destination2");
@@ -337,7 +337,7 @@ void tst_MessageActions::reprocessesInPlace()
     QVERIFY(!find<QAction>("overwrite")->isChecked());
     choose("group-delivered");
     toggle("overwrite");
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 2"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
@@ -463,7 +463,7 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
                 .contains(u"Message 2 came again as 3, which has not been sent"_s));
     ui::test::keepScreen(*m_browser, u"messages-possibly-replaced"_s);
     choose("group-possibly-replaced");
-    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 3"_s);
 
     choose("resolvePossiblyReplaced");
     QCOMPARE(barText().trimmed(), u"2 messages resolved."_s);
@@ -520,7 +520,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
         return waitForIdle() ? startText() : QString();
     };
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 3"_s);
     QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
 
@@ -537,16 +537,16 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
         u"For 2 of the chosen messages, a newer one with the same PAT was sent or queued since."_s);
     QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
-    QCOMPARE(startAfter("showOutdated"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("showOutdated"), u"Reprocess 3"_s);
     QCOMPARE(m_browser->filterText(), u"id:1,3,5"_s); // The last is the newer message.
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
-    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3"_s);
+    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5"_s);
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 2."_s);
-    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3"_s);
 
     // Looking at a group does not change what is sent.
-    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3"_s);
     QCOMPARE(m_browser->filterText(), u"id:2,4"_s);
     QCOMPARE(model()->rowCount(), 2);
     click("jobStart");
@@ -706,7 +706,7 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
     click("leaveOutResent");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 20 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 20"_s);
     toggle("messages.jobs");
     QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
     ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
@@ -746,7 +746,7 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
     QVERIFY(waitForIdle());
     click("reprocess");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
+    QCOMPARE(startText(), u"Reprocess 2"_s);
     auto *groups = find<QAbstractItemView>("errorGroups");
     groups->setFocus();
     groups->setCurrentIndex(groups->model()->index(1, 0));
