@@ -425,6 +425,36 @@ def snippets_do_what_they_say(box):
     expect([problem for problem in problems if ", line " in json.dumps(problem)], [])
 
 
+@check
+def returned_objects_have_the_members_of_the_reference(box):
+    """tst_script_reference checks the types whose values need no engine."""
+    database = "DatabaseConnectionFactory.createDatabaseConnection('', 'jdbc:sqlite::memory:')"
+    values = {
+        "DatabaseConnection": database,
+        "CachedRowSet": database + ".executeCachedQuery('SELECT 1')",
+        "SMTPConnection": "new SMTPConnection('localhost', '25', false, 'none', '', '', 'a@b.test')",
+        "Serializer": "SerializerFactory.getSerializer('HL7V2')",
+        "Attachment": "new Attachment('id', 'text', 'text/plain')",
+        "List": "new java.util.ArrayList()",
+        "SimpleDateFormat": "new java.text.SimpleDateFormat('y')",
+        "Calendar": "java.util.Calendar.getInstance()",
+        "JavaDate": "new java.util.Date()",
+        "Date": "new Date()",
+        "Number": "1",
+    }
+    reference = (TESTS.parent / "docs/reference/script_reference.md").read_text()
+    step = "function lacks(name) { return typeof value[name] != 'function'; }"
+    for name, value in values.items():
+        table = reference.split(f"## Members: {name}\n")[1].split("##")[0]
+        members = re.findall(r"(?m)^\| `(\w+)\(", table)
+        assert members, name
+        step += f"var value = {value}; $c('{name}', {members}.filter(lacks).join());"
+    box.serve(box.channel("members", step=step))
+    box.send_all("members", ["text"])
+    missing = box.engine.messages("members")[0]["connectorMessages"][0]["maps"]["channel"]
+    expect(missing, dict.fromkeys(values, ""))
+
+
 def snippets_do_the_same_on_oie(box):
     site = Site(box)
     oie = OieAdmin(os.environ["OIE_URL"], "admin", os.environ["OIE_PASSWORD"])

@@ -143,17 +143,6 @@ private Q_SLOTS:
         row(CodeContext::ResponseTransformer, "ImmutableResponse", "response");
         row(CodeContext::Postprocessor, "Response", "new Response(SENT, '')");
         row(CodeContext::Batch, "Reader", "reader");
-        row(transformer, "DatabaseConnection", "DatabaseConnection.prototype");
-        row(transformer, "CachedRowSet", "MirthCachedRowSet.prototype");
-        row(transformer, "SMTPConnection", "SMTPConnection.prototype");
-        row(transformer, "Serializer", "SerializerFactory.getSerializer('HL7V2')");
-        row(transformer, "Attachment", "new Attachment('id', 'text', 'text/plain')");
-        row(transformer, "List", "new java.util.ArrayList()");
-        row(transformer, "SimpleDateFormat", "new java.text.SimpleDateFormat('y')");
-        row(transformer, "Calendar", "java.util.Calendar.getInstance()");
-        row(transformer, "JavaDate", "new java.util.Date()");
-        row(transformer, "Date", "new Date()");
-        row(transformer, "Number", "1");
         for (const char *value : {"'x'", "[]", "Math", "JSON", "Object"})
             row(transformer, *value == '\'' ? "String" : *value == '[' ? "Array" : value, value);
     }
