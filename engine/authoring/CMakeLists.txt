@@ -48,6 +48,7 @@ millrace_add_module(millrace_authoring
         hl7_names.cpp
         import_conflicts.cpp
         line_diff.cpp
+        mapping/conditions.cpp
         mapping/csv_rows.cpp
         mapping/drop_planner.cpp
         mapping/edits.cpp

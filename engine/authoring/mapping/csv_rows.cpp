@@ -34,6 +34,8 @@ void renameColumns(std::vector<Row> &rows, const Table &table, const QStringList
             assignment && row.isGenerated) {
             for (Source &source : assignment->sources)
                 rename(source.field);
+            if (assignment->condition)
+                rename(assignment->condition->subject.field);
             if (table.isInPlace)
                 rename(assignment->target);
         } else if (auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
@@ -97,6 +99,8 @@ void collectUsedColumns(const std::vector<Row> &rows, const Table &table, QStrin
         addFromCode(row.step.string("script") + u' ' + row.step.string("mapping"));
         if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
             std::ranges::for_each(assignment->sources, add, &Source::field);
+            if (assignment->condition)
+                add(assignment->condition->subject.field);
             if (table.isInPlace)
                 add(assignment->target);
         } else if (const auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {

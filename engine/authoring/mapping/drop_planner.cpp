@@ -41,6 +41,9 @@ bool isHl7Field(const PathPart &part, const Format &format)
 // An HL7 field without an index may get any number of repetitions.
 bool overlaps(const Assignment &one, const Assignment &other, const Format &format)
 {
+    // Rows with conditions take turns, and a removal comes after whatever sets its target.
+    if (one.condition || other.condition || one.isRemoval() || other.isRemoval())
+        return false;
     if (one.target.empty() || other.target.empty())
         return one.variable == other.variable && one.map == other.map;
     const auto covers = [&format](Path path, const Path &field) {
@@ -470,7 +473,8 @@ void DropPlanner::addLoops(const RowPath &parent, const Path &source, const Loop
     for (size_t at = siblings.size(); at-- > 0;) {
         const auto *assignment = std::get_if<Assignment>(&siblings[at].content);
         const auto *loop = std::get_if<Loop>(&siblings[at].content);
-        for (size_t level = items.size(); (assignment || loop) && level-- > 0;) {
+        const bool fillsTarget = loop || (assignment && !assignment->isRemoval());
+        for (size_t level = items.size(); fillsTarget && level-- > 0;) {
             if (!items[level].empty()
                 && startsWith(withoutFirstIndexes(assignment ? assignment->target : loop->target),
                               withoutFirstIndexes(items[level]))) {
@@ -587,7 +591,17 @@ Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &d
 
 Result<std::vector<DropChoice>> planRow(const Table &table, const Assignment &assignment)
 {
-    return DropPlanner(table, assignment, DropPlanner::Goal::Row).plan();
+    if (!assignment.isRemoval())
+        return DropPlanner(table, assignment, DropPlanner::Goal::Row).plan();
+
+    // A removal finds its items by itself, once the loops have made them.
+    DropChoice choice{table, {}};
+    std::vector<Row> &rows = choice.table.rows;
+    const auto added = rows.insert(
+        std::ranges::find(rows, Row::Content(RemoveEmptyValues()), &Row::content), {assignment});
+    choice.row = {int(added - rows.begin())};
+    RETURN_IF_ERROR(checkTable(choice.table));
+    return std::vector{choice};
 }
 
 Result<std::vector<DropChoice>> planLoop(const Table &table, const Path &source, const Path &target)

@@ -105,6 +105,8 @@ QString handwrittenCode(const Row &row)
         return settingsText(row.step);
     } else if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
         sources = assignment->sources;
+        if (assignment->condition)
+            sources.push_back(assignment->condition->subject);
         for (const Conversion &conversion : assignment->conversions) {
             if (conversion.kind == Conversion::Kind::Expression)
                 code += conversion.expression + u'\n';

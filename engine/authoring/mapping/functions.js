@@ -142,6 +142,15 @@ Mapping.code = function(text, pairs, other) {
     }, true);
 };
 
+// Likewise, but codes that are not listed stay as they are, without a warning.
+Mapping.codeIfListed = function(text, pairs) {
+    var codes = pairs.map(function(pair) { return pair[0]; });
+    return text === '' ? Mapping.code(text, pairs) : Mapping.each(text, '', function(code) {
+        var isListed = codes.indexOf(Mapping.plain(code)) >= 0 || codes.indexOf(code.split(/[\ufdd1\ufdd2]/)[0]) >= 0;
+        return isListed ? Mapping.code(code, pairs) : code;
+    });
+};
+
 // Returns a JSON number, or the text if it is none or has more digits than a number holds.
 Mapping.number = function(text) {
     function digits(number) {
@@ -496,6 +505,51 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     Mapping.row = '';
 };
 
+// Returns the first text of each value of a field. No items count as one empty value.
+Mapping.codesOf = function(node, path) {
+    return Mapping.inbound.findAll(node, path).map(function(found) {
+        return found === undefined ? '' : Mapping.inbound.get(found, []);
+    });
+};
+
+// Likewise, but with all parts of each value.
+Mapping.textsOf = function(node, path) {
+    var format = Mapping.inbound;
+    return format.texts(node, path).map(function(text) {
+        return Mapping.plain(format.withoutNulls ? format.withoutNulls(text) : text);
+    });
+};
+
+// Returns whether 'any' or 'every' one of `texts` passes a test such as '=' with these values.
+Mapping.holds = function(texts, quantifier, test, values) {
+    function passes(text) {
+        var isFound = values.some(function(value) {
+            return test === '=' || test === '!=' ? text === value : text.indexOf(value) >= 0;
+        });
+        return isFound === (test === '=' || test === 'contains');
+    }
+    return quantifier === 'any' ? texts.some(passes) : texts.every(passes);
+};
+
+// Ends a row whose condition does not hold, and returns what its target keeps.
+Mapping.skip = function(node, path) {
+    var kept = path ? Mapping.repetitions(Mapping.outbound.texts(node, path)) : '';
+    Mapping.row = '';
+    return kept;
+};
+
+// Removes all that is at `path` in those items of `list` that are chosen, and returns how many
+// parts that were. It first tests all items.
+Mapping.remove = function(node, list, path, options, isChosen) {
+    var items = (list.length > 0 ? Mapping.outbound.findAll(node, list) : [node]).filter(function(item) {
+        return item !== undefined && (!isChosen || isChosen(item));
+    });
+    options.name = list.concat(path).filter(function(key) { return typeof key === 'string'; }).pop();
+    var count = Mapping.outbound.removeFrom(items, path, options);
+    Mapping.row = '';
+    return count;
+};
+
 // Helpers for E4X elements.
 Mapping.e4x = {
     isRoot: function(node) { return !node.parent(); },
@@ -510,7 +564,6 @@ Mapping.e4x = {
     },
     nameOf: function(node) { return String(node.localName()); },
     named: function(parent, name) { return parent.*::[name]; },
-    create: function(name) { return new XML('<' + name + '></' + name + '>'); },
     count: function(list) { return Array.isArray(list) ? list.length : list.length(); },
     array: function(list) {
         var items = [];
@@ -518,6 +571,8 @@ Mapping.e4x = {
             items.push(list[n]);
         return items;
     },
+    //if values
+    create: function(name) { return new XML('<' + name + '></' + name + '>'); },
     // Inserts a copy of `node` after `previous`, or else at the start, and returns that copy.
     insert: function(parent, previous, node) {
         var index = previous === undefined ? 0 : previous.childIndex() + 1;
@@ -534,6 +589,7 @@ Mapping.e4x = {
     },
     last: function(list) { return list.length() > 0 ? list[list.length() - 1] : undefined; },
     remove: function(node) { delete node.parent().children()[node.childIndex()]; }
+    //end
 };
 
 // Gives a format that scripts see as XML the functions that follow a path such as ['OBX', 0,
@@ -585,6 +641,7 @@ Mapping.paths = function(format) {
         var found = format.find(node, path, false);
         return found === undefined ? '' : format.firstText(found);
     };
+    //if values
     format.set = function(node, path, text) {
         var found = format.find(node, path, text !== '' || format.keepsEmptyFields);
         if (found !== undefined)
@@ -604,6 +661,7 @@ Mapping.paths = function(format) {
         format.set(node, path, Mapping.plain(value));
         Mapping.row = '';
     };
+    //end
     //if copies
     format.findToCopy = function(node, path) {
         var found = format.findAll(node, path).filter(function(one) { return one !== undefined; });
@@ -621,9 +679,23 @@ Mapping.paths = function(format) {
             return item !== undefined && !(skipsBlank && e4x.isBlank(item));
         });
     };
+    //if values
     format.add = function(node, path, pattern) {
         var parent = path.length === 1 ? node : format.find(node, path.slice(0, -1), true);
         return (format.addItem || format.append)(parent, path[path.length - 1], pattern);
+    };
+    //end
+    //end
+    //if removals
+    format.removeFrom = function(items, path, options) {
+        var found = [];
+        items.forEach(function(item) {
+            format.findAll(item, path).forEach(function(one) {
+                if (one !== undefined)
+                    found.push(one);
+            });
+        });
+        return found.length > 0 ? format.discard(found, options) : 0;
     };
     //end
     //if templateItems
@@ -754,6 +826,32 @@ Mapping.xml = function() {
         else if (text !== '')
             element.@[new QName(element.namespace(parts[0]), parts[1])] = text;
     };
+    //if removals
+    // The elements of X12 keep their places.
+    format.discard = function(nodes) {
+        for (var root = nodes[0]; !e4x.isRoot(root);)
+            root = root.parent();
+        var keepsPlaces = String(root.attribute('segmentDelimiter')) !== '' && !e4x.isRoot(nodes[0].parent());
+        nodes.forEach(keepsPlaces ? function(node) { node.setChildren(''); } : e4x.remove);
+        return nodes.length;
+    };
+    var removeElements = format.removeFrom;
+    format.removeFrom = function(items, path, options) {
+        if (options.name.charAt(0) !== '@')
+            return removeElements(items, path, options);
+        var count = 0;
+        items.forEach(function(item) {
+            format.findAll(item, path.slice(0, -1)).forEach(function(element) {
+                var present = element === undefined ? undefined : attributes(element, options.name)[0];
+                if (present !== undefined) {
+                    delete element.@[present.name()];
+                    count++;
+                }
+            });
+        });
+        return count;
+    };
+    //end
     //if templateItems
     // The first new item goes after the elements that came before the one in the template.
     var take = format.take, template;
@@ -797,6 +895,7 @@ Mapping.readNullsAsEmpty = function() {
         var text = get(node, path);
         return text === '""' ? '' : text;
     };
+    //if values
     Mapping.inbound.read = function(node, path) { return Mapping.inbound.withoutNulls(read(node, path)); };
     Mapping.inbound.withoutNulls = function(text) {
         if (text.indexOf('""') < 0)
@@ -804,6 +903,7 @@ Mapping.readNullsAsEmpty = function() {
         text = text.replace(/[^\ufdd0-\ufdd2]+/g, function(part) { return part === '""' ? '' : part; });
         return /[^\ufdd0-\ufdd2]/.test(text) ? text : '';
     };
+    //end
 };
 
 // X12 and NCPDP have no escape sequences, so a delimiter in a value would shift the later fields.
@@ -948,6 +1048,13 @@ Mapping.csv = function(options) {
         cell.setChildren(Mapping.plain(value));
         Mapping.row = '';
     };
+    //if removals
+    format.discard = function(nodes) {
+        nodes.forEach(e4x.isRoot(nodes[0].parent()) ? e4x.remove : function(cell) { cell.setChildren(''); });
+        rowCount = 0;
+        return nodes.length;
+    };
+    //end
     // With another delimiter, the whole line would become the first value. A short row among
     // others, such as a trailer, is not suspected.
     function checkSplit(row, name) {
@@ -1181,6 +1288,27 @@ Mapping.json = function() {
             return new Item(list, list.push(copied.text ? JSON.parse(copied.text) : null) - 1);
         },
     //end
+    //if removals
+        removeFrom: function(items, path) {
+            for (var last = path.length - 1; last > 0 && typeof path[last] === 'number';)
+                last--;
+            var places = [];
+            items.forEach(function(item) {
+                (typeof path[last] === 'string' ? findAll(item, path.slice(0, last)) : [item]).forEach(function(owner) {
+                    var place = owner && find(owner, path.slice(Math.max(last, 0)), false);
+                    if (place)
+                        places.push(place);
+                });
+            });
+            places.reverse().forEach(function(place) {
+                if (Array.isArray(place.owner))
+                    place.owner.splice(place.key, 1);
+                else
+                    delete place.owner[place.key];
+            });
+            return places.length;
+        },
+    //end
     //if templateItems
         take: function(root, path) {
             var item = find(root, path, false);
@@ -1399,6 +1527,23 @@ Mapping.segments = function(structure) {
             listed[name] = {from: scope.from, to: scope.to, found: found};
             return found;
         },
+    //if removals
+        // Returns the range of the segments that are removed together with this one.
+        extentOf: function(segment, withNotes) {
+            var n = indexOf(segment), extent = {from: n, to: n + 1}, followers = /^(NTE|PRT|TCD|SID)$/;
+            var isOrder = names[n] === 'OBR' || names[n] === 'ORC', group = placeOf(n).group;
+            if (isOrder && group !== top && has(group.members, names[n])) {
+                // An unknown segment at the end, such as the next FT1, only follows the order.
+                extent = rangeOf(group);
+                while (extent.to > n + 1 && !/^(OB[RX]|ORC|TQ.|SPM|SAC|CT[DI]|R[XQ].|OD[ST]|BLG|IPC)$/.test(names[extent.to - 1]))
+                    extent.to--;
+            }
+            while (extent.to < names.length && names[extent.to] !== names[n]
+                   && (isOrder ? /^(NTE|PRT|TCD|SID|Z..)$/.test(names[extent.to]) : withNotes && followers.test(names[extent.to])))
+                extent.to++;
+            return extent;
+        },
+    //end
     //if hl7Output
         append: function(node, name, pattern) {
     //if scripts
@@ -1452,8 +1597,10 @@ Mapping.spellings = Object.create(null);
 // are created in the order of their numbers, because OIE writes them in the order of the XML.
 Mapping.hl7 = function(structure) {
     var e4x = Mapping.e4x;
+    //if groups
     var groups;
     function segments() { return groups = groups || Mapping.segments(structure); }
+    //end
     var codes = ['F', 'S', 'R', 'E', 'T', '.br', 'X0D'];
     var end = {}; // The last field and component of the segment that writeDirectly() has filled last.
     var delimiters; // In the order of their codes.
@@ -1499,6 +1646,7 @@ Mapping.hl7 = function(structure) {
             depth++;
         return depth;
     }
+    //if values
     // Takes the name of a field or component apart. A field stands for its first component.
     var partsByName = {};
     function partNamed(name) {
@@ -1508,6 +1656,7 @@ Mapping.hl7 = function(structure) {
             component: isField ? name + '.1' : name, number: isField ? 1 : +words[2]
         };
     }
+    //end
     function numberOf(node) {
         return +e4x.nameOf(node).split('.').pop();
     }
@@ -1545,6 +1694,7 @@ Mapping.hl7 = function(structure) {
         });
         return parts;
     }
+    //if values
     // Upper case and Lower case also reach formatting such as \H\ and \.sp\, which must keep its case.
     function noteSpelling(sequence) {
         var known = Mapping.spellings;
@@ -1554,6 +1704,7 @@ Mapping.hl7 = function(structure) {
         }
         known[sequence] = sequence;
     }
+    //end
     // Returns the value of the content of a field, if `depth` is 1, or of a part.
     // Without a depth, it is plain text.
     function textOf(content, marks, depth) {
@@ -1564,7 +1715,9 @@ Mapping.hl7 = function(structure) {
                 .join(depth === 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
         return decode(content, marks, Mapping.stringOf, function(sequence) {
+    //if values
             noteSpelling(sequence);
+    //end
             return depth ? '\ufdd3' + sequence + '\ufdd3' : marks.charAt(3) + sequence + marks.charAt(3);
         });
     }
@@ -1641,22 +1794,28 @@ Mapping.hl7 = function(structure) {
     }
     //end
 
+    //if groups
     //if scripts
     var topName; // The segment with which the path that is being read has just begun.
+    //end
     //end
     var format = Mapping.paths({
         // The fields of several patients must not be mixed.
         isUnique: function(name) { return name === 'PID' || name === 'PV1'; },
         skipsBlank: function(name) { return depthOf(name) > 0; },
         list: function(node, name, creates) {
+    //if groups
     //if scripts
             // A script may have reordered the segments before a path such as OBR[1]/OBX.
             if (name.length === 3 && topName === e4x.nameOf(node))
                 segments().forget();
             topName = name.length === 3 && !creates && e4x.isRoot(node) ? name : undefined;
     //end
-            if (name.length === 3)
-                return e4x.isRoot(node) ? e4x.named(node, name) : segments().list(node, name);
+    //end
+    //if groups
+            if (name.length === 3 && !e4x.isRoot(node))
+                return segments().list(node, name);
+    //end
             var isOwnFirstPart = !creates && name.slice(-2) === '.1' && depthOf(name) > 1
                 && node.hasSimpleContent();
             return isOwnFirstPart ? [node] : e4x.named(node, name);
@@ -1692,6 +1851,7 @@ Mapping.hl7 = function(structure) {
                 content = content[0];
             return textOf(content || '', delimitersOf(node));
         },
+    //if values
         // Returns undefined unless the path leads to one text without parts or escape sequences.
         onlyText: function(node, path) {
             var name = path[path.length - 1], part = partsByName[name] || partNamed(name), n = 0, list;
@@ -1738,6 +1898,7 @@ Mapping.hl7 = function(structure) {
         wholeText: function(node) {
             return textOf(contentOf(node), delimitersOf(node), depthOf(e4x.nameOf(node)));
         },
+    //end
     //if hl7Output
         setText: function(node, text, path) {
             fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), Mapping.stringOf);
@@ -1775,6 +1936,7 @@ Mapping.hl7 = function(structure) {
     //end
     //if loops
     // A script may have reordered the segments since the last loop.
+    //if groups
     var all = format.all;
     format.all = function(node, path) {
         end = {};
@@ -1782,6 +1944,8 @@ Mapping.hl7 = function(structure) {
             segments().forget();
         return all(node, path);
     };
+    //end
+    //if values
     // The segments of one loop all go into the same group.
     var add = format.add, group = {};
     format.add = function(node, path, pattern) {
@@ -1794,6 +1958,36 @@ Mapping.hl7 = function(structure) {
         if (group.start !== node || group.key !== key)
             group = {start: node, key: key, node: format.find(node, path.slice(0, -1), true)};
         return segments().append(group.node, name, pattern);
+    };
+    //end
+    //end
+    //if removals
+    // The last repetition of a field and any component are only cleared, so that nothing moves.
+    format.discard = function(nodes, options) {
+        var depth = depthOf(options.name);
+        end = {};
+        if (depth > 0) {
+            nodes.forEach(function(node) {
+                if (depth === 1 && e4x.named(node.parent(), options.name).length() > 1)
+                    e4x.remove(node);
+                else
+                    node.setChildren('');
+            });
+            return nodes.length;
+        }
+        var all = e4x.array(nodes[0].parent().children()), isGone = [];
+        segments().forget();
+        nodes.forEach(function(segment) {
+            for (var extent = segments().extentOf(segment, options.withNotes), n = extent.from; n < extent.to; n++)
+                isGone[n] = true;
+        });
+        var gone = all.filter(function(_, n) { return isGone[n]; });
+        gone.reverse().forEach(e4x.remove);
+        segments().forget();
+    //if loops
+        group = {};
+    //end
+        return gone.length;
     };
     //end
     //if copies

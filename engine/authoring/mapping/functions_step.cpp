@@ -125,7 +125,8 @@ void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList
             addReadChecks(row.rows, scope.inside(*loop), statements);
         const auto *assignment = std::get_if<Assignment>(&row.content);
         if (!assignment || !row.isEnabled || !row.isGenerated || row.isOutdated
-            || scope.levels.empty() || assignment->copy == Assignment::Copy::Whole)
+            || assignment->condition || scope.levels.empty()
+            || assignment->copy == Assignment::Copy::Whole)
             continue;
         for (const Source &source : assignment->sources) {
             Path field = source.field;
@@ -187,11 +188,23 @@ QStringList conditionsFor(const QString &code, const Table &table)
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
           std::pair(u"matches"_s, u"{take: 'match"_s),
           std::pair(u"matchedItems"_s, u"Mapping.eachMatch("_s),
+          std::pair(u"removals"_s, u"Mapping.remove("_s),
           std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
         if (code.contains(call))
             conditions << condition;
     }
-    if (table.targetFormat().kind == Format::Kind::Hl7)
+
+    // Loops that only pass the first texts of fields on need a small part of the functions.
+    static const QRegularExpression otherUse(
+        uR"((?<!bound = )Mapping\.(?!(in|out)bound = |readNullsAsEmpty|inbound\.(all|get)\()"
+        R"((msg|inItem\d+), \[('[\w.]+'|\d+|, )*\]\)))"_s);
+    static const QRegularExpression groupPath(uR"((inItem\d+, \[|'\w{3}', (\d+, )?)'\w{3}')"_s);
+    const bool needsValues = table.inbound.kind != Format::Kind::Hl7 || code.contains(otherUse);
+    if (needsValues)
+        conditions << u"values"_s;
+    if (needsValues || code.contains(groupPath))
+        conditions << u"groups"_s;
+    if (table.targetFormat().kind == Format::Kind::Hl7 && needsValues)
         conditions << u"hl7Output"_s;
     if (table.targetFormat().kind == Format::Kind::Hl7 || table.inbound.kind == Format::Kind::Hl7)
         conditions << u"hl7"_s;
@@ -216,8 +229,10 @@ Definition withConditions(const QString &paragraph, const QStringList &condition
         const QString code = line.trimmed();
         if (code.startsWith(u"//if ")) {
             levels.push_back(conditions.contains(code.mid(5)));
-            // Steps also run without the parts that only add a check.
-            startsPart = code != u"//if hl7" && code != u"//if scripts";
+            // Steps also run without the parts that only add a check, and earlier versions always
+            // wrote the other two.
+            static const QStringList unmarked{u"hl7"_s, u"scripts"_s, u"values"_s, u"groups"_s};
+            startsPart = !unmarked.contains(code.mid(5));
         } else if (code == u"//end") {
             levels.pop_back();
             startsPart = false;

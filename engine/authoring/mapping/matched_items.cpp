@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/matched_items.h"
 
-#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/several_values.h"
 
@@ -19,10 +19,7 @@ size_t leadingSegments(const Path &path)
 
 bool standsForSeveralHl7Items(const PathPart &part)
 {
-    const qsizetype depth = part.name.count(u'.');
-    if (depth == 0)
-        return part.index == PathPart::single && hl7SegmentMayRepeat(part.name);
-    return depth == 1 && keepsRepetitionsApart({part}, Format::Kind::Hl7);
+    return part.index == PathPart::single && mayRepeatInHl7(part);
 }
 
 // Returns what the qualifier of `source` selects, innermost first. "OBX-3.2 where OBX-3.1 is K"
@@ -175,7 +172,7 @@ Assignment withMatchedTarget(Assignment assignment, const Table &table)
 Path explicitTarget(const Assignment &assignment, const Table &table)
 {
     Path target = assignment.target;
-    if (!table.isInPlace)
+    if (!table.isInPlace || assignment.isRemoval())
         return target;
 
     const std::optional<MatchedItems> matched = matchedItems(assignment, table);

@@ -11,8 +11,6 @@
 #include "engine/model/script_elements.h"
 #include "engine/script/member_path.h"
 
-#include <QRegularExpression>
-
 namespace millrace::authoring::mapping {
 
 namespace {
@@ -97,7 +95,43 @@ Source readSource(TextCursor text, const Scope &scope)
         return {Source::Kind::Expression, {}, text.rest()};
     if (text.skip(u"String("))
         return {Source::Kind::Counter};
-    return {Source::Kind::Constant, {}, text.string().value_or(QString())};
+    return {Source::Kind::Constant, {}, text.strings().join(componentMark)};
+}
+
+// `reading` is what is assigned to testedValues, and `test` has the call of Mapping.holds().
+Condition readTestedValues(TextCursor reading, const QString &test, const Scope &scope)
+{
+    Condition condition;
+    if (reading.skip(u"Mapping.codesOf(") || reading.skip(u"Mapping.textsOf("))
+        condition.subject = {Source::Kind::Field, readReference(reading, Side::Source, scope)};
+    else if (reading.skip(u"[") && reading.skipLast(u"]"))
+        condition.subject = readSource(reading, scope);
+
+    const QStringList words =
+        TextCursor(test.section(u"Mapping.holds(testedValues"_s, 1)).strings();
+    condition.quantifier = words.value(0) == u"any" ? Quantifier::Any : Quantifier::Every;
+    using enum Condition::Test;
+    for (const Condition::Test known : {OneOf, NoneOf, Contains, ContainsNone}) {
+        if (testText(known) == words.value(1))
+            condition.test = known;
+    }
+    condition.values = words.mid(2);
+    return condition;
+}
+
+Assignment readRemoval(const QStringList &lines, Scope scope)
+{
+    TextCursor text(lines[1].section(u'(', 1));
+    scope.matchedList = readReference(text, Side::Target, scope);
+    Assignment removal{scope.matchedList};
+    text.skip(u", [");
+    appendKeys(removal.target, text, Side::Target, scope);
+    removal.sources = {
+        {text.skip(u", {withNotes") ? Source::Kind::RemovalWithNotes : Source::Kind::Removal}};
+    if (TextCursor reading(lines.value(2).trimmed());
+        reading.skip(u"var testedValues = ") && reading.skipLast(u";"))
+        removal.condition = readTestedValues(reading, lines.value(3), scope);
+    return removal;
 }
 
 Conversion readConversion(TextCursor text)
@@ -108,8 +142,9 @@ Conversion readConversion(TextCursor text)
         return {Kind::Date, formats.value(0), formats.value(1)};
     }
 
-    if (text.skip(u"Mapping.code(mappedValue")) {
-        Conversion conversion{Kind::Codes};
+    if (const bool keepsOthers = text.skip(u"Mapping.codeIfListed(mappedValue");
+        keepsOthers || text.skip(u"Mapping.code(mappedValue")) {
+        Conversion conversion{.kind = Kind::Codes, .keepsOtherCodes = keepsOthers};
         const QStringList codes = text.strings();
         for (qsizetype at = 0; at + 1 < codes.size(); at += 2)
             conversion.codes.emplace_back(codes[at], codes[at + 1]);
@@ -134,22 +169,35 @@ Conversion readConversion(TextCursor text)
 
 Assignment readAssignment(const QString &script, Scope scope)
 {
+    if (const QStringList lines = script.split(u'\n');
+        lines.value(1).startsWith(u"var removedCount = "))
+        return readRemoval(lines, scope);
+
     Assignment assignment;
     bool statesItem = false;
+    QString tested;
     for (const QString &statement : script.split(u";\n"_s)) {
         TextCursor text(statement.trimmed());
         if (text.skip(u"Mapping.row = "))
             continue;
-        if (text.skip(u"});") || text.skip(u"//")) {
-            statesItem = true;
+        if (text.skip(u"} else {"))
+            continue;
+        if (text.rest().startsWith(u'}') || text.rest().startsWith(u"//")) {
+            statesItem = text.rest() != u"}";
             continue;
         }
         if (text.skip(u"Mapping.eachMatch(")) {
             scope.matchedList = readReference(text, Side::Source, scope);
             text = TextCursor(statement.section(u'\n', 1).trimmed());
         }
+        if (text.skip(u"if (")) {
+            assignment.condition = readTestedValues(TextCursor(tested), text.rest(), scope);
+            text = TextCursor(statement.section(u'\n', 1).trimmed());
+        }
 
-        if (text.skip(u"var mappedValue = ")) {
+        if (text.skip(u"var testedValues = ")) {
+            tested = text.rest();
+        } else if (text.skip(u"var mappedValue = ")) {
             assignment.sources = {readSource(text, scope)};
         } else if (text.skip(u"mappedValue = Mapping.join(mappedValue, ")) {
             assignment.separator = text.string().value_or(QString());
@@ -185,7 +233,12 @@ Loop readLoop(const QString &items, const QString &fetch, const Scope &scope)
 {
     TextCursor text(items.section(u"Mapping.inbound.all("_s, 1));
     Loop loop{asList(readReference(text, Side::Source, scope))};
-    if (text.skip(u").filter(function (") && !text.word().isEmpty() && text.skip(u") { return ")) {
+    const bool hasCondition = text.skip(u").filter(function (") && !text.word().isEmpty();
+    if (hasCondition && text.skip(u") { var testedValues = ")) {
+        const QString reading = text.rest().section(u"; return Mapping.holds("_s, 0, 0);
+        loop.condition = readTestedValues(TextCursor(reading), text.rest().mid(reading.size()),
+                                          scope.inside({loop.source}));
+    } else if (hasCondition && text.skip(u") { return ")) {
         Condition &condition = loop.condition.emplace();
         condition.values = text.strings();
         text.skip(u".indexOf(");
@@ -261,14 +314,19 @@ std::optional<RecognizedStep> recognizeGenerated(const PropertyTree &step, const
 Path readMemberPath(const QString &expression, PathUse use, Side side, const Scope &scope)
 {
     const std::optional<MemberPath> member = memberPath(expression.toUtf8());
-    // An expression counts the header among the rows, and a table does not.
-    if (!member || member->root != scope.root(side).toLatin1() || scope.format(side).hasHeader)
+    if (!member || member->root != scope.root(side).toLatin1())
         return {};
     Path path;
     for (const QByteArray &key : member->keys) {
         TextCursor text(QString::fromUtf8(key.trimmed() + ']'));
         if (key.contains(", ") || !appendKeys(path, text, side, scope) || !text.rest().isEmpty())
             return {};
+    }
+    // An expression counts the header among the rows, and a table does not.
+    if (scope.format(side).hasHeader) {
+        if (side == Side::Target || path.empty() || path.front().index < 1)
+            return {};
+        --path.front().index;
     }
     if (use == PathUse::List)
         path = asList(path);
@@ -292,12 +350,14 @@ std::optional<Source> readMapping(const QString &expression, const Scope &scope)
         if (const std::optional<QString> name = readConstant(text.rest()))
             return Source{Source::Kind::Variable, {}, *name};
     }
-    TextCursor text(expression);
+    if (TextCursor text(expression); text.skip(u"Mapping.inbound.get(")) {
+        const Path field = readReference(text, Side::Source, scope);
+        if (const Result<QString> again = fieldScript(field, scope); again && *again == expression)
+            return Source{Source::Kind::Field, field};
+    }
+    TextCursor text(withoutGuards(expression));
     text.skipLast(u".toString()");
-    // A dragged field has XMLList() around each item, in case that is missing.
-    static const QRegularExpression wrapper(uR"(\A(XMLList\()+|(?<=\])\))"_s);
-    const QString member = expression.startsWith(u"XMLList(") ? QString(text.rest()).remove(wrapper)
-                                                              : text.rest();
+    const QString &member = text.rest();
     if (Path field = readMemberPath(member, PathUse::Field, Side::Source, scope); !field.empty())
         return Source{Source::Kind::Field, field};
     if (!checkExpression(expression))

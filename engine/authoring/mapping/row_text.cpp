@@ -49,6 +49,8 @@ QString conversionLines(const Conversion &conversion)
         text += u' ' + conversion.expression;
     for (const auto &[from, to] : conversion.codes)
         text += u"\n    %1 → %2"_s.arg(quotedConstant(from), quotedConstant(to));
+    if (conversion.keepsOtherCodes)
+        text += u"\n    Other codes stay"_s;
     if (conversion.fallback) {
         text += (conversion.kind == Conversion::Kind::Codes ? u"\n    Other codes → "_s : u" "_s)
             + quotedConstant(*conversion.fallback);
@@ -73,6 +75,19 @@ QString pickedFieldText(const Source &source, const Format &inbound, PathRoot ro
         + (source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
 }
 
+QString conditionLine(const std::optional<Condition> &condition, const Table &table)
+{
+    static const QStringList quantifiers{QString(), u"any "_s, u"every "_s};
+    if (!condition)
+        return {};
+    QStringList values;
+    for (const QString &value : condition->values)
+        values << quotedConstant(value);
+    return u"\nIf %1%2 %3 %4"_s.arg(quantifiers[int(condition->quantifier)],
+                                    sourceText(condition->subject, table.inbound),
+                                    testText(condition->test), values.join(u", "_s));
+}
+
 QString loopLines(const Loop &loop, const Table &table)
 {
     const QString source = fieldText(loop.source, table.inbound, FirstItem::Named);
@@ -84,15 +99,7 @@ QString loopLines(const Loop &loop, const Table &table)
         text += u"\nStarts as a copy of %1 in the template"_s.arg(
             fieldText(item, table.targetFormat(), FirstItem::Named));
     }
-    if (const std::optional<Condition> &condition = loop.condition) {
-        QStringList values;
-        for (const QString &value : condition->values)
-            values << quotedConstant(value);
-        text += u"\nIf %1 %2 %3"_s.arg(sourceText(condition->subject, table.inbound),
-                                       condition->test == Condition::Test::OneOf ? u"="_s : u"!="_s,
-                                       values.join(u", "_s));
-    }
-    return text;
+    return text + conditionLine(loop.condition, table);
 }
 
 } // namespace
@@ -166,9 +173,19 @@ QString sourceText(const Source &source, const Format &inbound, PathRoot root)
     case Source::Kind::Variable: return u"${%1}"_s.arg(source.text);
     case Source::Kind::Counter: return u"#"_s;
     case Source::Kind::Expression: return u'=' + source.text;
+    case Source::Kind::Removal: return u"Remove"_s;
+    case Source::Kind::RemovalWithNotes: return u"Remove with notes"_s;
     case Source::Kind::Constant: break;
     }
+    if (source.text.contains(componentMark))
+        return QString(source.text).replace(componentMark, u'^').replace(subcomponentMark, u'&');
     return quotedConstant(source.text);
+}
+
+QString testText(Condition::Test test)
+{
+    static const QStringList texts{u"="_s, u"!="_s, u"contains"_s, u"does not contain"_s};
+    return texts[int(test)];
 }
 
 QString rowText(const Row::Content &content, const Table &table)
@@ -189,7 +206,7 @@ QString rowText(const Row::Content &content, const Table &table)
         text += u", in %1"_s.arg(assignment.map);
     for (const Conversion &conversion : assignment.conversions)
         text += u'\n' + conversionLines(conversion);
-    return text;
+    return text + conditionLine(assignment.condition, table);
 }
 
 } // namespace millrace::authoring::mapping

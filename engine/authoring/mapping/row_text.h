@@ -29,8 +29,11 @@ QString targetText(const Assignment &assignment, const Table &table);
 /// Returns `text` in quotation marks, with those in it doubled.
 QString quotedConstant(QString text);
 
-/// Returns a text such as `PID-5.1`, `"F"`, `${site}`, `#` or `=1 + 2`.
+/// Returns a text such as `PID-5.1`, `"F"`, `ORU^R01`, `${site}`, `#` or `=1 + 2`.
 QString sourceText(const Source &source, const Format &inbound, PathRoot root = PathRoot::Omitted);
+
+/// Returns "=", "!=", "contains" or "does not contain".
+QString testText(Condition::Test test);
 
 /// Returns all that an assignment or a loop means: its target and sources, and then a line for each
 /// conversion and code.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_writer.h"
 
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
@@ -167,7 +168,13 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
         return u"Mapping.inbound.%1(%2)"_s.arg(readsAll ? u"read"_s : u"get"_s, field);
     }
     case Source::Kind::Variable: return u"Mapping.text($(%1))"_s.arg(literal(source.text));
-    case Source::Kind::Constant: return literal(source.text);
+    case Source::Kind::Constant:
+        if (!source.text.contains(componentMark))
+            return literal(source.text);
+        return u"[%1].join(%2)"_s.arg(literals(source.text.split(componentMark)),
+                                      literal(componentMark));
+    case Source::Kind::Removal:
+    case Source::Kind::RemovalWithNotes: return invalid(u"Remove cannot be used as a value"_s);
     case Source::Kind::Counter: {
         if (scope.levels.empty())
             return invalid(u"a counter needs a loop"_s);
@@ -258,6 +265,8 @@ Result<QString> codesScript(const Conversion &conversion)
         known << from;
         rows << u"\n    [%1, %2]"_s.arg(literal(from), literal(to));
     }
+    if (conversion.keepsOtherCodes)
+        return u"Mapping.codeIfListed(mappedValue, [%1\n])"_s.arg(rows.join(u','));
     return u"Mapping.code(mappedValue, [%1\n]%2)"_s.arg(
         rows.join(u','), conversion.fallback ? u", "_s + literal(*conversion.fallback) : QString());
 }
@@ -357,7 +366,89 @@ Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
                                                : u"Mapping.result(mappedValue)"_s);
 }
 
-Result<QString> assignmentScript(const Assignment &assignment, const Scope &scope)
+struct ConditionScript
+{
+    QString reading; // A statement, whose values a preview reports.
+    QString test;
+
+    QString functionBody(const QString &separator) const
+    {
+        return reading + separator + u"return %1;"_s.arg(test);
+    }
+};
+
+Result<ConditionScript> conditionScript(const Condition &condition, const Scope &scope)
+{
+    QString values;
+    if (condition.subject.kind == Source::Kind::Field) {
+        ASSIGN_OR_RETURN(const QString field,
+                         reference(condition.subject.field, PathUse::Field, Side::Source, scope));
+        // A code is the first text of its field, but a field is empty only if all of it is.
+        const bool comparesCodes = condition.test <= Condition::Test::NoneOf
+            && condition.values != QStringList(QString());
+        values = u"Mapping.%1(%2)"_s.arg(comparesCodes ? u"codesOf"_s : u"textsOf"_s, field);
+    } else {
+        ASSIGN_OR_RETURN(const QString value, sourceScript(condition.subject, scope, Reading::All));
+        values = u"[%1]"_s.arg(value);
+    }
+    if (condition.quantifier == Quantifier::First)
+        return invalid(u"the condition must test any or every value"_s);
+    return ConditionScript{u"var testedValues = %1;"_s.arg(values),
+                           u"Mapping.holds(testedValues, '%1', '%2', [%3])"_s.arg(
+                               condition.quantifier == Quantifier::Any ? u"any"_s : u"every"_s,
+                               testText(condition.test), literals(condition.values))};
+}
+
+// The later rows of a loop must still have their items.
+Result<void> checkRemovalInLoop(const Path &target, const Scope &scope)
+{
+    if (scope.levels.empty())
+        return {};
+    const Loop &loop = scope.levels.back().loop;
+    const Path &item = loop.target.empty() ? loop.source : loop.target;
+    const QString &name = target.back().name;
+    const bool isOtherSegment = scope.format(Side::Target).kind == Format::Kind::Hl7
+        && !name.contains(u'.') && name != u"NTE";
+    if (target.size() > item.size() && startsWith(target, item) && !isOtherSegment)
+        return {};
+    return invalid(u"in a loop, only a part of the current item can be removed. Put the row after "
+                   "the loop, and select the items with Only if"_s);
+}
+
+Result<QString> removalScript(const Assignment &removal, const Scope &scope)
+{
+    const Path &target = removal.target;
+    if (target.empty() || removal.sources.size() > 1 || !removal.conversions.empty())
+        return invalid(u"Remove needs a field as its target, and takes no value or conversion"_s);
+    RETURN_IF_ERROR(checkRemovalInLoop(target, scope));
+
+    const auto useOf = [&scope](const Path &path) {
+        if (scope.format(Side::Target).kind == Format::Kind::Csv && path.size() == 1)
+            return PathUse::List;
+        return path.back().name.startsWith(u'@') ? PathUse::Field : PathUse::Whole;
+    };
+    ASSIGN_OR_RETURN(QString arguments, targetReference(target, useOf(target), scope));
+    Scope tested = scope;
+    tested.matchedList = testedList(removal, scope.table);
+    if (const Path &list = tested.matchedList; list.empty()) {
+        arguments.insert(arguments.indexOf(u'['), u"[], "_s);
+    } else {
+        ASSIGN_OR_RETURN(arguments, reference(list, useOf(list), Side::Target, scope));
+        arguments += u", [%1]"_s.arg(pathKeys({target.begin() + std::ssize(list), target.end()}));
+    }
+
+    const bool takesNotes = removal.sources.front().kind == Source::Kind::RemovalWithNotes;
+    arguments += takesNotes ? u", {withNotes: true}"_s : u", {}"_s;
+    if (removal.condition) {
+        ASSIGN_OR_RETURN(const ConditionScript condition,
+                         conditionScript(*removal.condition, tested));
+        arguments += u", function (matchedItem) {\n    %1\n}"_s.arg(
+            condition.functionBody(u"\n    "_s));
+    }
+    return u"var removedCount = Mapping.remove(%1);"_s.arg(arguments);
+}
+
+Result<QString> unconditionalScript(const Assignment &assignment, const Scope &scope)
 {
     if (assignment.sources.empty())
         return invalid(u"there is no source"_s);
@@ -394,6 +485,24 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
     return QString(script + store);
 }
 
+Result<QString> assignmentScript(const Assignment &assignment, const Scope &scope)
+{
+    ASSIGN_OR_RETURN(QString script, unconditionalScript(assignment, scope));
+    if (!assignment.condition)
+        return script;
+
+    ASSIGN_OR_RETURN(const ConditionScript condition,
+                     conditionScript(*assignment.condition, scope));
+    QString target;
+    if (!assignment.target.empty()) {
+        const PathUse use = assignment.copy == Assignment::Copy::Whole ? PathUse::Whole
+                                                                       : PathUse::Field;
+        ASSIGN_OR_RETURN(target, reference(assignment.target, use, Side::Target, scope));
+    }
+    return u"%1\nif (%2) {\n    %3\n} else {\n    var keptValue = Mapping.skip(%4);\n}"_s.arg(
+        condition.reading, condition.test, script.replace(u'\n', u"\n    "_s), target);
+}
+
 Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems &matched,
                                 const Scope &scope)
 {
@@ -412,6 +521,8 @@ Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems
 
 Result<QString> scriptForItems(const Assignment &assignment, const Scope &scope)
 {
+    if (assignment.isRemoval())
+        return removalScript(assignment, scope);
     if (const std::optional<MatchedItems> matched = matchedItems(assignment, scope.table))
         return eachMatchScript(assignment, *matched, scope);
 
@@ -426,8 +537,9 @@ Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &s
 {
     const QString target = targetText(assignment, scope.table);
     const Result<QString> script = scriptForItems(assignment, scope);
+    const QString verb = assignment.isRemoval() ? u"Remove"_s : u"Set"_s;
     if (!script)
-        return invalid(u"Cannot set %1: %2"_s.arg(target, script.error().message));
+        return invalid(u"Cannot %1 %2: %3"_s.arg(verb.toLower(), target, script.error().message));
     switch (scope.style) {
     case Style::Version1:
         return javaScriptStep(u"Set %1"_s.arg(assignment.variable.isEmpty()
@@ -440,7 +552,7 @@ Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &s
         break;
     case Style::Functions: break;
     }
-    return javaScriptStep(u"Set %1"_s.arg(target),
+    return javaScriptStep(verb + u' ' + target,
                           u"Mapping.row = %1;\n%2"_s.arg(literal(target), *script));
 }
 
@@ -453,7 +565,13 @@ Result<QString> itemsScript(const Loop &loop, const Scope &scope)
         return all;
     if (loop.condition->subject.kind == Source::Kind::Counter)
         return invalid(u"a condition cannot use the counter"_s);
-    // A code is the first text of its field, but a field is empty only if all of it is.
+    if (loop.condition->quantifier != Quantifier::First) {
+        ASSIGN_OR_RETURN(const ConditionScript condition,
+                         conditionScript(*loop.condition, scope.inside({loop.source})));
+        return u"%1.filter(function (%2) { %3 })"_s.arg(
+            all, numbered("inItem", scope.levels.size()), condition.functionBody(u" "_s));
+    }
+
     const bool testsEmptiness = loop.condition->values == QStringList(QString());
     ASSIGN_OR_RETURN(const QString subject,
                      sourceScript(loop.condition->subject, scope.inside({loop.source}),
@@ -595,7 +713,9 @@ Result<QString> elementScript(const Path &path, Side side, const Scope &scope)
             script += u".*::"_s;
         if (!part.name.isEmpty())
             script += u"[%1]"_s.arg(literal(part.name));
-        if (part.index > 0 || (part.index == 0 && kind == Format::Kind::Json))
+        // E4X creates a missing target only without an index.
+        if (part.index > 0
+            || (part.index == 0 && (kind == Format::Kind::Json || side == Side::Source)))
             script += u"[%1]"_s.arg(part.index);
     }
     return script;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/scope.h"
 
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/base/literals.h"
@@ -100,7 +101,10 @@ struct Binder
     {
         if (auto *assignment = std::get_if<Assignment>(&row.content)) {
             const bool changesMatches = matchedItems(*assignment, scope.table).has_value();
-            bind(assignment->target, assignment->target.size(), Side::Target, scope);
+            // Like a source, the target of a removal stands for all items outside their loop.
+            const bool removesInPlace = assignment->isRemoval() && scope.table.isInPlace;
+            bind(assignment->target, assignment->target.size(),
+                 removesInPlace ? Side::Source : Side::Target, scope);
             for (Source &source : assignment->sources) {
                 const int index = source.field.empty() ? 0 : source.field.back().index;
                 bind(source.field, source.field.size(), Side::Source, scope);
@@ -108,6 +112,13 @@ struct Binder
             }
             if (changesMatches)
                 *assignment = withMatchedTarget(*assignment, scope.table);
+            if (assignment->condition) {
+                Path &field = assignment->condition->subject.field;
+                const size_t before = boundLength(field);
+                bind(field, field.size(), Side::Source, scope);
+                if (boundLength(field) < before)
+                    *assignment = withOwnItemTested(*assignment, scope.table);
+            }
         } else if (auto *loop = std::get_if<Loop>(&row.content)) {
             bind(loop->source, std::max<size_t>(loop->source.size(), 1) - 1, Side::Source, scope);
             bind(loop->target, std::max<size_t>(loop->target.size(), 1) - 1, Side::Target, scope);

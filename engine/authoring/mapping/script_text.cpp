@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 namespace millrace::authoring::mapping {
 
 QString literal(const QString &text)
@@ -27,6 +29,17 @@ QString literals(const QStringList &texts)
     for (const QString &text : texts)
         all << literal(text);
     return all.join(u", "_s);
+}
+
+QString withoutGuards(QString expression)
+{
+    static const QRegularExpression item(uR"(\bXMLList\(([^()]*\])\))"_s);
+    static const QRegularExpression firstPart(uR"(\bXMLList\(([^()]*)\.children\(\)\[0\]\))"_s);
+    static const QRegularExpression anyNamespace(
+        uR"(\.(@?)\*::(?|([A-Za-z_$][\w$]*)|\['([^']*)'\]))"_s);
+    while (expression.contains(item))
+        expression.replace(item, uR"(\1)"_s);
+    return expression.replace(firstPart, uR"(\1)"_s).replace(anyNamespace, uR"(['\1\2'])"_s);
 }
 
 bool TextCursor::skip(QStringView text)

@@ -16,6 +16,10 @@ QString literal(const QString &text);
 /// Returns the literals of `texts`, with commas between them.
 QString literals(const QStringList &texts);
 
+/// Returns the plain path in an expression that was written for a dragged field, without what
+/// guards it against missing items, subcomponents and namespaces.
+QString withoutGuards(QString expression);
+
 /// Reads a text from left to right. A function that finds something else than it expects consumes
 /// nothing.
 class TextCursor

@@ -27,6 +27,14 @@ PropertyTree contentOf(PropertyTree step)
 
 } // namespace
 
+bool Assignment::isRemoval() const
+{
+    return std::ranges::any_of(sources, [](const Source &source) {
+        return source.kind == Source::Kind::Removal
+            || source.kind == Source::Kind::RemovalWithNotes;
+    });
+}
+
 bool Row::operator==(const Row &other) const
 {
     return content == other.content && rows == other.rows && name == other.name
@@ -139,7 +147,10 @@ std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind)
 {
     const auto &assignment = std::get<Assignment>(row.content);
     std::vector<Path> paths;
-    for (const Source &source : assignment.sources) {
+    std::vector<Source> sources = assignment.sources;
+    if (assignment.condition)
+        sources.push_back(assignment.condition->subject);
+    for (const Source &source : sources) {
         if (source.field.empty())
             continue;
         Path &path = paths.emplace_back(source.field);

@@ -47,6 +47,10 @@ struct Qualifier
     bool operator==(const Qualifier &) const = default;
 };
 
+/// Separate the components and subcomponents in the text of a constant for an HL7 field.
+inline constexpr QChar componentMark{0xfdd1};
+inline constexpr QChar subcomponentMark{0xfdd2};
+
 /// Where a text comes from.
 struct Source
 {
@@ -56,6 +60,10 @@ struct Source
         Constant,
         Counter, ///< The number of the innermost loop's item, from 1.
         Expression, ///< One line of JavaScript.
+        /// The only source of a row that removes its target, where no index means all items. No
+        /// other field moves. An OBR or ORC goes with the other segments of its order.
+        Removal,
+        RemovalWithNotes, ///< Likewise, and an HL7 segment goes with its notes.
     };
 
     /// What an assignment takes of a field that has several values. CSV has only Unchosen.
@@ -106,8 +114,30 @@ struct Conversion
     CodeTable codes = {}; ///< Only for Codes.
     std::optional<QString> fallback = {}; ///< Only for Default and Codes.
     QString expression = {}; ///< Only for Expression: one line of JavaScript that uses `value`.
+    bool keepsOtherCodes = false; ///< Only for Codes without `fallback`: they cause no warning.
 
     bool operator==(const Conversion &) const = default;
+};
+
+/// Which values of a field must pass a test. No items count as one empty value.
+enum class Quantifier {
+    First, ///< In a table, only the loops of versions up to 1.4 have this.
+    Any,
+    Every,
+};
+
+/// Decides whether a row runs, or selects the items of a loop. A code is the first text of its
+/// field. To test for an empty field, compare it with an empty text. See conditions.h.
+struct Condition
+{
+    enum class Test { OneOf, NoneOf, Contains, ContainsNone };
+
+    Source subject;
+    Test test = Test::OneOf;
+    QStringList values = {};
+    Quantifier quantifier = Quantifier::First;
+
+    bool operator==(const Condition &) const = default;
 };
 
 /// Gives a field or a variable a value. An empty value clears a field, but creates none.
@@ -129,20 +159,12 @@ struct Assignment
     QString map = {}; ///< Only for a variable: the name in scripts, such as "channelMap".
     /// Version 1.3 wrote the row, which runs once although it may be meant for each matching item.
     bool hasUnconfirmedTarget = false;
+    std::optional<Condition> condition = {}; ///< Unless it holds, the target stays as it is.
+
+    /// Returns whether the row removes its target instead of setting it.
+    bool isRemoval() const;
 
     bool operator==(const Assignment &) const = default;
-};
-
-/// Selects the items of a loop. To test for an empty field, compare it with an empty text.
-struct Condition
-{
-    enum class Test { OneOf, NoneOf };
-
-    Source subject;
-    Test test = Test::OneOf;
-    QStringList values = {};
-
-    bool operator==(const Condition &) const = default;
 };
 
 /// Runs its rows for each item of an inbound list. Blank CSV rows and blank repetitions of HL7
@@ -271,7 +293,8 @@ void keepCopiedItem(Assignment &assignment, int index, Format::Kind kind);
 /// given kind. Its current items match any item. An HL7 segment does not contain its group.
 bool touches(const Path &path, Path field, Format::Kind kind);
 
-/// Returns the paths with which touches() finds the fields that an assignment reads.
+/// Returns the paths with which touches() finds the fields that an assignment reads: those of its
+/// sources, and then that of its condition.
 std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind);
 
 /// Returns whether any of `rows`, at any depth, is generated or has no step yet.

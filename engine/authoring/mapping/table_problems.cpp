@@ -38,6 +38,8 @@ std::vector<Path> sourceFieldsOf(const Row &row)
     if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
         for (const Source &source : assignment->sources)
             fields.push_back(source.field);
+        if (assignment->condition)
+            fields.push_back(assignment->condition->subject.field);
     } else if (const auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
         fields.push_back(loop->condition->subject.field);
     }

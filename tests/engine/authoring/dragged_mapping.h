@@ -52,6 +52,7 @@ public:
             table.outbound = m_outbound.format;
         for (int drags = 1 + below(6); drags > 0; --drags)
             drag(table);
+        addHarmlessRestrictions(table, seed);
         need(writeTable(transformer, withNumbering(table, Numbering::Steps)));
         for (const Variation variation :
              {Variation::Values, Variation::Fewer, Variation::MoreParts, Variation::MoreRows})
@@ -229,6 +230,41 @@ private:
         m_dragged.insert(keyOf(source), values);
         m_converts |= values > Values::Upper;
         m_convertsNumbers |= values == Values::Decimal;
+    }
+
+    // Adds conditions that every value meets, and removals that must not reach a dragged value.
+    void addHarmlessRestrictions(Table &table, int seed)
+    {
+        const QRandomGenerator forInputs = std::exchange(m_random,
+                                                         QRandomGenerator(quint32(~seed)));
+        const auto inAllItems = [](Path path) { return withAllItems(std::move(path), 0); };
+        const auto isNever = [&](const Path &field, Condition::Test test) {
+            return Condition{{Source::Kind::Field, inAllItems(field)},
+                             test,
+                             {u"never"_s},
+                             test == Condition::Test::OneOf ? Quantifier::Any : Quantifier::Every};
+        };
+        std::vector<Assignment> removals;
+        for (Row &row : table.rows) {
+            auto *assignment = std::get_if<Assignment>(&row.content);
+            if (!assignment || below(2) == 0)
+                continue;
+            const Path &source = assignment->sources.front().field;
+            assignment->condition = isNever(source, Condition::Test::ContainsNone);
+            removals.push_back({.target = inAllItems(firstParts(assignment->target, 1)),
+                                .sources = {{Source::Kind::RemovalWithNotes}},
+                                .condition = isNever(source, Condition::Test::OneOf)});
+        }
+
+        const Path other = anyField(m_outbound, false);
+        const QString key = (table.isInPlace ? QString() : u"tmp/"_s) + keyOf(other);
+        if (!m_isSplit && std::ranges::none_of(m_usedFields, [&key](const QString &used) {
+                return key.startsWith(used);
+            }))
+            removals.push_back({inAllItems(other), {{Source::Kind::Removal}}});
+        for (const Assignment &removal : removals)
+            table = need(planRow(table, removal)).front().table;
+        m_random = forInputs;
     }
 
     void split(Table &table)

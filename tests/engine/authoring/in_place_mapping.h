@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "tests/engine/authoring/mapping_fixture.h"
@@ -37,6 +38,12 @@ public:
         }
         for (int count = 1 + below(5); count > 0; --count)
             addRow(version);
+        for (int count = version == Version::Current ? 1 + below(3) : 0; count > 0; --count) {
+            if (below(2) == 0)
+                addRemoval(anyList());
+            else
+                addConditionalConstant(anyList());
+        }
         need(writeTable(transformer, table));
     }
 
@@ -175,6 +182,72 @@ private:
             values[positionOf(target)] = text;
     }
 
+    // The condition names no item, as the user would type it.
+    void addWithCondition(const Assignment &row, const List &list, const QString &code)
+    {
+        const Condition condition{{Source::Kind::Field, pathOf(list.path, list.code)},
+                                  Condition::Test::OneOf,
+                                  {code},
+                                  Quantifier::Any};
+        table.rows.push_back({need(withCondition(row, condition, table))});
+    }
+
+    void addConditionalConstant(const List &list)
+    {
+        Path target = pathOf(list.path, any(list.values));
+        Path key = pathOf(list.path, list.code);
+        for (size_t at = 0; at < pathOf(list.path).size(); ++at)
+            key[at].index = target[at].index = target[at].name == u"PID" ? PathPart::single
+                                                                         : below(2);
+        const QString code = anyCode();
+        const QString text = u"c%1"_s.arg(++m_count);
+        addWithCondition({target, {{Source::Kind::Constant, {}, text}}}, list, code);
+        for (Values &values : m_expected) {
+            if (values.value(positionOf(key)) == code)
+                values[positionOf(target)] = text;
+        }
+    }
+
+    // Removes the values whose positions start with `item`. The later items of its list move up.
+    static void removeItem(Values &values, const QString &item)
+    {
+        const QString list = item.left(item.lastIndexOf(u'[') + 1);
+        const auto indexIn = [&list](const QString &at) {
+            return at.mid(list.size()).section(u']', 0, 0).toInt();
+        };
+        for (const auto &[at, value] : Values(std::exchange(values, {})).toStdMap()) {
+            if (!at.startsWith(list) || indexIn(at) < indexIn(item))
+                values[at] = value;
+            else if (indexIn(at) > indexIn(item))
+                values[list + QString::number(indexIn(at) - 1)
+                       + at.mid(at.indexOf(u']', list.size()))] = value;
+        }
+    }
+
+    void addRemoval(const List &list)
+    {
+        const QString code = anyCode();
+        const QString part = below(2) == 0 ? QString() : any(list.values);
+        addWithCondition({pathOf(list.path, part), {{Source::Kind::Removal}}}, list, code);
+        for (Values &values : m_expected) {
+            const QStringList items = itemsWithCode(values, list, code);
+            for (auto item = items.rbegin(); item != items.rend(); ++item) {
+                if (part.isEmpty())
+                    removeItem(values, *item);
+                else
+                    values.remove(*item + positionOf(pathOf(part)));
+            }
+        }
+    }
+
+    QStringList itemsWithCode(const Values &values, const List &list, const QString &code) const
+    {
+        const QRegularExpression codes(
+            u"^(%1/)%2$"_s.arg(QString(list.path).replace(u'/', uR"(\[\d+\]/)"_s) + uR"(\[\d+\])"_s,
+                               QRegularExpression::escape(positionOf(pathOf(list.code)))));
+        return values.keys(code).filter(codes).replaceInStrings(codes, uR"(\1)"_s);
+    }
+
     void addRow(Version version)
     {
         const List list = anyList();
@@ -201,12 +274,8 @@ private:
         if (below(3) == 0)
             moveThroughLoop(list);
 
-        const QRegularExpression codes(
-            u"^(%1/)%2$"_s.arg(QString(list.path).replace(u'/', uR"(\[\d+\]/)"_s) + uR"(\[\d+\])"_s,
-                               QRegularExpression::escape(positionOf(pathOf(list.code)))));
         for (Values &values : m_expected) {
-            for (const QString &position : values.keys(code).filter(codes)) {
-                const QString item = codes.match(position).captured(1);
+            for (const QString &item : itemsWithCode(values, list, code)) {
                 QString text;
                 for (const QString &source : std::as_const(sources))
                     text += values.value(item + positionOf(pathOf(source)));

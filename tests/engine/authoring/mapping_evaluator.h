@@ -386,6 +386,91 @@ private:
         return item;
     }
 
+    // An item with its parent. Either is null if the message lacks it.
+    using Place = std::pair<NodePointer, NodePointer>;
+
+    // Follows the parts of `path` from `at` on. A part without an index leads to all items.
+    static std::vector<Place> placesAt(const Place &start, const Path &path, size_t at)
+    {
+        if (at == path.size())
+            return {start};
+        Nodes items = start.second ? start.second->named(path[at].name) : Nodes();
+        if (const int index = path[at].index; index >= 0)
+            items = {size_t(index) < items.size() ? items[size_t(index)] : nullptr};
+        items.resize(std::max<size_t>(items.size(), 1));
+        std::vector<Place> places;
+        for (const NodePointer &item : items)
+            std::ranges::copy(placesAt({start.second, item}, path, at + 1),
+                              std::back_inserter(places));
+        return places;
+    }
+
+    std::vector<Place> placesAt(const Path &path, Access access) const
+    {
+        size_t bound = path.size();
+        while (bound > 0 && path[bound - 1].index != PathPart::current)
+            --bound;
+        return placesAt({{}, find({path.begin(), path.begin() + qsizetype(bound)}, access)}, path,
+                        bound);
+    }
+
+    static bool holdsAt(const Condition &condition, const std::vector<Place> &places)
+    {
+        using enum Condition::Test;
+        const auto passes = [&](const Place &place) {
+            const QString text = place.second ? place.second->text : QString();
+            const bool hasPart = std::ranges::any_of(
+                condition.values, [&](const QString &value) { return text.contains(value); });
+            switch (condition.test) {
+            case OneOf: return condition.values.contains(text);
+            case NoneOf: return !condition.values.contains(text);
+            case Contains: return hasPart;
+            case ContainsNone: break;
+            }
+            return !hasPart;
+        };
+        return condition.quantifier == Quantifier::Any ? std::ranges::any_of(places, passes)
+                                                       : std::ranges::all_of(places, passes);
+    }
+
+    bool holds(const std::optional<Condition> &condition) const
+    {
+        return !condition || holdsAt(*condition, placesAt(condition->subject.field, Access::Read));
+    }
+
+    void remove(const Assignment &removal)
+    {
+        // In place, a condition that leads through the items of the target tests each by itself.
+        const Path &target = removal.target;
+        Path list;
+        if (m_table.isInPlace && removal.condition)
+            list = {target.begin(),
+                    std::ranges::mismatch(target, removal.condition->subject.field).in1};
+        std::vector<Place> places;
+        if (list.empty() || list.back().index == PathPart::current) {
+            if (holds(removal.condition))
+                places = placesAt(target, Access::Clear);
+        } else {
+            for (const Place &item : placesAt(list, Access::Clear)) {
+                const Path &field = removal.condition->subject.field;
+                if (holdsAt(*removal.condition, placesAt(item, field, list.size())))
+                    std::ranges::copy(placesAt(item, target, list.size()),
+                                      std::back_inserter(places));
+            }
+        }
+
+        for (const auto &[parent, item] : places) {
+            if (!item)
+                continue;
+            const bool keepsPlace = isHl7Field(m_kind, target)
+                && parent->named(item->name).size() == 1;
+            if (keepsPlace)
+                item->fillFrom({});
+            else
+                std::erase(parent->children, item);
+        }
+    }
+
     void runLoop(const Loop &loop, const std::vector<Row> &rows)
     {
         Path list = loop.source;
@@ -400,7 +485,12 @@ private:
                 return false;
             const Loop reading{loop.source};
             m_passes.push_back({&reading, item, nullptr, 0});
-            const auto &[subject, test, values] = *loop.condition;
+            const auto &[subject, test, values, quantifier] = *loop.condition;
+            if (quantifier != Quantifier::First) {
+                const bool isChosen = holds(loop.condition);
+                m_passes.pop_back();
+                return !isChosen;
+            }
             const bool isListed = values.contains(values == QStringList(QString())
                                                       ? repetitionsOf(subject).join(u""_s)
                                                       : textOf(subject));
@@ -429,7 +519,11 @@ private:
             if (!row.isEnabled)
                 continue;
             const auto *assignment = std::get_if<Assignment>(&row.content);
-            if (assignment && assignment->copy == Assignment::Copy::Whole)
+            if (assignment && assignment->isRemoval())
+                remove(*assignment);
+            else if (assignment && !holds(assignment->condition))
+                continue;
+            else if (assignment && assignment->copy == Assignment::Copy::Whole)
                 copyWhole(assignment->sources[0], assignment->target);
             else if (assignment)
                 assignText(*assignment);

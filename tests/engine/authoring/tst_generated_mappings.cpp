@@ -83,6 +83,29 @@ public:
         return true;
     }
 
+    // Gives a row or loop a condition, or adds a removal.
+    bool restrict()
+    {
+        Table edited = table;
+        std::vector<RowPath> paths;
+        collectPaths(table.rows, {}, paths);
+        Row *row = paths.empty() || oneIn(2) ? nullptr : rowAt(edited, any(paths));
+        if (!row) {
+            edited = need(planRow(table, anyRemoval())).front().table;
+        } else if (auto *loop = std::get_if<Loop>(&row->content)) {
+            loop->condition = anyCondition(fieldIn(loop->source).field);
+        } else if (auto *assignment = std::get_if<Assignment>(&row->content)) {
+            Path item = assignment->sources.front().field;
+            while (!item.empty() && item.back().index != PathPart::current)
+                item.pop_back();
+            assignment->condition = anyCondition(fieldIn(item).field);
+        }
+        if (!writeTable(transformer, edited))
+            return false;
+        table = edited;
+        return true;
+    }
+
     Dialect inbound;
     Dialect outbound;
     Node outboundTemplate;
@@ -230,6 +253,40 @@ private:
         }
     }
 
+    Path withSomeOpenLists(Path path)
+    {
+        for (PathPart &part : path)
+            part.index = part.index >= 0 && !oneIn(4) ? PathPart::single : part.index;
+        return path;
+    }
+
+    Condition anyCondition(const Path &field)
+    {
+        Condition condition{{Source::Kind::Field, withSomeOpenLists(field)},
+                            Condition::Test(below(4)),
+                            oneIn(4) ? QStringList{QString()} : someValues(),
+                            oneIn(2) ? Quantifier::Any : Quantifier::Every};
+        if (condition.test >= Condition::Test::Contains)
+            condition.values = {QString::number(below(10)), u"-"_s};
+        return condition;
+    }
+
+    // These trees have no place for the notes of a removed segment, or for an ORC without an OBR.
+    Assignment anyRemoval()
+    {
+        const Path field = withSomeOpenLists(anyField(outbound, Wanted::Leaf));
+        Assignment removal{firstParts(field, size_t(1 + below(int(field.size())))),
+                           {{Source::Kind::RemovalWithNotes}}};
+        if (removal.target.back().name == u"ORC")
+            removal.target.pop_back();
+        if (!oneIn(4)) {
+            removal.condition = anyCondition(anyField(inbound, Wanted::Leaf));
+            if (table.isInPlace && !oneIn(4))
+                removal.condition->subject.field = field;
+        }
+        return removal;
+    }
+
     void change(Row &row)
     {
         auto *assignment = std::get_if<Assignment>(&row.content);
@@ -369,8 +426,9 @@ void writeChannel(const QString &kind, int seed, const PropertyTree &mapping,
 QString problemOf(int seed, const Fault &fault = {})
 {
     GeneratedMapping mapping(seed);
-    for (int edits = 0; edits < 14; ++edits) {
-        if (!mapping.edit())
+    // Two more edits follow the conditions and removals. They would only hide a planted fault.
+    for (int edits = 0; edits < (fault.right.isEmpty() ? 20 : 14); ++edits) {
+        if (!(edits >= 14 && edits < 18 ? mapping.restrict() : mapping.edit()))
             continue;
         const Table read = readTable(mapping.transformer);
         PropertyTree again = mapping.transformer;

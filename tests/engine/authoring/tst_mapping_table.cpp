@@ -3,6 +3,7 @@
 // errors, and messages of other shapes than its own.
 #include "engine/authoring/document_changes.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/edits.h"
@@ -1216,6 +1217,81 @@ private Q_SLOTS:
                                    "format.take", "format.all", "//if"})
             QVERIFY2(!functions.contains(unused), unused);
         qInfo("%d lines", int(functions.count('\n')));
+    }
+
+    void aLoopThatCollectsAFieldNeedsFewFunctions()
+    {
+        start("HL7V2", "HL7V2");
+        table.rows = {{Loop{path("OBX[*]")}}};
+        Row mapper{Script()};
+        mapper.step = oieStep("plugins.mapper.MapperStep", {{"variable", "all"}});
+        mapper.step.set(
+            "mapping",
+            need(fieldExpression(table, {0}, path("OBX[0]/OBX.5[0]"), FieldUse::InboundText))
+                .toUtf8());
+        table.rows[0].rows = {mapper};
+        Row last{Script()};
+        last.step = script("msg['MSH']['MSH.3']['MSH.3.1'] = $('all')[0] + '+' + $('all')[1];");
+        table.rows.push_back(last);
+        need(writeTable(transformer, table));
+        table = readTable(transformer);
+        QCOMPARE(run(header + u"OBX|||||a\\T\\b\rOBX|||||c~d\r"_s).section(u'\r', 0, 0),
+                 u"MSH|^~\\&|a&b+c"_s);
+        const qsizetype lines = steps()[0].value("script").count('\n');
+        QVERIFY2(lines < 190, QByteArray::number(lines));
+        qInfo("%d lines", int(lines));
+        const auto &read = std::get<Assignment>(readTable(transformer).rows[0].rows[0].content);
+        QVERIFY(read.sources[0].field == path("OBX[*]/OBX.5[0]"));
+    }
+
+    void removesSegmentsWithWhatBelongsToThem()
+    {
+        using enum Source::Kind;
+        const auto without = [this](const char *target, Source::Kind kind, const char *key,
+                                    const char *segments) {
+            start("HL7V2", "HL7V2");
+            const Condition condition{
+                {Field, path(key)}, Condition::Test::OneOf, {u"x"_s}, Quantifier::Any};
+            table.rows = {{need(withCondition({path(target), {{kind}}}, condition, table))}};
+            return run(header + QString::fromLatin1(segments).replace(u' ', u'\r'))
+                .mid(header.size())
+                .replace(u'\r', u' ')
+                .trimmed()
+                .toLatin1();
+        };
+        const char *results = "OBR|1 NTE|o OBX|x NTE|a OBX|y NTE|b OBX|x ZZZ|z";
+        QCOMPARE(without("OBX", RemovalWithNotes, "OBX/OBX.1", results),
+                 "OBR|1 NTE|o OBX|y NTE|b ZZZ|z");
+        QCOMPARE(without("OBX", Removal, "OBR/OBX/OBX.1", results),
+                 "OBR|1 NTE|o NTE|a OBX|y NTE|b ZZZ|z");
+        const char *orders = "PID|1 ORC|1 OBR|x OBX|a NTE|n ORC|2 OBR|y OBX|x";
+        QCOMPARE(without("OBR", Removal, "OBR/OBR.1", orders), "PID|1 ORC|2 OBR|y OBX|x");
+        QCOMPARE(without("ORC", Removal, "OBR/OBR.1", orders), "PID|1 ORC|2 OBR|y OBX|x");
+        QCOMPARE(without("OBR", Removal, "OBR/OBX/OBX.1", orders), "PID|1 ORC|1 OBR|x OBX|a NTE|n");
+        QCOMPARE(without("OBX", RemovalWithNotes, "OBR/OBR.1", orders),
+                 "PID|1 ORC|1 OBR|x ORC|2 OBR|y OBX|x");
+        QCOMPARE(without("OBR", Removal, "OBR/OBR.1", "FT1|1 ORC|1 OBR|x ZDS|d FT1|2 DG1|1"),
+                 "FT1|1 FT1|2 DG1|1");
+        QCOMPARE(without("PID/PID.3", Removal, "PID/PID.3/PID.3.2", "PID|||a^x~b~c^x|d PV1|1"),
+                 "PID|||b|d PV1|1");
+        QCOMPARE(without("PID/PID.3", Removal, "PID/PID.3/PID.3.2", "PID|||a^x|d"), "PID||||d");
+
+        start("EDI/X12", "EDI/X12");
+        table.rows = {{Assignment{path("NM1/NM1.02"), {{Removal}}}},
+                      {Assignment{path("REF"), {{Removal}}}}};
+        QCOMPARE(run(u"NM1*a*b*c~REF*d~SE*e~"_s), u"NM1*a**c~SE*e~"_s);
+    }
+
+    void keepsUnlistedCodesWithoutAWarning()
+    {
+        start("HL7V2", "HL7V2");
+        Assignment row = copy("PID/PID.3", "PID/PID.3");
+        row.conversions = {{.kind = Conversion::Kind::Codes,
+                            .codes = {{u"A"_s, u"B"_s}},
+                            .keepsOtherCodes = true}};
+        table.rows = {{row}};
+        QCOMPARE(run(header + u"PID|||A~C^D\r"_s), header + u"PID|||B~C^D\r"_s);
+        QVERIFY(readTable(transformer).rows == table.rows);
     }
 
     void findsTheGroupsOfSegments()

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/mapping/conditions.h"
+
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/scope.h"
+#include "engine/authoring/mapping/several_values.h"
+#include "engine/base/literals.h"
+
+#include <algorithm>
+
+namespace millrace::authoring::mapping {
+
+namespace {
+
+size_t sharedLength(const Path &one, const Path &other)
+{
+    return size_t(std::ranges::mismatch(one, other).in1 - one.begin());
+}
+
+// Returns the part of an HL7 path that names its own segment, after those of its groups.
+Path::const_iterator ownSegmentOf(const Path &path)
+{
+    const auto field = std::ranges::find_if(
+        path, [](const PathPart &part) { return part.name.contains(u'.'); });
+    return field == path.begin() ? field : field - 1;
+}
+
+// Returns `field` with the items of `anchor` in the lists that both lead through. An item that
+// `field` names itself stays.
+Path inItemsOf(Path field, const Path &anchor, Format::Kind kind)
+{
+    if (kind == Format::Kind::Hl7) {
+        // Either path may name a segment without its group.
+        const auto segment = ownSegmentOf(field);
+        const auto same = std::ranges::find(anchor, segment->name, &PathPart::name);
+        const bool isOpen = std::all_of(field.cbegin(), segment + 1, [](const PathPart &part) {
+            return part.index == PathPart::single;
+        });
+        if (same != anchor.end() && isOpen) {
+            field.erase(field.begin(), segment + 1);
+            field.insert(field.begin(), anchor.begin(), same + 1);
+        }
+    }
+
+    for (size_t at = 0; at < std::min(field.size(), anchor.size()); ++at) {
+        const bool namesOtherItem = field[at].index != PathPart::single
+            && field[at].index != anchor[at].index;
+        if (field[at].name != anchor[at].name || namesOtherItem)
+            break;
+        field[at].index = anchor[at].index;
+    }
+    return field;
+}
+
+// Returns the outermost HL7 list in which both paths stand for all items, or an empty path.
+Path sharedOpenList(const Path &one, const Path &other)
+{
+    for (size_t at = 0; at < sharedLength(one, other); ++at) {
+        if (one[at].index == PathPart::single && mayRepeatInHl7(one[at]))
+            return firstParts(one, at + 1);
+    }
+    return {};
+}
+
+// A path can lead from a result to its order or specimen.
+Path throughOwnOrder(const Path &field, const Path &target)
+{
+    static const QStringList groups{u"OBR"_s, u"ORC"_s, u"SPM"_s};
+    const auto tested = ownSegmentOf(field);
+    const auto own = ownSegmentOf(target);
+    const bool isInOrder = own->name == u"OBX" || own->name == u"OBR" || own->name == u"ORC";
+    if (!isInOrder || !groups.contains(tested->name) || sharedLength(field, target) > 0
+        || tested->index != PathPart::single || own->name == tested->name)
+        return field;
+    Path path(target.begin(), own + 1);
+    path.insert(path.end(), tested, field.end());
+    return path;
+}
+
+std::optional<Qualifier> qualifierLike(const Condition &condition, const Path &field)
+{
+    const bool isOneCode = condition.test == Condition::Test::OneOf && condition.values.size() == 1
+        && condition.quantifier == Quantifier::Any;
+    if (!isOneCode)
+        return std::nullopt;
+    return qualifierFor(field, condition.subject.field, condition.values.front());
+}
+
+Result<void> selectTestedItem(Source &source, const Assignment &assignment, const Table &table)
+{
+    const Path &tested = assignment.condition->subject.field;
+    const bool isHl7 = table.inbound.kind == Format::Kind::Hl7;
+    const Path list = isHl7 ? sharedOpenList(source.field, tested) : Path();
+    const bool sharesItem = isHl7 ? !list.empty()
+                                  : sharedLength(source.field, tested) > boundLength(tested);
+    if (!sharesItem || source.pick != Source::Pick::Unchosen || startsWith(source.field, tested)
+        || !takesPick(source, assignment, table))
+        return {};
+
+    if (const auto qualifier = qualifierLike(*assignment.condition, source.field)) {
+        source.pick = Source::Pick::MatchOrNone;
+        source.qualifier = *qualifier;
+    } else if (isHl7) {
+        return Error{ErrorCode::Invalid,
+                     u"The source stands for each %1. Put the row into a loop to test them one by "
+                     "one."_s.arg(fieldText(list, table.inbound, FirstItem::Named))};
+    }
+    return {};
+}
+
+} // namespace
+
+Quantifier usualQuantifier(Condition::Test test, const QStringList &values)
+{
+    using enum Condition::Test;
+    const bool isNegated = test == NoneOf || test == ContainsNone;
+    const bool testsEmptiness = (test == OneOf || test == NoneOf)
+        && values == QStringList(QString());
+    return isNegated == testsEmptiness ? Quantifier::Any : Quantifier::Every;
+}
+
+bool mayRepeatInHl7(const PathPart &part)
+{
+    const qsizetype depth = part.name.count(u'.');
+    if (depth == 0)
+        return hl7SegmentMayRepeat(part.name);
+    return depth == 1 && keepsRepetitionsApart({{part.name}}, Format::Kind::Hl7);
+}
+
+Path testedList(const Assignment &removal, const Table &table)
+{
+    if (!removal.isRemoval() || !removal.condition || !table.isInPlace)
+        return {};
+    const Path &target = removal.target;
+    size_t length = sharedLength(target, removal.condition->subject.field);
+    if (length > 0 && target[length - 1].name.startsWith(u'@'))
+        --length;
+    return length > boundLength(target) ? firstParts(target, length) : Path();
+}
+
+Assignment withOwnItemTested(Assignment assignment, const Table &table)
+{
+    if (!assignment.condition || assignment.condition->subject.field.empty())
+        return assignment;
+
+    Path &field = assignment.condition->subject.field;
+    const Format::Kind kind = table.inbound.kind;
+    if (table.isInPlace && !assignment.target.empty()) {
+        const Path target = explicitTarget(assignment, table);
+        field = inItemsOf(field, target, kind);
+        if (kind == Format::Kind::Hl7 && assignment.isRemoval())
+            field = throughOwnOrder(field, target);
+        if (sharedLength(field, target) > 0)
+            return assignment;
+    }
+    for (const Source &source : assignment.sources)
+        field = inItemsOf(field, source.field, kind);
+    return assignment;
+}
+
+Result<Assignment> withCondition(Assignment assignment, const std::optional<Condition> &condition,
+                                 const Table &table)
+{
+    for (Source &source : assignment.sources) {
+        const bool cameWithCondition = assignment.condition
+            && source.pick == Source::Pick::MatchOrNone
+            && qualifierLike(*assignment.condition, source.field) == source.qualifier;
+        if (cameWithCondition && condition)
+            source = {source.kind, source.field};
+    }
+
+    assignment.condition = condition;
+    if (!condition || condition->subject.field.empty())
+        return assignment;
+    assignment = withOwnItemTested(std::move(assignment), table);
+
+    // One matching inbound item would otherwise remove all outbound ones.
+    const Path &tested = assignment.condition->subject.field;
+    if (assignment.isRemoval() && !table.isInPlace && table.inbound.kind == table.outbound.kind) {
+        const bool isHl7 = table.inbound.kind == Format::Kind::Hl7;
+        const Path &target = assignment.target;
+        const Path alike = inItemsOf(tested, target, table.inbound.kind);
+        const bool testsSameList = isHl7 ? !sharedOpenList(alike, target).empty()
+                                         : startsWith(alike, target) && alike != target;
+        if (testsSameList && boundLength(tested) == 0) {
+            return Error{
+                ErrorCode::Invalid,
+                u"A condition tests the inbound message. To leave items out of a template, "
+                "give their loop the condition."_s};
+        }
+    }
+
+    for (Source &source : assignment.sources)
+        RETURN_IF_ERROR(selectTestedItem(source, assignment, table));
+    return assignment;
+}
+
+} // namespace millrace::authoring::mapping

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Decides which values the condition of a row or loop tests. Reentrant.
+
+#include "engine/authoring/mapping/table.h"
+#include "engine/base/result.h"
+
+namespace millrace::authoring::mapping {
+
+/// Returns Any for a positive test, and Every for a negative one, so that the two are opposites.
+/// "Not empty" is positive.
+Quantifier usualQuantifier(Condition::Test test, const QStringList &values);
+
+/// Returns whether `part` of an HL7 path is a segment or field that a message may have several of.
+bool mayRepeatInHl7(const PathPart &part);
+
+/// Returns the list whose items a removal tests one by one, or an empty path if it decides once.
+Path testedList(const Assignment &removal, const Table &table);
+
+/// Makes a condition on the item that contains the target, or else a source, test that item.
+Assignment withOwnItemTested(Assignment assignment, const Table &table);
+
+/// Replaces the condition of `assignment`, as withOwnItemTested() reads it. A source that stands
+/// for all items of the tested list then takes the matching one. Fails with Invalid if only a loop
+/// could tell which items are meant.
+Result<Assignment> withCondition(Assignment assignment, const std::optional<Condition> &condition,
+                                 const Table &table);
+
+} // namespace millrace::authoring::mapping
