@@ -9,6 +9,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
+#include "ui/document/field_rule.h"
 #include "ui/document/step_text.h"
 #include "ui/search/searched_fields.h"
 #include "ui/shell/channel_dialogs.h"
@@ -193,7 +194,7 @@ private Q_SLOTS:
             u"PID-5.1|last||Sampleson"_s,        u"PID-7|dob|Date ISO → HL7|19440211"_s,
             u"PID-8|sex|Table, 2 codes|F"_s,     u"One OBX|for each row||3 segments"_s,
             u" OBX-1|Count from 1||1 · 2 · 3"_s, u" OBX-3.1|test||GLU · NA · WBC"_s,
-            u" OBX-5|value||5.4 · 140 · 6.1"_s,  u" OBX-6.1|units||mmol/L · mmol/L · 10^9/L"_s,
+            u" OBX-5|value||5.4 · 140 · 6.1"_s,  u" OBX-6.1|units||mmol/L · mmol/L · 10\\S\\9/L"_s,
             u" OBX-2|\"NM\"||NM · NM · NM"_s,    u" OBX-11|\"F\"||F · F · F"_s};
         QCOMPARE(user->tableRows().mid(1), rows);
         QCOMPARE(user->status(), u"OBR-4 Universal Service Identifier is required and empty"_s);
@@ -221,7 +222,10 @@ private Q_SLOTS:
         QVERIFY(user->click("conversionOk") && user->activate() && !document()->isModified());
         QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
         QVERIFY(user->write("codesOther", u"U\n"_s) && user->activate());
-        QVERIFY(user->open(u"One OBX"_s, ConversionColumn) && user->enter(u"test != NA, K\n"_s));
+        // A click would open the dialog, whereas typing edits the cell.
+        user->table()->setFocus();
+        user->table()->setCurrentIndex(user->cellOf(u"One OBX"_s, ConversionColumn));
+        QVERIFY(user->enter(u"test != NA, K\n"_s));
         QCOMPARE(output(QByteArray(labs).replace("female", "x")),
                  "PID|||1001||Sampleson||19440211|U\rOBR|\rOBX|1|NM|GLU||5.4|mmol/L|||||F\r"
                  "OBX|2|NM|WBC||6.1|10\\S\\9/L|||||F\r");
@@ -429,8 +433,10 @@ private Q_SLOTS:
 
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
             PropertyTree &rule = *stepElement(tree, {0, StepPart::Filter}, {0});
-            rule.set("condition", "EQUALS");
-            rule.set("values/string", "'7^^^H'");
+            FieldRule compared = fieldRuleOf(rule).value();
+            compared.test.condition = "EQUALS";
+            compared.test.values = {u"'7^^^H'"_s};
+            setFieldRule(rule, compared);
         }));
         QVERIFY(waitForIdle());
         user->keepScreen("table-12-rule-warning");
@@ -672,7 +678,7 @@ private Q_SLOTS:
         qInfo("%d actions", user->actions());
         QCOMPARE_LE(user->actions(), 10);
         user->keepScreen("table-5-in-place");
-        QCOMPARE(user->tableRows().value(0), u"MSH-5.1|\"R&D\"||R&D"_s);
+        QCOMPARE(user->tableRows().value(0), u"MSH-5.1|\"R&D\"||R\\T\\D"_s);
         VERIFY_CONTAINS(user->content(), u"|R\\T\\D|"_s);
         QCOMPARE(output(admitHeader + "PID|1||a^b~c~d" + QByteArray(16, '|') + "9|x\rZPI|1\r"),
                  "PID|1||a^b~c~d|a^b~c~d" + QByteArray(15, '|') + "|x\rZPI|1\r");
@@ -779,7 +785,7 @@ private Q_SLOTS:
         QVERIFY(select(u"OBX-1"_s));
         const std::unique_ptr<QMimeData> dragged(
             user->inbound()->model()->mimeData({user->field(user->inbound(), u"['OBX.3.1']"_s)}));
-        VERIFY_CONTAINS(dragged->text(), u"get(inItem1, ['OBX.3'"_s);
+        VERIFY_CONTAINS(dragged->text(), u"inItem1['OBX.3']['OBX.3.1']"_s);
     }
 
     void editsKeepWhatStepsFromOieDo()

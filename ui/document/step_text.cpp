@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/document/step_text.h"
 
+#include "engine/authoring/mapping/conditions.h"
+#include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/hidden_steps.h"
+#include "ui/document/field_rule.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -37,13 +40,10 @@ QString comparedText(const QString &expression)
                                        : fieldLabel(text);
 }
 
-QString valuesText(const PropertyTree &step)
+QString valuesText(QStringList values)
 {
-    QStringList values;
-    if (const PropertyTree *list = step.child("values")) {
-        for (const PropertyTree &value : list->children)
-            values << comparedText(QString::fromUtf8(value.text));
-    }
+    for (QString &value : values)
+        value = comparedText(value);
     return values.isEmpty() ? u"''"_s : values.join(StepTextTr::tr(" or "));
 }
 
@@ -58,30 +58,87 @@ bool hasLooseValue(const PropertyTree &step)
            });
 }
 
+QString comparisonText(const QString &field, const QByteArray &condition, const QStringList &values)
+{
+    if (condition == "EXISTS")
+        return StepTextTr::tr("%1 exists").arg(field);
+    if (condition == "NOT_EXIST")
+        return StepTextTr::tr("%1 does not exist").arg(field);
+    if (condition == "EQUALS")
+        return StepTextTr::tr("%1 is %2").arg(field, valuesText(values));
+    if (condition == "NOT_EQUAL")
+        return StepTextTr::tr("%1 is not %2").arg(field, valuesText(values));
+    if (condition == "CONTAINS")
+        return StepTextTr::tr("%1 contains %2").arg(field, valuesText(values));
+    if (condition == "NOT_CONTAIN")
+        return StepTextTr::tr("%1 does not contain %2").arg(field, valuesText(values));
+    return QString::fromUtf8(condition);
+}
+
+// "Every OBX-8 is not N" could also be read as "not every", so it becomes "no OBX-8 is N".
+QString quantifiedText(const QString &field, const FieldTest &test)
+{
+    if (test.quantifier == authoring::mapping::Quantifier::Any)
+        return comparisonText(StepTextTr::tr("any %1").arg(field), test.condition, test.values);
+    if (!test.condition.startsWith("NOT_"))
+        return comparisonText(StepTextTr::tr("every %1").arg(field), test.condition, test.values);
+    return comparisonText(StepTextTr::tr("no %1", "none of the values of a field").arg(field),
+                          test.condition.mid(4) + 'S', test.values);
+}
+
+QString fieldRuleText(const FieldRule &rule)
+{
+    const auto textOf = [&rule](const FieldTest &test, bool namesQuantifier) {
+        const QString field = rule.nameOf(test.field);
+        return namesQuantifier || test.quantifier != test.usualQuantifier()
+            ? quantifiedText(field, test)
+            : comparisonText(field, test.condition, test.values);
+    };
+    QStringList selections;
+    for (const FieldTest &key : rule.where)
+        selections << textOf(key, false);
+    const QString text = textOf(rule.test, rule.expectsSeveral);
+    return selections.isEmpty()
+        ? text
+        : StepTextTr::tr("%1, where %2").arg(text, selections.join(StepTextTr::tr(" and ")));
+}
+
+QRegularExpressionMatch matchHl7Label(const QString &label)
+{
+    static const QRegularExpression parts(
+        uR"(^([A-Z][A-Z0-9]{2})(\[\w+\])?(?:-(\d+)(\[\w+\])?[\d.]*)?$)"_s);
+    return parts.match(label);
+}
+
+// Returns whether the segment (1) or the field (3) of such a match may repeat.
+bool mayRepeatInLabel(const QRegularExpressionMatch &label, int group)
+{
+    const QString name = group == 1 ? label.captured(1)
+                                    : u"%1.%2"_s.arg(label.captured(1), label.captured(3));
+    return label.hasCaptured(group) && authoring::mapping::mayRepeatInHl7({name});
+}
+
 QString conditionText(const PropertyTree &step)
 {
-    // A rule reads the first item unless it names another.
-    static const QRegularExpression firstItem(
-        uR"(^[A-Z]\w\w\K\[1\](?=-)|-\d+\K\[1\]|^[A-Z][A-Z\d]{2}\K\[0\]$)"_s);
-    const QString field = expressionAt(step, "field").remove(firstItem);
-    const QString condition = step.trimmed("condition", u"EXISTS"_s);
+    if (const std::optional<FieldRule> rule = fieldRuleOf(step))
+        return fieldRuleText(*rule);
+
+    const QString field = positionLabel(step.string("field"));
+    const QByteArray condition = step.value("condition", "EXISTS").trimmed();
     if (field.isEmpty())
         return StepTextTr::tr("no field yet");
-    if (condition == QLatin1String("EXISTS"))
-        return StepTextTr::tr("%1 exists").arg(field);
-    if (condition == QLatin1String("NOT_EXIST"))
-        return StepTextTr::tr("%1 does not exist").arg(field);
-    if (condition.contains(u"EQUAL") && hasLooseValue(step))
+    if (condition.contains("EQUAL") && hasLooseValue(step))
         return StepTextTr::tr("%1: each value needs its own row").arg(field);
-    if (condition == QLatin1String("EQUALS"))
-        return StepTextTr::tr("%1 is %2").arg(field, valuesText(step));
-    if (condition == QLatin1String("NOT_EQUAL"))
-        return StepTextTr::tr("%1 is not %2").arg(field, valuesText(step));
-    if (condition == QLatin1String("CONTAINS"))
-        return StepTextTr::tr("%1 contains %2").arg(field, valuesText(step));
-    if (condition == QLatin1String("NOT_CONTAIN"))
-        return StepTextTr::tr("%1 does not contain %2").arg(field, valuesText(step));
-    return condition;
+
+    // Without an index, several items become their XML, which equals no value.
+    const QString text = comparisonText(field, condition, comparedValuesOf(step));
+    const QRegularExpressionMatch label = matchHl7Label(field);
+    const bool lacksIndex = (mayRepeatInLabel(label, 1) && !label.hasCaptured(2))
+        || (mayRepeatInLabel(label, 3) && !label.hasCaptured(4));
+    if (!lacksIndex || !label.hasCaptured(3) || !condition.contains("EQUAL"))
+        return text;
+    return condition == "EQUALS" ? StepTextTr::tr("%1, unless it repeats").arg(text)
+                                 : StepTextTr::tr("%1, or it repeats").arg(text);
 }
 
 // The hidden first step of a generated loop does not count.
@@ -164,16 +221,10 @@ QString expressionText(const QString &expression)
         QStringLiteral(R"re(\['([^']+)'\]|\["([^"]+)"\]|\[([\w$]+)\]|\.([A-Za-z_$][\w$]*))re"));
     static const QRegularExpression hl7(
         QStringLiteral(R"re(^([A-Z][A-Z0-9]{2})\.(\d+)(?:\.(\d+(?:\.\d+)?))?$)re"));
-    static const QRegularExpression guard(QStringLiteral(R"re(\bXMLList\(([^()]*\])\))re"));
-    QString text = expression.trimmed();
-    while (text.contains(guard)) // See FieldDrag::expression().
-        text.replace(guard, u"\\1"_s);
-    static const QRegularExpression first(
-        QStringLiteral(R"re(\bXMLList\(([^()]*)\.children\(\)\[0\]\))re"));
-    text.replace(first, u"\\1"_s);
+    const QString text = authoring::mapping::withoutGuards(expression.trimmed());
     const auto match = field.match(text);
     if (!match.hasMatch())
-        return text.section(QLatin1Char('\n'), 0, 0).simplified();
+        return expression.trimmed().section(QLatin1Char('\n'), 0, 0).simplified();
 
     QStringList names;
     QString last;
@@ -213,6 +264,27 @@ QString fieldLabel(const QString &expression)
         if (isNumber)
             text.replace(match.capturedStart(group), match.capturedLength(group),
                          u"[%1]"_s.arg(qint64(index) + 1));
+    }
+    return text;
+}
+
+QString positionLabel(const QString &expression)
+{
+    QString text = fieldLabel(expression);
+    const QRegularExpressionMatch label = matchHl7Label(text);
+    if (!label.hasMatch() || text == expression.trimmed())
+        return text;
+
+    // fieldLabel() cannot tell a segment from an element of another format.
+    bool isNumber = false;
+    const int index = label.captured(2).mid(1).section(u']', 0, 0).toInt(&isNumber);
+    if (isNumber && !label.hasCaptured(3)) {
+        const bool isImplied = index == 0 && !mayRepeatInLabel(label, 1);
+        return label.captured(1) + (isImplied ? QString() : u"[%1]"_s.arg(qint64(index) + 1));
+    }
+    for (const int group : {4, 2}) {
+        if (label.captured(group) == u"[1]" && !mayRepeatInLabel(label, group - 1))
+            text.remove(label.capturedStart(group), label.capturedLength(group));
     }
     return text;
 }

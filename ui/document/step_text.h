@@ -15,6 +15,8 @@ namespace millrace::ui {
 QString expressionText(const QString &expression);
 /// Like expressionText(), but counts HL7 repetitions from 1, as the Message Browser does.
 QString fieldLabel(const QString &expression);
+/// Like fieldLabel(), but names the first item only of a segment or field that may repeat.
+QString positionLabel(const QString &expression);
 /// Returns what the step does, such as "MSH-9.1 is ORU", "mrn ← PID-3.1" or "JavaScript, 18 lines".
 /// `channel` supplies destination names.
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel);

@@ -237,9 +237,9 @@ void PreviewPane::showTab(Tab tab)
 }
 
 void PreviewPane::markTarget(const authoring::mapping::Path &target,
-                             const authoring::mapping::Format &format)
+                             const authoring::mapping::Format &format, MarkedValues values)
 {
-    m_stage->markTarget(target, format);
+    m_stage->markTarget(target, format, values);
 }
 
 void PreviewPane::applyOptions()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/mapping/table.h"
+#include "ui/preview/field_ranges.h"
 #include "ui/preview/script_marks.h"
 
 #include <QPointer>
@@ -47,7 +48,7 @@ public:
     void setEditor(ScriptEditor *editor);
     /// See StageView::markTarget().
     void markTarget(const authoring::mapping::Path &target,
-                    const authoring::mapping::Format &format);
+                    const authoring::mapping::Format &format, MarkedValues values);
     PreviewFooter *footer() const { return m_footer; }
 
 protected:

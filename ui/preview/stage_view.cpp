@@ -139,19 +139,29 @@ void StageView::setNotice(const QString &text, Token color)
 }
 
 void StageView::markTarget(const authoring::mapping::Path &target,
-                           const authoring::mapping::Format &format)
+                           const authoring::mapping::Format &format, MarkedValues values)
 {
-    if (target == m_target && format == m_targetFormat)
+    if (target == m_target && format == m_targetFormat && values == m_markedValues)
         return;
     m_target = target;
     m_targetFormat = format;
+    m_markedValues = values;
     showTarget();
 }
 
 void StageView::showTarget()
 {
-    m_text->setHits(m_isOutput ? rangesOfTarget(*m_text, m_target, m_targetFormat)
-                               : std::vector<TextRange>());
+    std::vector<TextRange> ranges;
+    if (m_isOutput)
+        ranges = rangesOfTarget(*m_text, m_target, m_targetFormat);
+    if (m_markedValues == MarkedValues::Changed) {
+        std::erase_if(ranges, [this](const TextRange &range) {
+            return std::ranges::none_of(m_changes, [&range](const TextRange &change) {
+                return change.start < range.end && range.start < change.end;
+            });
+        });
+    }
+    m_text->setHits(ranges);
 }
 
 void StageView::setStage(const StageContent &stage, ContentType type,
@@ -175,6 +185,7 @@ void StageView::setStage(const StageContent &stage, ContentType type,
             m_text->show();
             m_text->setContent(prepared.text);
             m_text->setDifferences(prepared.changes);
+            m_changes = prepared.changes;
             m_text->horizontalScrollBar()->setValue(x);
             m_text->verticalScrollBar()->setValue(y);
             m_isOutput = type == ContentType::Encoded || type == ContentType::ProcessedResponse;

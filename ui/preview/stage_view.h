@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/latest_request.h"
+#include "ui/preview/field_ranges.h"
 #include "ui/theme/tokens.h"
 #include "ui/viewer/stage_content.h"
 
@@ -40,13 +41,15 @@ public:
     /// Outlines what a row of a mapping table writes, in this and later Encoded content. An empty
     /// path marks nothing.
     void markTarget(const authoring::mapping::Path &target,
-                    const authoring::mapping::Format &format);
+                    const authoring::mapping::Format &format, MarkedValues values);
 
 private:
     void showTarget();
 
     authoring::mapping::Path m_target;
     authoring::mapping::Format m_targetFormat;
+    MarkedValues m_markedValues = MarkedValues::All;
+    std::vector<TextRange> m_changes;
     bool m_isOutput = false;
     LatestRequest m_latest;
     QLabel *m_caption;

@@ -82,9 +82,14 @@ private:
             return;
 
         m_loops.push_back(loop);
-        visitSource(loop.condition->subject);
+        visitCondition(*loop.condition);
         m_loops.pop_back();
-        for (QString &value : loop.condition->values)
+    }
+
+    void visitCondition(mapping::Condition &condition)
+    {
+        visitSource(condition.subject);
+        for (QString &value : condition.values)
             visitText(value);
     }
 
@@ -95,6 +100,8 @@ private:
         for (mapping::Source &source : assignment.sources)
             visitSource(source);
         visitText(assignment.separator);
+        if (assignment.condition)
+            visitCondition(*assignment.condition);
 
         for (mapping::Conversion &conversion : assignment.conversions) {
             visitText(conversion.from);
@@ -248,6 +255,8 @@ QString withOtherField(QString expression, const QString &notation)
 {
     static const QRegularExpression indexVariable(uR"(\[[A-Za-z_]\w*\])"_s);
     static const QRegularExpression name(uR"((?<=\[['"])[\w.]+(?=['"]\]))"_s);
+    if (const std::optional<FieldRule> rule = readFieldRule(expression))
+        return withRuleField(*rule, notation);
     const std::optional<FieldDrag> field = hl7RuleField(QString(notation).remove(indexVariable));
     if (!field)
         return {};

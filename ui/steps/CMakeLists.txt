@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         millrace_ui_viewer
         millrace_ui_preview
     SOURCES
+        condition_dialog.cpp
         conversions.cpp
         value_choices.cpp
         drop_question.cpp

@@ -301,8 +301,20 @@ void askForCodes(const ConversionSubject &subject, const Conversion *present, QW
     other->setAccessibleName(hasOther->text());
     QObject::connect(other, &QLineEdit::textEdited, hasOther,
                      [hasOther] { hasOther->setChecked(true); });
+    auto *keepsOthers = new QCheckBox(ConversionTexts::tr("Keep other codes without a warning"),
+                                      dialog);
+    keepsOthers->setObjectName(u"codesKeepOthers"_s);
+    keepsOthers->setChecked(present && present->keepsOtherCodes);
+    for (const auto &[one, rival] :
+         {std::pair(hasOther, keepsOthers), std::pair(keepsOthers, hasOther)}) {
+        QObject::connect(one, &QCheckBox::toggled, rival, [box = rival](bool isChecked) {
+            if (isChecked)
+                box->setChecked(false);
+        });
+    }
     dialog->form->addRow(editor);
     dialog->form->addRow(hasOther, other);
+    dialog->form->addRow(keepsOthers);
     dialog->resize(scaled(520, dialog), scaled(440, dialog));
     editor->setFocus();
     const auto read = [=]() -> std::optional<Conversion> {
@@ -312,7 +324,8 @@ void askForCodes(const ConversionSubject &subject, const Conversion *present, QW
         return Conversion{.kind = Conversion::Kind::Codes,
                           .codes = *codes,
                           .fallback = hasOther->isChecked() ? std::optional(other->text())
-                                                            : std::nullopt};
+                                                            : std::nullopt,
+                          .keepsOtherCodes = keepsOthers->isChecked()};
     };
     dialog->ask(present, read, accept);
 }

@@ -82,6 +82,17 @@ std::vector<StepPath> draggedSteps(const QMimeData &data, const ChannelId &chann
     return paths;
 }
 
+bool FieldDrag::isCode() const
+{
+    return table != 0 || type == u"ID" || type == u"IS";
+}
+
+QString FieldDrag::plainExpression() const
+{
+    return isText && isXml && side == TemplateSide::Inbound ? QString(path + u".toString()"_s)
+                                                            : path;
+}
+
 QString FieldDrag::expression() const
 {
     if (side == TemplateSide::Outbound || !isXml)
@@ -123,10 +134,12 @@ std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field)
                              {u"list"_s, field.isList},
                              {u"absent"_s, field.isAbsent},
                              {u"repeated"_s, field.isRepeated},
-                             {u"fieldLabel"_s, field.fieldLabel}};
+                             {u"fieldLabel"_s, field.fieldLabel},
+                             {u"value"_s, field.shownValue},
+                             {u"repeatedList"_s, field.repeatedList}};
     auto data = std::make_unique<QMimeData>();
     data->setData(fieldMimeType(), QJsonDocument(object).toJson(QJsonDocument::Compact));
-    data->setText(field.isText ? field.expression() : field.path);
+    data->setText(field.plainExpression());
     return data;
 }
 
@@ -155,14 +168,21 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
                      object.value(u"list"_s).toBool(),
                      object.value(u"absent"_s).toBool(),
                      object.value(u"repeated"_s).toBool(),
-                     object.value(u"fieldLabel"_s).toString()};
+                     object.value(u"fieldLabel"_s).toString(),
+                     object.value(u"value"_s).toString(),
+                     object.value(u"repeatedList"_s).toString()};
+}
+
+FieldDrag fieldIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators)
+{
+    for (const PropertyTree *iterator : iterators)
+        field.path = withIteratorIndex(field.path, *iterator);
+    return field;
 }
 
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators)
 {
-    FieldDrag inner = field;
-    for (const PropertyTree *iterator : iterators)
-        inner.path = withIteratorIndex(inner.path, *iterator);
+    const FieldDrag inner = fieldIn(field, iterators);
     return inner.isText ? inner.expression() : inner.path;
 }
 
@@ -179,13 +199,6 @@ PropertyTree stepForField(const FieldDrag &field, StepPart part,
                           const VariableSources &used)
 {
     const QString expression = expressionIn(field, iterators);
-    if (part == StepPart::Filter) {
-        PropertyTree rule = newStep(StepKind::RuleBuilder, part);
-        rule.set("field", ruleExpressionIn(field, iterators).toUtf8());
-        if (field.table != 0 || field.type == u"ID" || field.type == u"IS") // A code is compared.
-            rule.set("condition", "EQUALS");
-        return rule;
-    }
     if (field.side == TemplateSide::Outbound) {
         PropertyTree step = newStep(StepKind::MessageBuilder, part);
         step.set("messageSegment", expression.toUtf8());
@@ -197,6 +210,20 @@ PropertyTree stepForField(const FieldDrag &field, StepPart part,
     step.set("variable", name);
     step.set("mapping", expression.toUtf8());
     return step;
+}
+
+PropertyTree iteratorForField(const FieldDrag &field, StepPart part, const VariableSources &used)
+{
+    PropertyTree iterator = newStep(StepKind::Iterator, part);
+    const QByteArray list = field.repeatedList.toUtf8();
+    iterator.set("properties/target", list);
+    iterator.find("properties/prefixSubstitutions")->children = {{"string", {}, list, {}}};
+    const bool isItem = field.path.lastIndexOf(u'[') == field.repeatedList.size();
+    if (field.isText || !isItem) {
+        const PropertyTree mapper = stepForField(field, part, {&iterator}, used);
+        iterator.find("properties/children")->children = {mapper};
+    }
+    return iterator;
 }
 
 QString variableName(const FieldDrag &field, const VariableSources &used)

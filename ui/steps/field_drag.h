@@ -44,8 +44,15 @@ struct FieldDrag
     bool isAbsent = false; ///< Whether only the format has it, and not the message.
     bool isRepeated = false; ///< Whether the message has several of it, or of what contains it.
     QString fieldLabel = {}; ///< For a part of an HL7 v2 field, that field's label.
-    QString shownValue = {}; ///< Set only by SamplePane::fieldAt().
+    QString shownValue = {}; ///< Set by SamplePane::fieldAt(), and in the drag of a code.
+    /// The path of the outermost segment, element or array around it that the message has several
+    /// of, such as "msg['OBX']". May be empty.
+    QString repeatedList = {};
 
+    /// Returns whether its values come from a table.
+    bool isCode() const;
+    /// Returns the plain expression that a script gets. Without `.toString()`, it is `path`.
+    QString plainExpression() const;
     /// Returns the expression that reads an inbound field or names an outbound one for assignment.
     /// In XML, it reads an empty string if a repetition in the path is missing.
     QString expression() const;
@@ -56,18 +63,23 @@ std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field);
 /// Returns the field stored by fieldMimeData(), or nullopt if `data` has none.
 std::optional<FieldDrag> draggedField(const QMimeData &data);
 
-/// Returns the field's expression inside `iterators`, with each index variable inserted after the
-/// prefixes that its Iterator substitutes.
+/// Returns `field` with each index variable inserted after the prefixes that its Iterator
+/// substitutes.
+FieldDrag fieldIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators);
+/// Returns the expression of fieldIn(), or its path if it has parts.
 QString expressionIn(const FieldDrag &field, const std::vector<const PropertyTree *> &iterators);
 /// Like expressionIn(), but gives a text even for a field with parts, because Exists tests its
 /// length.
 QString ruleExpressionIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators);
 
-/// Returns the step that dropping `field` creates: a Rule Builder in a filter, otherwise a Mapper
-/// for an inbound field or a Message Builder for an outbound one. `used` is as for variableName().
+/// Returns the Mapper for an inbound field, or the Message Builder for an outbound one. `used` is
+/// as for variableName().
 PropertyTree stepForField(const FieldDrag &field, StepPart part,
                           const std::vector<const PropertyTree *> &iterators,
                           const VariableSources &used = {});
+/// Returns an Iterator over FieldDrag::repeatedList. It has a Mapper that collects the field,
+/// unless that is the item itself.
+PropertyTree iteratorForField(const FieldDrag &field, StepPart part, const VariableSources &used);
 /// Suggests a variable name: "patientNameFamilyName" from the labels, or "pid5_1" if there are
 /// none. If `used` has that name already, a number is added, as in "patientNameFamilyName2".
 QString variableName(const FieldDrag &field, const VariableSources &used = {});

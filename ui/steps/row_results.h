@@ -11,4 +11,10 @@ namespace millrace::ui {
 void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
                    const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask);
 
+/// Adds to `outcome` which values the Rule Builder or Destination Set Filter `step` has tested, if
+/// that is known. It is at `position` in `list`. Cannot fail. UI thread only.
+void addTestedValues(OutcomeText &outcome, const PropertyTree &step, const StepList &list,
+                     const PreviewRun &run, const ScriptPosition &position,
+                     const PreviewMask &mask);
+
 } // namespace millrace::ui

@@ -2,6 +2,7 @@
 #include "ui/steps/row_text.h"
 
 #include "engine/authoring/hl7_names.h"
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/several_values.h"
@@ -41,6 +42,9 @@ std::vector<std::pair<QString, mapping::Source>> namedSources()
 {
     return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
             {u"#"_s, {SourceKind::Counter}},
+            {RowText::tr("Remove"), {SourceKind::Removal}},
+            {RowText::tr("Remove with notes"), {SourceKind::RemovalWithNotes}},
+            {u"Remove"_s, {SourceKind::Removal}},
             {RowText::tr("Current time"), currentTimeSource()},
             {RowText::tr("Message ID"), messageIdSource()}};
 }
@@ -69,33 +73,6 @@ QString conversionText(const mapping::Conversion &conversion)
     return conversion.kind == Kind::Default
         ? name + u' ' + quotedConstant(conversion.fallback.value_or(QString()))
         : name;
-}
-
-QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound)
-{
-    QStringList values;
-    for (const QString &value : condition.values)
-        values << shownValue(value);
-    return shownSource(condition.subject, inbound)
-        + (condition.test == mapping::Condition::Test::OneOf ? u" = "_s : u" != "_s)
-        + values.join(u", "_s);
-}
-
-// Splits `text` at each `separator` that is not between quotation marks.
-QStringList splitOutsideQuotes(const QString &text, QChar separator)
-{
-    QStringList pieces{QString()};
-    bool isQuoted = false;
-    for (const QChar letter : text) {
-        isQuoted ^= letter == u'"';
-        if (letter == separator && !isQuoted)
-            pieces << QString();
-        else
-            pieces.last() += letter;
-    }
-    for (QString &piece : pieces)
-        piece = piece.trimmed();
-    return pieces;
 }
 
 // Returns the parts as they are typed. One without an index is PathPart::single.
@@ -369,6 +346,8 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
 {
     if (const std::optional<QString> constant = unquotedConstant(text))
         return mapping::Source{SourceKind::Constant, {}, *constant};
+    if (text.contains(mapping::componentMark))
+        return mapping::Source{SourceKind::Constant, {}, text};
     if (const std::optional<QString> name = variableIn(text))
         return mapping::Source{SourceKind::Variable, {}, *name};
     // A rule shows a dragged field as JavaScript, which the user may copy from there.
@@ -461,6 +440,17 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
     });
 }
 
+// Returns whether a text has a variable, a condition or an HL7 field somewhere in it.
+bool embedsSource(const QString &text)
+{
+    static const QRegularExpression hl7(uR"(\b([A-Z][A-Z0-9]{2})(?:\[\d+\])?[-.]\d)"_s);
+    for (const QRegularExpressionMatch &match : hl7.globalMatch(text)) {
+        if (!Hl7Names().segment(match.captured(1)).isEmpty())
+            return true;
+    }
+    return text.contains(u"${") || text.contains(u" where ", Qt::CaseInsensitive);
+}
+
 Error notASource(const QString &text)
 {
     if (const Result<QString> value = readOneValue(matchPickedField(text).captured(u"value"));
@@ -468,6 +458,15 @@ Error notASource(const QString &text)
         return value.error();
     if (isInboundAccessor(text))
         return {ErrorCode::Invalid, RowText::tr("Type = before a JavaScript expression.")};
+    if (text.contains(u"${")) {
+        return {ErrorCode::Invalid,
+                RowText::tr("To join a text and a variable, type them as in \"A-\" + ${id}.")};
+    }
+    if (text.contains(u" where ", Qt::CaseInsensitive)) {
+        return {ErrorCode::Invalid,
+                RowText::tr("\"where\" needs inbound fields on both sides. To give a row a "
+                            "condition, type it as in \"ER\" only if PV1-2 = E.")};
+    }
     return {ErrorCode::Invalid,
             RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.").arg(text)};
 }
@@ -504,7 +503,7 @@ QString sourceHelp()
 {
     return RowText::tr(
         "A field, a \"text\", a ${variable}, # for a counter, several of these joined "
-        "by +, or = and a JavaScript expression");
+        "by +, = and a JavaScript expression, or Remove. You can add \"only if\" and a condition.");
 }
 
 QString conversionName(mapping::Conversion::Kind kind)
@@ -559,11 +558,17 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
         conversions << RowText::tr("Whole field");
     for (const mapping::Conversion &conversion : assignment->conversions)
         conversions << conversionText(conversion);
+    if (assignment->condition) {
+        conversions.prepend(RowText::tr("Only if %1")
+                                .arg(conditionCellText(*assignment->condition, table.inbound,
+                                                       testedList(*assignment, table).size())));
+    }
 
     // In a step from OIE, a path without an index means what it does in a script.
     const bool isFromOie = !row.isGenerated && !row.step.name.isEmpty();
     const Path target = isFromOie ? assignment->target : explicitTarget(*assignment, table);
-    RowCells cells{shownField(target, table.targetFormat(), first),
+    RowCells cells{shownField(target, table.targetFormat(),
+                              assignment->isRemoval() ? FirstItem::Named : first),
                    sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);
@@ -577,6 +582,16 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
                                        parts.value(3).toInt());
     }
     return cells;
+}
+
+Path allItemsLike(Path field, FormatKind kind)
+{
+    while (kind == FormatKind::Hl7 && field.size() > 1 && isHl7Segment(field[1]))
+        field.erase(field.begin());
+    std::erase_if(field, [](const PathPart &part) { return part.name.isEmpty(); });
+    for (PathPart &part : field)
+        part.index = PathPart::single;
+    return field;
 }
 
 Path withCurrentItems(Path path, const std::vector<Path> &lists)
@@ -638,8 +653,8 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         }
         if (const std::optional<mapping::Source> source = findSource(piece, lookup))
             return source;
-        return splitOutsideQuotes(piece, u'+').size() == 1 ? findPickedField(piece, lookup)
-                                                           : std::nullopt;
+        return splitOutsideQuotes(piece, u"+"_s).size() == 1 ? findPickedField(piece, lookup)
+                                                             : std::nullopt;
     };
 
     const QString whole = text.trimmed();
@@ -654,7 +669,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         sources = {*only};
     } else {
         QStringList unknown;
-        for (const QString &piece : splitOutsideQuotes(whole, u'+')) {
+        for (const QString &piece : splitOutsideQuotes(whole, u"+"_s)) {
             if (const std::optional<mapping::Source> source = find(piece))
                 sources.push_back(*source);
             else
@@ -663,7 +678,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         // A field that is edited into a text needs quotation marks.
         const bool wasField =
             std::ranges::count(assignment.sources, SourceKind::Field, &mapping::Source::kind) > 0;
-        if (sources.empty() && !wasField
+        if (sources.empty() && !wasField && !embedsSource(whole)
             && std::ranges::none_of(
                 unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
             sources = {{SourceKind::Constant, {}, whole}};
@@ -686,22 +701,95 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
 
 Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup)
 {
-    static const QRegularExpression comparison(uR"(^(.+?)\s*(!=|==?)\s*(.*)$)"_s);
-    const QRegularExpressionMatch match = comparison.match(text.trimmed());
-    if (!match.hasMatch()) {
+    const std::optional<TypedComparison> comparison = splitComparison(text);
+    if (!comparison) {
         return Error{
             ErrorCode::Invalid,
-            RowText::tr("A condition is a field, then = or !=, and then one or more values "
-                        "with commas between them.")};
+            RowText::tr("A condition is a field, then =, != or \"contains\", and then one or more "
+                        "values with commas between them.")};
     }
-    const std::optional<mapping::Source> subject = findSource(match.captured(1), lookup);
+    FieldLookup allItems = lookup;
+    allItems.untypedIndex = PathPart::single;
+    const std::optional<mapping::Source> subject = findSource(comparison->field, allItems);
     if (!subject)
-        return notAField(match.captured(1));
-    mapping::Condition condition{*subject,
-                                 match.captured(2) == u"!=" ? mapping::Condition::Test::NoneOf
-                                                            : mapping::Condition::Test::OneOf};
-    ASSIGN_OR_RETURN(condition.values, readValues(match.captured(3)));
+        return notAField(comparison->field);
+
+    using enum mapping::Condition::Test;
+    static const QHash<QByteArray, mapping::Condition::Test> tests{
+        {"EXISTS", NoneOf},    {"NOT_EXIST", OneOf},   {"EQUALS", OneOf},
+        {"NOT_EQUAL", NoneOf}, {"CONTAINS", Contains}, {"NOT_CONTAIN", ContainsNone}};
+    mapping::Condition condition{*subject, tests.value(comparison->condition)};
+    ASSIGN_OR_RETURN(condition.values, readValues(comparison->values));
+    condition.quantifier = comparison->quantifier.value_or(
+        usualQuantifier(condition.test, condition.values));
     return condition;
+}
+
+QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
+                          size_t ownParts)
+{
+    mapping::Source subject = condition.subject;
+    bool hasSeveral = false;
+    for (size_t at = subject.field.size(); at-- > ownParts;) {
+        PathPart &part = subject.field[at];
+        if (part.index == PathPart::current)
+            break;
+        if (inbound.kind != FormatKind::Hl7 || part.index >= 0 || !mayRepeatInHl7(part))
+            continue;
+        hasSeveral = true;
+        // An older loop reads the first text, unless it tests for an empty field.
+        if (condition.quantifier == mapping::Quantifier::First
+            && condition.values != QStringList(QString()))
+            part.index = 0;
+    }
+
+    QStringList values;
+    for (const QString &value : condition.values)
+        values << shownValue(value);
+    QStringList words{shownSource(subject, inbound), testText(condition.test),
+                      values.join(u", "_s)};
+    const bool isUsual = condition.quantifier == usualQuantifier(condition.test, condition.values);
+    if (condition.quantifier != mapping::Quantifier::First && (hasSeveral || !isUsual))
+        words.prepend(condition.quantifier == mapping::Quantifier::Any ? u"any"_s : u"every"_s);
+    return words.join(u' ');
+}
+
+std::pair<QString, QString> splitOnlyIf(const QString &text)
+{
+    const QString words = u" only if "_s;
+    const QStringList parts = splitOutsideQuotes(text, words);
+    return {parts.front(), parts.mid(1).join(words)};
+}
+
+CaretMeaning caretMeaningIn(const Path &target, const mapping::Format &format)
+{
+    if (format.kind != FormatKind::Hl7 || target.empty() || target.back().name.count(u'.') != 1)
+        return CaretMeaning::Text;
+
+    const QString segment = target.back().name.section(u'.', 0, 0);
+    const int number = target.back().name.section(u'.', 1).toInt();
+    const Hl7Names names;
+    const Hl7Element field = names.element(segment, number);
+    // In units, ^ may be an exponent. The type of OBX-5 varies.
+    if (field.isEmpty() || target.back().name == u"OBX.5"
+        || field.name.contains(u"Unit", Qt::CaseInsensitive))
+        return CaretMeaning::Unclear;
+    return names.element(segment, number, 2).isEmpty() ? CaretMeaning::Text
+                                                       : CaretMeaning::Components;
+}
+
+QString withComponents(const QString &text, const Path &target)
+{
+    const QString segment = target.back().name.section(u'.', 0, 0);
+    const int number = target.back().name.section(u'.', 1).toInt();
+    QStringList components = text.split(u'^');
+    for (int at = 0; at < components.size(); ++at) {
+        // As in GH&1.2.3&ISO, but not as in Smith & Sons.
+        const bool hasParts = !Hl7Names().element(segment, number, at + 1, 2).isEmpty();
+        if (hasParts && !components[at].contains(u" & "))
+            components[at].replace(u'&', mapping::subcomponentMark);
+    }
+    return components.join(mapping::componentMark);
 }
 
 QString loopWords()

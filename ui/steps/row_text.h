@@ -52,6 +52,8 @@ struct FieldLookup
 Result<mapping::Path> readField(const QString &text, const FieldLookup &lookup);
 /// Like readField(), but makes the last part the list of a loop.
 Result<mapping::Path> readList(const QString &text, const FieldLookup &lookup);
+/// Returns the path that stands for all items like the one at `field`, in any group of segments.
+mapping::Path allItemsLike(mapping::Path field, mapping::Format::Kind kind);
 /// Returns `path` with the current item in place of any item of one of the `lists`.
 mapping::Path withCurrentItems(mapping::Path path, const std::vector<mapping::Path> &lists);
 
@@ -60,10 +62,25 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
                         mapping::Assignment &assignment);
 /// Sets the sources and the separator. A field without an index stands for all items. Other text is
 /// a constant. Parts that are unchanged keep their meaning. Fails with Invalid if the text is
-/// empty, if it resembles a field but is none, or if a part of a join is unknown.
+/// empty, if it resembles or contains a field, variable or condition that it is not, or if a part
+/// of a join is unknown.
 Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment);
-/// Reads a text such as `OBX-2 = NM, SN`. Fails with Invalid if it has no field or operator.
+/// Reads a text such as `OBX-2 = NM, SN` or `every OBX-8 contains H`. A field without an index
+/// stands for all items. Fails with Invalid if it has no field or operator.
 Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup);
+/// Returns what readCondition() reads. The first `ownParts` of its field lead to one item.
+QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
+                          size_t ownParts = 0);
+/// Splits a text such as `"ER" only if PV1-2 = E` into the source and the condition, which may be
+/// empty.
+std::pair<QString, QString> splitOnlyIf(const QString &text);
+
+/// What `^` means in a constant without quotation marks.
+enum class CaretMeaning { Text, Components, Unclear };
+CaretMeaning caretMeaningIn(const mapping::Path &target, const mapping::Format &format);
+/// Returns the text from which readSources() makes a constant with these components.
+QString withComponents(const QString &text, const mapping::Path &target);
+
 /// Splits a text such as "OBX for each row" into the target, which may be empty, and the source.
 std::optional<std::pair<QString, QString>> splitLoopText(const QString &text);
 /// Returns the text that splitLoopText() looks for.

@@ -859,9 +859,8 @@ void SamplePane::showTreeMenu(const QPoint &position)
                                                          : tr("Add a Message Builder step"),
                    this, [this, field] { Q_EMIT stepRequested(field); })
         ->setEnabled(m_side == TemplateSide::Inbound || !field.isAbsent);
-    menu.addAction(tr("Copy as JavaScript"), this, [field] {
-        QApplication::clipboard()->setText(field.isText ? field.expression() : field.path);
-    });
+    menu.addAction(tr("Copy as JavaScript"), this,
+                   [field] { QApplication::clipboard()->setText(field.plainExpression()); });
     menu.exec(m_tree->viewport()->mapToGlobal(position));
 }
 

@@ -9,6 +9,7 @@
 #include "ui/steps/row_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/mask_switch.h"
 
 #include <QApplication>
 #include <QHash>
@@ -188,7 +189,7 @@ void nameHl7(SampleTree &tree, const Hl7Names &names)
     }
 }
 
-void addJsonNodes(SampleTree &tree, const Outline &outline)
+void addJsonNodes(SampleTree &tree, const Outline &outline, const QByteArray &json)
 {
     for (size_t i = 1; i < outline.nodes.size(); ++i) {
         const OutlineNode &node = outline.nodes[i];
@@ -199,6 +200,13 @@ void addJsonNodes(SampleTree &tree, const Outline &outline)
         if (outline.nodes[parent].isArray)
             name = member = u"[%1]"_s.arg(tree.nodes[parent].children.size());
         tree.add(node.parent, name, node.value, tree.paths[parent] + member);
+
+        // The names of the types are those of FHIR. Only true and false end with an e.
+        const char last = node.end > 0 && node.end <= json.size() ? json[node.end - 1] : ' ';
+        if (last == 'e')
+            tree.facts.back().type = u"boolean"_s;
+        else if (QChar::fromLatin1(last).isDigit())
+            tree.facts.back().type = u"decimal"_s;
     }
     for (size_t i = 1; i < tree.nodes.size(); ++i) {
         const auto parent = size_t(tree.nodes[i].parent);
@@ -295,7 +303,7 @@ SampleTree sampleTree(const QByteArray &serialized)
     if (outline.error)
         tree.error = outline.error->message;
     if (!tree.isXml) {
-        addJsonNodes(tree, outline);
+        addJsonNodes(tree, outline, serialized);
         return tree;
     }
 
@@ -405,6 +413,12 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
     drag.isAbsent = facts.isAbsent;
     for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent)) {
         drag.isRepeated |= m_facts[outer].item.size > 1;
+        // An Iterator over the rows of CSV would include the header.
+        const bool isLoopItem = m_kind == mapping::Format::Kind::Hl7
+            ? m_facts[outer].isSegment
+            : m_kind != mapping::Format::Kind::Csv;
+        if (isLoopItem && m_facts[outer].item.size > 1)
+            drag.repeatedList = root + m_facts[outer].item.path;
         if (outer != at && m_facts[size_t(nodes()[outer].parent)].isSegment)
             drag.fieldLabel = labelWithoutIndex(nodes()[outer]);
     }
@@ -622,7 +636,9 @@ QMimeData *SampleTreeModel::mimeData(const QModelIndexList &indexes) const
 {
     if (indexes.isEmpty())
         return nullptr;
-    const FieldDrag dragged = field(indexes.front());
+    FieldDrag dragged = field(indexes.front());
+    if (dragged.isCode() && dragged.isText && !isMaskOn())
+        dragged.shownValue = node(indexes.front())->value;
     std::unique_ptr<QMimeData> data = fieldMimeData(dragged);
     if (m_dragText)
         data->setText(m_dragText(dragged));

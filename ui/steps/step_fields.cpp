@@ -29,12 +29,30 @@ std::vector<StepField> conditionFields()
     return {{"field",
              Input::Expression,
              StepFieldsTr::tr("Field"),
-             StepFieldsTr::tr("A field such as PID-3.1, whose first value is tested, or a "
-                              "JavaScript expression. You can drag a field here from the sample."),
+             StepFieldsTr::tr("A field such as OBX-8 or OBX-5 where OBX-3.1 is K, or a JavaScript "
+                              "expression. You can drag a field here from the sample."),
              {},
              {},
              {},
              StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
+            {"items",
+             Input::Choice,
+             StepFieldsTr::tr("If it repeats"),
+             StepFieldsTr::tr("Which of its values must meet the condition. A message without any "
+                              "has one empty value."),
+             {{"ANY", StepFieldsTr::tr("Any value")},
+              {"EVERY", StepFieldsTr::tr("Every value")},
+              {"POSITION", StepFieldsTr::tr("The value at this position")}},
+             "items",
+             {"ANY", "EVERY", "POSITION"}},
+            {"sameItem",
+             Input::Choice,
+             StepFieldsTr::tr("The same item?"),
+             StepFieldsTr::tr("An earlier rule, joined by \"and\", tests the same repeating item."),
+             {{"true", StepFieldsTr::tr("Yes, the one that the earlier rule accepts")},
+              {"false", StepFieldsTr::tr("No, any of them")}},
+             "sameItem",
+             {"true", "false"}},
             {"condition",
              Input::Choice,
              StepFieldsTr::tr("Condition"),
@@ -340,6 +358,14 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     if (!field.whenBlank.isEmpty() && value.trimmed().isEmpty())
         return StepProblem{field.whenBlank};
 
+    // The form shows the name of a field instead of its code.
+    if ((field.path == "field" || field.path == "mapping") && step.child("fieldName"))
+        return std::nullopt;
+    if (field.path == "field" && value.contains(" where ") && expressionProblem(value)) {
+        return StepProblem{StepFieldsTr::tr("After \"where\", name a field of the same segment or "
+                                            "item, as in OBX-5 where OBX-3.1 is K.")};
+    }
+
     switch (field.input) {
     case Input::Expression:
     case Input::LongExpression: return expressionProblem(value);
@@ -364,7 +390,8 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
     if (!value)
         return false;
     if (field.input == Input::ComparedValues)
-        return quoteComparedValues(*value, step.string("field"), entries);
+        return quoteComparedValues(
+            *value, step.child("fieldName") ? QString() : step.string("field"), entries);
 
     bool isChanged = entries.contains(0) && !isList(field) && quote(value->text);
     for (size_t row = 0; isList(field) && row < value->children.size(); ++row) {

@@ -7,8 +7,6 @@
 #include "ui/core/inline_or_async.h"
 #include "ui/document/step_text.h"
 #include "ui/forms/form_section.h"
-#include "ui/steps/row_text.h"
-#include "ui/steps/rule_fields.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_inputs.h"
 #include "ui/theme/fonts.h"
@@ -17,9 +15,10 @@
 #include "ui/widgets/link_button.h"
 
 #include <QApplication>
-#include <QEvent>
+#include <QDropEvent>
 #include <QGridLayout>
 #include <QLabel>
+#include <QMimeData>
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QStackedLayout>
@@ -110,6 +109,7 @@ StepForm::StepForm(ChannelDocument &document, QWidget *parent)
       m_area(new QScrollArea(this)), m_script(new ScriptEditor(this)),
       m_unknown(new QPlainTextEdit(this))
 {
+    setAcceptDrops(true);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_area->setFocusPolicy(Qt::NoFocus);
@@ -245,9 +245,10 @@ void StepForm::addRow(const StepField &field)
         m_document.endMerging();
         if (!step() || location >= m_rows.size()) // The form is being rebuilt.
             return;
+        const PropertyTree shown = *shownStep();
         if (m_rows[location].input->field().path == "field")
-            showCondition(*m_rows[location].input, *step());
-        check(m_rows[location], *step());
+            m_rows[location].input->read(shown, m_document.channel());
+        check(m_rows[location], shown);
     });
 }
 
@@ -255,10 +256,12 @@ void StepForm::refresh()
 {
     if (m_isScriptWaiting && !m_isTaking)
         flush(); // Pending typing must survive changes made elsewhere.
-    const PropertyTree *shown = step();
-    setEnabled(shown);
+    const std::optional<PropertyTree> shown = shownStep();
+    setEnabled(shown.has_value());
     if (!shown)
         return;
+    if (!m_isTaking && shown->child("field"))
+        m_ruleChoices = ruleChoicesOf(*step(), ruleContext());
 
     if (stepKind(shown->name) != m_kind)
         build(stepKind(shown->name));
@@ -271,20 +274,11 @@ void StepForm::refresh()
         return now && once ? *now == *once : now == once;
     });
 
-    // PID-3.1 stays as it is typed, although its JavaScript is stored.
-    const auto hasTypedNotation = [&](const StepInput &input) {
-        if (input.field().path != "mapping" || !input.isTyping())
-            return false;
-        PropertyTree typed = *shown;
-        input.write(typed);
-        const QString text = typed.string("mapping");
-        return hl7RuleField(text) && storedCondition(text) == shown->string("mapping");
-    };
     for (Row &row : m_rows) {
-        if (row.input->field().path == "field")
-            showCondition(*row.input, *shown);
-        else if (!hasTypedNotation(*row.input))
+        if (!isTypingStoredField(*row.input, *shown))
             row.input->read(*shown, m_document.channel());
+        if (row.input->field().path == "sameItem")
+            row.label->setText(tr("The same %1?").arg(shown->string("sharedItem")));
         const bool isVisible = isShown(row.input->field(), *shown);
         for (QWidget *part :
              {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
@@ -333,7 +327,7 @@ void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
 void StepForm::setProblems(std::vector<ChannelProblem> problems)
 {
     m_problems = std::move(problems);
-    const PropertyTree *shown = step();
+    const std::optional<PropertyTree> shown = shownStep();
     if (!shown || m_isUntouched)
         return;
     for (Row &row : m_rows) {
@@ -344,7 +338,10 @@ void StepForm::setProblems(std::vector<ChannelProblem> problems)
 
 bool StepForm::isAtField(const ChannelProblem &problem, const StepField &field) const
 {
-    return problem.location.field == field.path && isIn(problem.location, m_list)
+    // The stored Field of such a rule contains its values, and only those can be wrong.
+    const bool isInValues = problem.location.field == "field" && step() && fieldRuleOf(*step());
+    return (isInValues ? "values" : problem.location.field) == field.path
+        && isIn(problem.location, m_list)
         && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path;
 }
 
@@ -352,8 +349,15 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
-        if (problem.is("unquoted-text"_code) && isAtField(problem, field))
+        if (!problem.is("unquoted-text"_code) || !isAtField(problem, field))
+            continue;
+        const std::optional<FieldRule> rule = fieldRuleOf(*step());
+        if (!rule)
             entries.insert(problem.location.line);
+        for (int row = 0; rule && row < rule->test.values.size(); ++row) {
+            if (!rule->test.values[row].startsWith(u'\''))
+                entries.insert(row + 1);
+        }
     }
     return entries;
 }
@@ -365,7 +369,7 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
         row.problem->setKind(ErrorLine::Kind::Warning);
         row.problem->setText(
             tr("%1 is one component, so it never contains ^ or ~. Test each component by itself.")
-                .arg(hl7RuleNotation(step.string("field"))));
+                .arg(step.string("fieldName", hl7RuleNotation(step.string("field")))));
         return row.problem->show();
     }
 
@@ -404,14 +408,14 @@ void StepForm::putInQuotes(Row &row)
     m_document.endMerging();
     forgetProblems(field);
     row.input->setFocus();
-    if (const PropertyTree *shown = step())
+    if (const std::optional<PropertyTree> shown = shownStep())
         check(row, *shown);
 }
 
 void StepForm::forgetProblems(const StepField &field)
 {
     std::erase_if(m_problems, [&](const ChannelProblem &problem) {
-        return problem.location.field == field.path;
+        return problem.location.field == field.path || isAtField(problem, field);
     });
 }
 
@@ -421,52 +425,79 @@ void StepForm::edit(const QString &text, const QByteArray &path,
     const QString key = u"steps/%1/%2/%3/%4"_s.arg(m_list.connector)
                             .arg(int(m_list.part))
                             .arg(stepPathText(m_path), QString::fromLatin1(path));
+    std::optional<PropertyTree> edited = shownStep();
+    if (!edited)
+        return;
+    change(*edited);
+    const PropertyTree stored = storedStep(*edited, m_ruleChoices);
+
     m_isTaking = true;
     // Changing a step cannot make the channel unreadable.
     const Result<void> done = m_document.edit(
         text,
         [&](PropertyTree &tree) {
-            if (PropertyTree *step = stepElement(tree, m_list, m_path))
-                change(*step);
+            if (stored.child("field"))
+                replaceRule(tree, m_list, m_path, stored);
+            else
+                *stepElement(tree, m_list, m_path) = stored;
         },
         key);
     MILLRACE_CHECK(done.ok());
     m_isTaking = false;
 }
 
-// Returns the JavaScript for the Field of a condition, which may be typed as in a row.
-QString StepForm::storedCondition(const QString &typed) const
+RuleContext StepForm::ruleContext() const
 {
-    const mapping::Format format = formatsOf(m_document.tree(), m_list).inbound;
-    const auto iterators = enclosingIterators(m_document.tree(), m_list, m_path);
-    if (format.kind == mapping::Format::Kind::Hl7) {
-        const std::optional<FieldDrag> field = hl7RuleField(typed);
-        return field ? ruleExpressionIn(*field, iterators) : typed;
+    RuleContext context = ruleContextAt(m_document.tree(), m_list, m_path);
+    if (m_inbound && context.formats.inbound.kind != mapping::Format::Kind::Hl7) {
+        context.fields = m_inbound->fields();
+        context.fieldAt = [this](const mapping::Path &path) { return m_inbound->fieldAt(path); };
     }
-
-    // In other formats, only the sample tells a field from a variable.
-    const std::vector<mapping::Path> known = m_inbound ? m_inbound->fields()
-                                                       : std::vector<mapping::Path>();
-    const Result<mapping::Path> path = readField(typed, {format, known});
-    if (!path || std::ranges::count(known, *path) == 0)
-        return typed;
-    return ruleExpressionIn(m_inbound->fieldAt(*path), iterators);
+    return context;
 }
 
-// What the user has typed stays while it means what is stored. Afterwards, PV1-3 is shown as the
-// PV1-3.1 that is tested.
-void StepForm::showCondition(StepInput &input, const PropertyTree &step)
+std::optional<PropertyTree> StepForm::shownStep() const
 {
-    const QString stored = step.string("field");
-    PropertyTree shown = step;
-    input.write(shown);
-    const QString notation = hl7RuleNotation(stored);
-    if (storedCondition(shown.string("field")) == stored
-        && (input.isTyping() || notation.isEmpty()))
-        return;
+    if (!step())
+        return std::nullopt;
+    PropertyTree shown = *step();
+    if (stepKind(shown.name) == StepKind::Unknown)
+        return shown;
+    if (shown.child("field"))
+        return shownRule(shown, ruleContext());
+    if (const QString code = shown.string("mapping"); shownExpression(code) != code) {
+        shown.set("mapping", shownExpression(code).toUtf8());
+        shown.set("fieldName", shown.value("mapping"));
+    }
+    return shown;
+}
 
-    shown.set("field", (storedCondition(notation) == stored ? notation : stored).toUtf8());
-    input.read(shown, m_document.channel());
+PropertyTree StepForm::storedStep(PropertyTree shown, RuleChoices &choices) const
+{
+    if (shown.child("field"))
+        return storedRule(shown, *step(), ruleContext(), choices);
+    if (shown.child("mapping")) {
+        std::erase_if(shown.children,
+                      [](const PropertyTree &child) { return child.name == "fieldName"; });
+        const QString code = step()->string("mapping");
+        const QString typed = shown.string("mapping");
+        shown.set("mapping",
+                  (typed == shownExpression(code) ? code : storedExpression(typed, ruleContext()))
+                      .toUtf8());
+    }
+    return shown;
+}
+
+// What the user is typing stays while it means what is stored. Afterwards, PV1-3 is shown as the
+// PV1-3.1 that is tested.
+bool StepForm::isTypingStoredField(const StepInput &input, PropertyTree shown) const
+{
+    const QByteArray &path = input.field().path;
+    if ((path != "field" && path != "mapping") || !input.isTyping())
+        return false;
+    input.write(shown);
+    RuleChoices choices = m_ruleChoices;
+    return m_isTaking || storedStep(shown, choices).value(path) == step()->value(path);
 }
 
 void StepForm::commitEdit(Row &row)
@@ -476,10 +507,6 @@ void StepForm::commitEdit(Row &row)
     edit(tr("Change %1").arg(input->field().label), input->field().path, [&](PropertyTree &step) {
         const PropertyTree before = step;
         input->write(step);
-        if (input->field().path == "field")
-            step.set("field", storedCondition(step.string("field")).toUtf8());
-        if (input->field().path == "mapping" && hl7RuleField(step.string("mapping")))
-            step.set("mapping", storedCondition(step.string("mapping")).toUtf8());
         followName(before, step);
     });
 }
@@ -501,6 +528,23 @@ void StepForm::flush()
         return;
     edit(tr("Edit script"), "script",
          [&](PropertyTree &step) { step.set("script", m_script->text().toUtf8()); });
+}
+
+void StepForm::dragEnterEvent(QDragEnterEvent *event)
+{
+    dragMoveEvent(event);
+}
+
+void StepForm::dragMoveEvent(QDragMoveEvent *event)
+{
+    event->setAccepted(event->mimeData()->hasFormat(fieldMimeType()));
+}
+
+void StepForm::dropEvent(QDropEvent *event)
+{
+    event->accept();
+    if (const std::optional<FieldDrag> field = draggedField(*event->mimeData()))
+        Q_EMIT fieldDropped(*field);
 }
 
 void StepForm::hideEvent(QHideEvent *event)

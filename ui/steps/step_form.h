@@ -7,6 +7,7 @@
 #include "ui/code/channel_names.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"
+#include "ui/steps/rule_fields.h"
 #include "ui/steps/step_fields.h"
 
 #include <QTimer>
@@ -69,8 +70,13 @@ public:
 Q_SIGNALS:
     /// The script editor's caret moved to `line`.
     void lineChanged(int line);
+    /// A field was dropped on the form, outside its inputs.
+    void fieldDropped(const millrace::ui::FieldDrag &field);
 
 protected:
+    void dragEnterEvent(QDragEnterEvent *event) override;
+    void dragMoveEvent(QDragMoveEvent *event) override;
+    void dropEvent(QDropEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
 private:
@@ -88,8 +94,11 @@ private:
     void refresh();
     void build(StepKind kind);
     void addRow(const StepField &field);
-    QString storedCondition(const QString &typed) const;
-    void showCondition(StepInput &input, const PropertyTree &step);
+    RuleContext ruleContext() const;
+    /// Returns the step with the names of its fields instead of their code.
+    std::optional<PropertyTree> shownStep() const;
+    PropertyTree storedStep(PropertyTree shown, RuleChoices &choices) const;
+    bool isTypingStoredField(const StepInput &input, PropertyTree shown) const;
     void commitEdit(Row &row);
     void check(Row &row, const PropertyTree &step);
     void showProblem(Row &row, const std::optional<StepProblem> &problem);
@@ -110,6 +119,7 @@ private:
     StepList m_list;
     StepPath m_path;
     StepKind m_kind = StepKind::Unknown;
+    RuleChoices m_ruleChoices;
     std::vector<Row> m_rows;
     StepInput *m_entered = nullptr; ///< The input that last had the focus.
     bool m_isScriptEntered = false; ///< Whether it has had the focus for this step.

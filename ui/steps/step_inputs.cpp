@@ -500,7 +500,7 @@ bool RowsInput::isTyping() const
 
 void RowsInput::read(const PropertyTree &step, const ChannelConfig &)
 {
-    m_testedField = step.string("field");
+    m_testedField = step.child("fieldName") ? QString() : step.string("field");
     Rows wanted;
     if (const PropertyTree *list = step.find(field().path)) {
         for (const PropertyTree &entry : list->children) {

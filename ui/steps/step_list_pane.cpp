@@ -10,7 +10,9 @@
 #include "engine/base/literals.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
+#include "ui/document/step_text.h"
 #include "ui/steps/drop_question.h"
+#include "ui/steps/rule_fields.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
@@ -181,6 +183,12 @@ void StepListPane::makeView()
     });
 
     connect(m_view, &QTreeView::activated, this, &StepListPane::activate);
+    // An empty cell of this column reads like a button.
+    connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
+        if (index.column() == ConversionColumn && index.data().toString().isEmpty()
+            && QApplication::keyboardModifiers() == Qt::NoModifier)
+            editCell(ConversionColumn);
+    });
     // Queued, because the edit may rebuild the rows that are still handling the event.
     connect(m_model, &StepListModel::cellEdited, this, &StepListPane::cellEdited,
             Qt::QueuedConnection);
@@ -254,7 +262,7 @@ void StepListPane::arrangeTable()
                                               : tr("Target of a new row"));
     m_target->setToolTip(asksForSource ? sourceHelp() : QString());
     m_target->setPlaceholderText(
-        asksForSource           ? tr("Source or value, or \"\" to clear it")
+        asksForSource           ? tr("Source or value, \"\" to clear it, or Remove")
             : table().isInPlace ? tr("Type a field to set, copy or clear it")
                                 : tr("Drag a field onto the outbound tree, or type a target here"));
 
@@ -389,11 +397,15 @@ void StepListPane::activate(const QModelIndex &index)
 void StepListPane::editCell(StepColumn column)
 {
     const QModelIndex cell = m_view->currentIndex().siblingAtColumn(column);
-    if (!cell.data(TargetRole).isValid())
+    // The first click of a double-click may have opened the menu or dialog already.
+    const bool isAsking = QApplication::activePopupWidget() || QApplication::activeModalWidget();
+    if (!cell.data(TargetRole).isValid() || (isAsking && column == ConversionColumn))
         return;
     m_view->setFocus();
     m_view->setCurrentIndex(cell);
-    if (!m_view->editRole(cell, CellTextRole) && column == ConversionColumn)
+    if (column != ConversionColumn)
+        m_view->editRole(cell, CellTextRole);
+    else
         Q_EMIT conversionRequested(
             m_view->viewport()->mapToGlobal(m_view->visualRect(cell).bottomLeft()));
 }
@@ -483,7 +495,8 @@ int StepListPane::contentHeight() const
         + (m_view->isHeaderHidden() ? 0 : m_view->header()->height())
         + (m_wantsTarget ? m_targetSpace->maximumHeight() : 0);
     // A drop in the gap below the rows goes after a final Iterator, and not into it.
-    return m_header->minimumHeight() + rows + scaled(6, this);
+    // Without the line for a new row, the gap is a whole row, which is easy to hit.
+    return m_header->minimumHeight() + rows + scaled(m_view->isHeaderHidden() ? 24 : 6, this);
 }
 
 int StepListPane::heightForRows(int count) const
@@ -622,26 +635,55 @@ bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
     return written && done;
 }
 
-void StepListPane::showFailure(const Error &error)
+void StepListPane::showFailure(const Error &error, const std::function<void()> &quote)
 {
     ++m_failureCount;
-    m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message);
+    std::vector<MessageBar::Link> links;
+    if (quote)
+        links.push_back({tr("Put in quotes"), quote});
+    m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message, links);
+}
+
+// Returns nothing unless the step at `path` is in a generated loop that has the field.
+std::optional<QString> StepListPane::expressionInLoop(const FieldDrag &field, const StepPath &path,
+                                                      mapping::FieldUse use) const
+{
+    mapping::RowPath loop = placeOfStep(table(), path);
+    if (loop.size() < 2 || field.field.empty())
+        return std::nullopt;
+    loop.pop_back();
+    const Result<QString> code = fieldExpression(
+        table(), loop, field.field,
+        field.side == TemplateSide::Outbound ? mapping::FieldUse::OutboundElement : use);
+    return code && rowAt(table(), loop)->isGenerated ? std::optional(*code) : std::nullopt;
+}
+
+QString StepListPane::guardedExpressionAt(const FieldDrag &field, const StepPath &path) const
+{
+    using enum mapping::FieldUse;
+    return expressionInLoop(field, path, field.isText ? InboundText : InboundElement)
+        .value_or(expressionIn(field, enclosingIterators(m_document.tree(), m_list, path)));
 }
 
 QString StepListPane::expressionAt(const FieldDrag &field, const StepPath &path) const
 {
-    mapping::RowPath loop = placeOfStep(table(), path);
-    if (loop.size() > 1 && !field.field.empty()) {
-        using enum mapping::FieldUse;
-        loop.pop_back();
-        const mapping::FieldUse use = field.side == TemplateSide::Outbound ? OutboundElement
-            : field.isText                                                 ? InboundText
-                                                                           : InboundElement;
-        if (const Result<QString> inLoop = fieldExpression(table(), loop, field.field, use);
-            inLoop && rowAt(table(), loop)->isGenerated)
-            return *inLoop;
+    const PropertyTree *step = stepElement(m_document.tree(), m_list, path);
+    if (step && step->child("field")) {
+        const PropertyTree shown = shownRule(*step, ruleContextAt(m_document.tree(), m_list, path));
+        const QString name = ruleNameOf(field, table().inbound);
+        if (!name.isEmpty() && (shown.child("fieldName") || shown.trimmed("field").isEmpty()))
+            return name;
     }
-    return expressionIn(field, enclosingIterators(m_document.tree(), m_list, path));
+    if (step && stepKind(step->name) != StepKind::JavaScript)
+        return guardedExpressionAt(field, path);
+
+    FieldDrag plain = fieldIn(field, enclosingIterators(m_document.tree(), m_list, path));
+    if (const auto inLoop = expressionInLoop(field, path, mapping::FieldUse::InboundElement)) {
+        // The tree shows a lone first component as its field.
+        const QString component = u"['%1.1']"_s.arg(field.field.back().name);
+        plain.path = *inLoop + (field.path.endsWith(component) ? component : QString());
+    }
+    return plain.plainExpression();
 }
 
 void StepListPane::refresh()
@@ -920,17 +962,53 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
         Q_EMIT valueRequested(field);
         return;
     }
+    if (m_list.part == StepPart::Filter) {
+        const PropertyTree rule = ruleForField(field, ruleContextAt(m_document.tree(), m_list, to));
+        insert({rule}, to, tr("Add %1").arg(stepKindName(StepKind::RuleBuilder)));
+        if (field.isCode())
+            Q_EMIT fieldRequested("values");
+    } else if (field.side == TemplateSide::Inbound && !field.repeatedList.isEmpty()
+               && to.size() == 1) {
+        offerLoop(field, to);
+    } else {
+        addStepForField(field, to);
+    }
+}
+
+void StepListPane::addStepForField(const FieldDrag &field, const StepPath &to)
+{
     PropertyTree step = stepForField(field, m_list.part,
                                      enclosingIterators(m_document.tree(), m_list, to),
                                      variableSources(m_document.channel()));
+    const QString expression = guardedExpressionAt(field, to);
     if (stepKind(step.name) == StepKind::Mapper)
-        step.set("mapping", expressionAt(field, to).toUtf8());
-    else if (const QString target = expressionAt(field, to);
-             stepKind(step.name) == StepKind::MessageBuilder && target.contains(u"outItem"))
-        step.set("messageSegment", target.toUtf8());
+        step.set("mapping", expression.toUtf8());
+    else if (expression.contains(u"outItem"))
+        step.set("messageSegment", expression.toUtf8());
     insert({step}, to, tr("Add %1").arg(stepKindName(stepKind(step.name))));
-    if (step.value("condition") == "EQUALS")
-        Q_EMIT fieldRequested("values");
+}
+
+void StepListPane::offerLoop(const FieldDrag &field, const StepPath &to)
+{
+    const auto accept = [=, this](size_t chosen) {
+        if (chosen > 0)
+            return addStepForField(field, to);
+        const PropertyTree iterator = iteratorForField(field, m_list.part,
+                                                       variableSources(m_document.channel()));
+        insert({iterator}, to, tr("Add %1").arg(stepKindName(StepKind::Iterator)));
+        if (StepPath mapper = current(); !stepChildren(iterator)->children.empty()) {
+            mapper.push_back(0);
+            setCurrent(mapper);
+        }
+    };
+    QMenu *menu = questionMenu(tr("There are several. Which do you mean?"),
+                               {tr("For each %1").arg(fieldLabel(field.repeatedList)),
+                                tr("Only this one: %1").arg(positionLabel(field.path))},
+                               this, accept);
+    connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
+    const bool isPointedAt = window()->rect().contains(window()->mapFromGlobal(QCursor::pos()));
+    menu->popup(isPointedAt ? QCursor::pos() : mapToGlobal(m_targetSpace->pos()));
+    menu->setActiveAction(menu->actions().front());
 }
 
 void StepListPane::importFile(const QString &fileName)

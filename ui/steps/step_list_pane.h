@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/mapping/steps.h"
 #include "ui/document/channel_document.h"
 #include "ui/steps/field_drag.h"
 #include "ui/steps/step_list_model.h"
@@ -64,9 +65,10 @@ public:
     bool commitTyping() override;
     /// Opens the editor of a cell in the current row.
     void editCell(StepColumn column);
-    /// Says that nothing was changed, and why.
-    void showFailure(const Error &error);
-    /// Returns the JavaScript that reads or names `field` in the step at `path`.
+    /// Says that nothing was changed, and why. If `quote` is set, a link offers to call it.
+    void showFailure(const Error &error, const std::function<void()> &quote = {});
+    /// Returns the text that reads or names `field` in the step at `path`: a plain path for a
+    /// script, the name for a rule, and otherwise guarded JavaScript.
     QString expressionAt(const FieldDrag &field, const StepPath &path) const;
 
     void setProblems(std::map<StepPath, StepProblem> problems)
@@ -88,7 +90,7 @@ public:
 
     /// Adds a step after the current one.
     void add(StepKind kind);
-    /// Adds the step that stepForField() creates.
+    /// Adds the step or rule for a field. If the sample has several of it, a menu offers a loop.
     void addForField(const FieldDrag &field);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
@@ -148,6 +150,11 @@ private:
     void edit(const QString &text, const ChannelDocument::Change &change);
     void insert(std::vector<PropertyTree> steps, const StepPath &to, const QString &undoText);
     void addForField(const FieldDrag &field, const StepPath &to);
+    void addStepForField(const FieldDrag &field, const StepPath &to);
+    void offerLoop(const FieldDrag &field, const StepPath &to);
+    std::optional<QString> expressionInLoop(const FieldDrag &field, const StepPath &path,
+                                            mapping::FieldUse use) const;
+    QString guardedExpressionAt(const FieldDrag &field, const StepPath &path) const;
     void moveByOne(int direction);
     void move(const std::vector<StepPath> &paths, const StepPath &to);
     void duplicate();

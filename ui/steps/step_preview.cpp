@@ -168,8 +168,12 @@ void StepPreview::showOutcomes()
         const StepPath path{index + hiddenStepsOf(run->channel, m_steps.list())};
         // Of a batch, show the first message unless another one fails.
         if (isSameScript(outcome.position, positionOfStep(m_steps.list(), index))
-            && (!outcomes.contains(path) || outcome.verdict == ElementOutcome::Verdict::Failed))
+            && (!outcomes.contains(path) || outcome.verdict == ElementOutcome::Verdict::Failed)) {
             outcomes[path] = outcomeText(*run, at, {isMaskOn(), run});
+            if (const PropertyTree *step = stepElement(run->channel.document, m_steps.list(), path))
+                addTestedValues(outcomes[path], *step, m_steps.list(), *run, outcome.position,
+                                {isMaskOn(), run});
+        }
     }
 
     if (run)

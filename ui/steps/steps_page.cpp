@@ -209,6 +209,9 @@ void StepsPage::connectPanes()
     connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
     connect(m_steps, &StepListPane::fieldRequested, m_step->form(), &StepForm::goToField);
+    connect(
+        m_step->form(), &StepForm::fieldDropped, m_steps,
+        [this](const FieldDrag &field) { m_steps->addForField(field); }, Qt::QueuedConnection);
     connect(m_steps, &StepListPane::editRequested, m_step, &StepPane::focusForm);
     for (SamplePane *pane : {m_trees->inbound(), m_trees->outbound()}) {
         pane->setDragText([this](const FieldDrag &field) {

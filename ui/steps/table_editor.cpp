@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/steps/table_editor.h"
 
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/preview/preview_pane.h"
+#include "ui/steps/condition_dialog.h"
 #include "ui/steps/conversions.h"
 #include "ui/steps/drop_question.h"
 #include "ui/steps/message_trees.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_list_pane.h"
+#include "ui/steps/typed_values.h"
 #include "ui/steps/value_choices.h"
 
 #include <QMenu>
@@ -205,6 +209,8 @@ void changePaths(mapping::Row &row, StepColumn column,
             if (column == SourceColumn)
                 change(source.field);
         }
+        if (column == SourceColumn && assignment->condition)
+            change(assignment->condition->subject.field);
     } else if (auto *loop = std::get_if<mapping::Loop>(&row.content)) {
         change(column == TargetColumn ? loop->target : loop->source);
         if (column == SourceColumn && loop->condition)
@@ -212,6 +218,37 @@ void changePaths(mapping::Row &row, StepColumn column,
     }
     for (mapping::Row &inner : row.rows)
         changePaths(inner, column, change);
+}
+
+// An order takes its notes along anyway.
+bool mayHaveNotes(const mapping::Path &target, mapping::Format::Kind kind)
+{
+    static const QStringList others{u"NTE"_s, u"OBR"_s, u"ORC"_s};
+    return kind == mapping::Format::Kind::Hl7 && !target.empty() && hl7Depth(target) == 0
+        && !others.contains(target.back().name) && !target.back().name.startsWith(u'Z');
+}
+
+// Applies the condition of each answer's row where that answer has put it. Answers that cannot have
+// it are left out.
+Result<std::vector<mapping::DropChoice>> withConditions(std::vector<mapping::DropChoice> choices)
+{
+    std::vector<mapping::DropChoice> kept;
+    Error error;
+    for (mapping::DropChoice &choice : choices) {
+        auto *row = std::get_if<Assignment>(&rowAt(choice.table, choice.row)->content);
+        if (row && row->condition) {
+            const Result<Assignment> tested = withCondition(*row, row->condition, choice.table);
+            if (!tested) {
+                error = tested.error();
+                continue;
+            }
+            *row = *tested;
+        }
+        kept.push_back(std::move(choice));
+    }
+    if (kept.empty())
+        return error;
+    return kept;
 }
 
 struct RowFields
@@ -265,7 +302,7 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
     };
 
     for (SamplePane *pane : {trees.inbound(), trees.outbound()}) {
-        pane->setFieldCommands(commands());
+        addRemoveCommand(*pane);
         connect(pane, &SamplePane::fieldChanged, this, updateCommand);
         connect(pane, &SamplePane::dropped, this,
                 [this](const FieldDrag &source, const FieldDrag &target) {
@@ -273,7 +310,8 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
                 });
         connect(pane, &SamplePane::valueTyped, this,
                 [this](const FieldDrag &target, const QString &text) {
-                    report(setValue(target, text));
+                    submitSource(text, targets().wholeTextIn(target).value_or(target).field,
+                                 [=, this](const QString &one) { return setValue(target, one); });
                 });
     }
 
@@ -286,18 +324,51 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
     connect(&steps, &StepListPane::currentChanged, this, &TableEditor::markOutput);
     connect(&steps, &StepListPane::cellEdited, this,
             [this](const StepPath &path, int column, const QString &text) {
-                report(editCell(path, column, text));
+                const mapping::Table &table = m_steps.table();
+                const mapping::Row *row = rowAt(table, rowOfStep(table, path));
+                const auto *assignment = row ? std::get_if<Assignment>(&row->content) : nullptr;
+                if (!assignment || column != SourceColumn)
+                    return report(editCell(path, column, text));
+                submitSource(text, assignment->target,
+                             [=, this](const QString &one) { return editCell(path, column, one); });
             });
     connect(&steps, &StepListPane::targetTyped, this,
             [this](const QString &text) { report(addTarget(text)); });
-    connect(
-        &steps, &StepListPane::rowTyped, this,
-        [this](const QString &target, const QString &source) { report(addRow(target, source)); });
+    connect(&steps, &StepListPane::rowTyped, this,
+            [this](const QString &target, const QString &source) {
+                submitSource(source, typedTarget(target),
+                             [=, this](const QString &one) { return addRow(target, one); });
+            });
     connect(&steps, &StepListPane::sourceDropped, this, &TableEditor::replaceSource);
     connect(&steps, &StepListPane::conversionRequested, this, &TableEditor::editConversions);
     connect(&steps, &StepListPane::valueRequested, trees.outbound(), &SamplePane::editValue,
             Qt::QueuedConnection);
     updateCommand();
+}
+
+void TableEditor::addRemoveCommand(SamplePane &pane)
+{
+    auto *remove = new QAction(this);
+    pane.setFieldCommands({m_map, remove});
+    const auto field = [this, &pane] {
+        const FieldDrag current = pane.currentField().value_or(FieldDrag());
+        const bool isHl7 = m_steps.table().targetFormat().kind == mapping::Format::Kind::Hl7;
+        return isHl7 ? pane.wholeTextIn(current).value_or(current) : current;
+    };
+    const auto update = [=, this, &pane] {
+        const mapping::Format &format = m_steps.table().targetFormat();
+        const mapping::Path all = allItemsLike(field().field, format.kind);
+        remove->setVisible(&pane == &targets() && !all.empty());
+        remove->setText(tr("Remove %1 from the message")
+                            .arg(shownField(all, format, mapping::FirstItem::Named)));
+    };
+    connect(&pane, &SamplePane::fieldChanged, this, update);
+    connect(&m_steps, &StepListPane::tableChanged, this, update);
+    connect(remove, &QAction::triggered, this, [=, this] {
+        const FieldDrag target = field();
+        submitSource(sourcesText({{}, {{mapping::Source::Kind::Removal}}}, {}), target.field,
+                     [=, this](const QString &text) { return setValue(target, text); });
+    });
 }
 
 // Writing a table replaces all steps, so it must have what is being typed into one of them.
@@ -349,14 +420,23 @@ void TableEditor::followTable()
 void TableEditor::markOutput()
 {
     const mapping::Table table = withNumbering(m_steps.table(), mapping::Numbering::Steps);
-    mapping::Path target;
-    if (const mapping::Row *row = rowAt(table, m_steps.currentRow())) {
-        if (const auto *assignment = std::get_if<Assignment>(&row->content))
-            target = assignment->target;
-        else if (const auto *loop = std::get_if<mapping::Loop>(&row->content))
-            target = loop->target;
+    const mapping::Row *row = rowAt(table, m_steps.currentRow());
+    const auto *assignment = row ? std::get_if<Assignment>(&row->content) : nullptr;
+    const auto *loop = row ? std::get_if<mapping::Loop>(&row->content) : nullptr;
+    mapping::Path target = loop ? loop->target : mapping::Path();
+    MarkedValues marked = MarkedValues::All;
+    if (assignment && !assignment->isRemoval()) {
+        target = assignment->target;
+        // Only the output tells which items a condition has selected.
+        const std::optional<mapping::MatchedItems> matched = matchedItems(*assignment, table);
+        for (size_t at = 0; matched && at < matched->list.size(); ++at) {
+            if (target[at].index == mapping::PathPart::single)
+                target[at].index = mapping::PathPart::current;
+        }
+        if (matched || (assignment->condition && table.isInPlace))
+            marked = MarkedValues::Changed;
     }
-    m_preview.markTarget(target, table.targetFormat());
+    m_preview.markTarget(target, table.targetFormat(), marked);
 }
 
 void TableEditor::selectFieldsOfRow()
@@ -405,9 +485,27 @@ Result<TableEditor::Choices> TableEditor::planDrag(const Assignment &dropped) co
 {
     const SamplePane &inbound = *m_trees.inbound();
     const bool isSplit = formatsOf(m_document.tree(), {}).arrival == mapping::Arrival::Split;
-    return planDrop(
-        m_steps.table(), dropped,
-        {inbound.repeatedLevels(onlyField(dropped)), inbound.maySplitRows() && !isSplit});
+    ASSIGN_OR_RETURN(
+        Choices choices,
+        planDrop(m_steps.table(), dropped,
+                 {inbound.repeatedLevels(onlyField(dropped)), inbound.maySplitRows() && !isSplit}));
+
+    // Like a field, any other value is meant for each segment. But a loop would not create a
+    // segment that the sample lacks.
+    if (m_steps.table().isInPlace && choices.size() == 2 && choices.front().newLoops.empty()
+        && !choices.front().overwrites && !choices.back().newLoops.empty()) {
+        const mapping::Path &list = choices.back().newLoops.back().source;
+        const mapping::Path item = firstParts(dropped.target,
+                                              std::min(list.size(), dropped.target.size()));
+        const mapping::Path found = inbound.fieldAt(item).field;
+        const bool isFirstInSample = !found.empty() && found.back().name == list.back().name
+            && item.back().index <= 0;
+        const bool isRepetition = m_steps.table().inbound.kind == mapping::Format::Kind::Hl7
+            && hl7Depth(list) > 0;
+        if (isFirstInSample && (!isRepetition || dropped.condition))
+            std::swap(choices.front(), choices.back());
+    }
+    return choices;
 }
 
 // A field with parts is copied whole, or is the list of a loop.
@@ -467,17 +565,101 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
 
 // Typing
 
+// Settles what a typed source leaves open, and then applies it.
+void TableEditor::submitSource(const QString &text, const mapping::Path &target,
+                               const ApplySource &apply)
+{
+    const QString source = splitOnlyIf(text).first;
+    const QString rest = text.trimmed().mid(source.size());
+    const auto finish = [=, this](const QString &settled) { report(apply(settled + rest)); };
+    const auto choose = [=, this](const QString &question, const QStringList &answers,
+                                  const QStringList &sources) {
+        ask(question, answers, Origin::Typing,
+            [=](size_t chosen) { finish(sources[qsizetype(chosen)]); });
+    };
+
+    const mapping::Format &format = m_steps.table().targetFormat();
+    const QString name = shownField(target, format, mapping::FirstItem::Implied);
+    Assignment read;
+    const bool isReadable = readSources(source, sourceLookup({}), read).ok();
+    using enum mapping::Source::Kind;
+    if (read.sources == std::vector<mapping::Source>{{Removal}}
+        && mayHaveNotes(target, format.kind)) {
+        const QString segment = target.back().name;
+        return choose(tr("Remove the notes of %1 too?").arg(segment),
+                      {tr("%1 with its notes").arg(segment), tr("Only %1").arg(segment)},
+                      {sourcesText({{}, {{RemovalWithNotes}}}, {}), source});
+    }
+
+    const QString quoted = mapping::quotedConstant(source);
+    const bool isBareText = read.sources == std::vector<mapping::Source>{{Constant, {}, source}};
+    const CaretMeaning carets = isBareText && source.contains(u'^') ? caretMeaningIn(target, format)
+                                                                    : CaretMeaning::Text;
+    if (carets == CaretMeaning::Components)
+        return finish(withComponents(source, target));
+    if (carets == CaretMeaning::Unclear) {
+        return choose(tr("What does ^ mean in %1?").arg(name),
+                      {tr("It is part of the text"), tr("It separates components")},
+                      {quoted, withComponents(source, target)});
+    }
+
+    if (const Result<void> applied = apply(text); !applied) {
+        const bool mayBeText = (!isReadable || isBareText) && !source.isEmpty();
+        m_steps.showFailure(applied.error(),
+                            mayBeText ? [=] { finish(quoted); } : std::function<void()>());
+    }
+}
+
+mapping::Path TableEditor::typedTarget(const QString &text) const
+{
+    Assignment assignment;
+    return readTarget(text, targetLookup({}), assignment) ? assignment.target : mapping::Path();
+}
+
+// Without an index, the target of a removal stands for all items, in any group of segments.
+Result<mapping::Path> TableEditor::readRemovedField(const QString &text,
+                                                    const std::vector<mapping::Loop> &loops) const
+{
+    FieldLookup lookup = targetLookup(loops);
+    lookup.untypedIndex = mapping::PathPart::single;
+    if (lookup.format.kind == mapping::Format::Kind::Csv && text.trimmed() == u"row")
+        return mapping::Path{{u"row"_s}};
+    if (lookup.format.kind == mapping::Format::Kind::Hl7 && loops.empty())
+        lookup.fields.clear();
+    return readField(text, lookup);
+}
+
+// Reads the sources, and the condition if one follows them.
+Result<void> TableEditor::readRowSource(const QString &text,
+                                        const std::vector<mapping::Loop> &loops,
+                                        Assignment &assignment) const
+{
+    const auto [sources, condition] = splitOnlyIf(text);
+    RETURN_IF_ERROR(readSources(sources, sourceLookup(loops), assignment));
+    if (assignment.isRemoval()) {
+        assignment.conversions.clear();
+        assignment.copy = Assignment::Copy::Text;
+    }
+    if (!condition.isEmpty()) {
+        ASSIGN_OR_RETURN(assignment.condition, readCondition(condition, sourceLookup(loops)));
+    }
+    return {};
+}
+
 // Gives an assignment with a typed source what a drag would.
 void TableEditor::adaptToFields(Assignment &assignment) const
 {
     const mapping::Path path = onlyField(assignment);
-    if (assignment.target.empty() || !assignment.conversions.empty())
+    if (assignment.target.empty() || !assignment.conversions.empty() || assignment.isRemoval())
         return;
     const FieldDrag source = m_trees.inbound()->fieldAt(path);
     const auto whole = wholeCopy(m_steps.table(), path, assignment.target);
     const bool isChosen = assignment.sources.front().pick != mapping::Source::Pick::Unchosen;
     if (whole && !isChosen && source.hasParts && source.field.back().name == path.back().name)
-        assignment = *whole;
+        assignment = {.target = whole->target,
+                      .sources = whole->sources,
+                      .copy = whole->copy,
+                      .condition = assignment.condition};
     else
         assignment.conversions = proposeConversions(source, targets().fieldAt(assignment.target));
 }
@@ -488,7 +670,7 @@ Result<TableEditor::Choices> TableEditor::planTyped(Assignment assignment,
 {
     const auto isField = [](const mapping::Source &source) { return !source.field.empty(); };
     const mapping::Path typed = onlyField(assignment);
-    const Result<mapping::Path> dragged = readField(text, sourceLookup({}));
+    const Result<mapping::Path> dragged = readField(splitOnlyIf(text).first, sourceLookup({}));
     const bool isDragged = !typed.empty() && !hasParticularItem(typed) && dragged
         && mapping::withAllItems(*dragged, 0) == typed;
     if (isDragged)
@@ -502,7 +684,12 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
 {
     const mapping::Table &table = flushedTable();
     Assignment assignment{target.field};
-    RETURN_IF_ERROR(readSources(text, sourceLookup({}), assignment));
+    RETURN_IF_ERROR(readRowSource(text, {}, assignment));
+    if (assignment.isRemoval()) {
+        assignment.target = allItemsLike(target.field, table.targetFormat().kind);
+        return offer(planRow(table, assignment), Origin::Typing);
+    }
+
     const bool clears = assignment.sources == std::vector<mapping::Source>(1);
     if (clears && table.targetFormat().kind == mapping::Format::Kind::Hl7) {
         // All repetitions of the field go, unless the user has chosen one of several.
@@ -514,8 +701,10 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
     const bool isFieldToField = hl7Depth(onlyField(assignment)) == 1
         && table.inbound.kind == mapping::Format::Kind::Hl7
         && table.targetFormat().kind == mapping::Format::Kind::Hl7;
-    const std::optional<FieldDrag> leaf = isFieldToField ? targets().wholeTextIn(target)
-                                                         : targets().textIn(target);
+    const bool hasComponents = assignment.sources.front().text.contains(mapping::componentMark);
+    const std::optional<FieldDrag> leaf = isFieldToField || hasComponents
+        ? targets().wholeTextIn(target)
+        : targets().textIn(target);
     if (!leaf)
         return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
 
@@ -556,10 +745,17 @@ Result<void> TableEditor::addTarget(const QString &text)
 
     Assignment assignment{{}, std::vector<mapping::Source>(1)};
     RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
-    ASSIGN_OR_RETURN(const Choices choices, planRow(table, assignment));
+    const Result<Choices> choices = planRow(table, assignment);
+    if (!choices) {
+        // A segment takes no value, but it can be removed.
+        if (!planRow(table, {assignment.target, {{mapping::Source::Kind::Removal}}}))
+            return choices.error();
+        m_steps.askForSource();
+        return {};
+    }
 
     // The user wants to see the row that the target has already.
-    const mapping::DropChoice &first = choices.front();
+    const mapping::DropChoice &first = choices->front();
     if (const mapping::Row *row = rowAt(table, first.row); row && first.overwrites) {
         mapping::Table restored = first.table;
         *rowAt(restored, first.row) = *row;
@@ -580,7 +776,12 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     flushedTable();
     Assignment assignment;
     RETURN_IF_ERROR(readTarget(target, targetLookup({}), assignment));
-    RETURN_IF_ERROR(readSources(source, sourceLookup({}), assignment));
+    RETURN_IF_ERROR(readRowSource(source, {}, assignment));
+    if (assignment.isRemoval()) {
+        ASSIGN_OR_RETURN(assignment.target, readRemovedField(target, {}));
+        return offer(planRow(m_steps.table(), assignment), Origin::Typing);
+    }
+
     adaptToFields(assignment);
     if (assignment.sources.size() > 1 && !target.contains(u'['))
         keepRepetitions(assignment, m_steps.table(), {0});
@@ -614,10 +815,13 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
     const Assignment before = *assignment;
     const bool isNew = column == SourceColumn
         && assignment->sources == std::vector<mapping::Source>(1);
-    if (column == TargetColumn)
+    if (column == SourceColumn) {
+        RETURN_IF_ERROR(readRowSource(text, loops, *assignment));
+    } else if (assignment->isRemoval()) {
+        ASSIGN_OR_RETURN(assignment->target, readRemovedField(text, loops));
+    } else {
         RETURN_IF_ERROR(readTarget(text, targetLookup(loops), *assignment));
-    else
-        RETURN_IF_ERROR(readSources(text, sourceLookup(loops), *assignment));
+    }
     if (!mayCopyWhole(table, onlyField(*assignment), assignment->target))
         assignment->copy = Assignment::Copy::Text;
     if (isNew)
@@ -631,6 +835,11 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
             return offer(choices, Origin::Typing);
     } else {
         followTypedTarget(*assignment, text, table);
+    }
+    if (assignment->condition) {
+        const mapping::Condition condition = *assignment->condition;
+        assignment->condition = before.condition;
+        ASSIGN_OR_RETURN(*assignment, withCondition(*assignment, condition, table));
     }
 
     if (isOutputPosition)
@@ -686,8 +895,8 @@ void TableEditor::editConversions(const QPoint &position)
     const mapping::RowPath row = m_steps.currentRow();
     const auto *assignment = row.empty() ? nullptr
                                          : std::get_if<Assignment>(&rowAt(table, row)->content);
-    if (!assignment)
-        return;
+    if (!assignment || assignment->isRemoval())
+        return editCondition();
 
     const mapping::Path source = onlyField(*assignment);
     const ConversionSubject subject{
@@ -711,13 +920,62 @@ void TableEditor::editConversions(const QPoint &position)
 
     QMenu *menu = conversionMenu(subject, &m_steps, accept);
     addValueChoices(menu, *assignment, table, sourceLookup(loopsAround(table, row)), accept);
+    menu->addSeparator();
+    QAction *onlyIf = menu->addAction(tr("Only if…"), this, &TableEditor::editCondition);
+    onlyIf->setCheckable(true);
+    onlyIf->setChecked(assignment->condition.has_value());
     menu->popup(position);
+}
+
+void TableEditor::editCondition()
+{
+    const mapping::Table &table = flushedTable();
+    const mapping::RowPath path = m_steps.currentRow();
+    if (path.empty())
+        return;
+
+    const mapping::Row::Content content = rowAt(table, path)->content;
+    std::vector<mapping::Loop> loops = loopsAround(table, path);
+    std::optional<mapping::Condition> present;
+    if (const auto *loop = std::get_if<mapping::Loop>(&content))
+        present = loops.emplace_back(*loop).condition;
+    else if (const auto *assignment = std::get_if<Assignment>(&content))
+        present = assignment->condition;
+    else
+        return;
+    askForCondition(present, sourceLookup(loops), &m_steps,
+                    [=, this](const std::optional<mapping::Condition> &condition) {
+                        return setCondition(path, content, condition);
+                    });
+}
+
+Result<void> TableEditor::setCondition(const mapping::RowPath &path,
+                                       const mapping::Row::Content &before,
+                                       const std::optional<mapping::Condition> &condition)
+{
+    // Someone else may have saved the channel while the dialog was open.
+    mapping::Table table = flushedTable();
+    mapping::Row *row = rowAt(table, path);
+    if (!row || row->content != before)
+        return Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")};
+
+    if (auto *loop = std::get_if<mapping::Loop>(&row->content)) {
+        loop->condition = condition;
+    } else {
+        ASSIGN_OR_RETURN(row->content,
+                         withCondition(std::get<Assignment>(before), condition, table));
+    }
+    RETURN_IF_ERROR(checkTable(table));
+    m_steps.setTable(tr("Change a condition"), table, path);
+    return {};
 }
 
 // Questions
 
 Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
 {
+    if (choices)
+        choices = withConditions(std::move(*choices));
     if (!choices)
         return choices.error();
 

@@ -55,6 +55,17 @@ private:
     Result<Choices> planDrag(const mapping::Assignment &dropped) const;
     Result<Choices> planTyped(mapping::Assignment assignment, const QString &text) const;
     Result<Choices> planBranches(const FieldDrag &source, const FieldDrag &target);
+    using ApplySource = std::function<Result<void>(const QString &text)>;
+    void submitSource(const QString &text, const mapping::Path &target, const ApplySource &apply);
+    mapping::Path typedTarget(const QString &text) const;
+    Result<mapping::Path> readRemovedField(const QString &text,
+                                           const std::vector<mapping::Loop> &loops) const;
+    Result<void> readRowSource(const QString &text, const std::vector<mapping::Loop> &loops,
+                               mapping::Assignment &assignment) const;
+    void addRemoveCommand(SamplePane &pane);
+    void editCondition();
+    Result<void> setCondition(const mapping::RowPath &path, const mapping::Row::Content &before,
+                              const std::optional<mapping::Condition> &condition);
     Result<void> setValue(const FieldDrag &target, const QString &text);
     Result<void> addTarget(const QString &text);
     Result<void> addRow(const QString &target, const QString &source);

@@ -84,6 +84,12 @@ QStringList commonFirst(QStringList common, const QStringList &all)
 
 } // namespace
 
+void setTemplateOfType(PropertyTree &document, const StepList &list, const QString &dataType,
+                       const QByteArray &content)
+{
+    replaceTemplate(document, list, dataType, content, {}, {});
+}
+
 void setHl7Template(PropertyTree &document, const StepList &list, const QString &version,
                     const QString &type)
 {

@@ -13,6 +13,9 @@ class QWidget;
 
 namespace millrace::ui {
 
+/// Sets `content` as the template, together with its data type.
+void setTemplateOfType(PropertyTree &document, const StepList &list, const QString &dataType,
+                       const QByteArray &content);
 /// Sets the template of a type such as "ORU^R01", with rows for the time and ID in its MSH.
 void setHl7Template(PropertyTree &document, const StepList &list, const QString &version,
                     const QString &type);

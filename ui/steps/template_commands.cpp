@@ -5,6 +5,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/base/check.h"
+#include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
 #include "ui/document/data_type_edits.h"
@@ -17,6 +18,8 @@
 #include "ui/widgets/text.h"
 
 #include <QActionGroup>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QTimer>
 
 namespace millrace::ui {
@@ -138,6 +141,7 @@ void TemplateCommands::fillTemplateMenu()
         auto *resource = new QAction(tr("A FHIR R4 resource…"), this);
         auto *entry = new QAction(tr("Add a resource to the Bundle…"), this);
         m_menu->insertActions(m_menu->actions().front(), {message, resource, entry});
+        addTextTemplates(m_menu->actions().at(3));
         connect(message, &QAction::triggered, this, [this] {
             askForHl7Type(m_pane, [this](const QString &version, const QString &type) {
                 edit(tr("Load %1 as the template").arg(type),
@@ -161,6 +165,42 @@ void TemplateCommands::fillTemplateMenu()
 
     m_showText = menu->addAction(tr("Edit the template as text"));
     m_showText->setCheckable(true);
+}
+
+void TemplateCommands::addTextTemplates(QAction *before)
+{
+    const auto add = [this, before](const QString &text, const auto &run) {
+        auto *action = new QAction(text, this);
+        m_menu->insertAction(before, action);
+        connect(action, &QAction::triggered, this, run);
+        return action;
+    };
+    const auto start = [this](const QString &dataType, const QByteArray &content) {
+        edit(tr("Load %1 as the template").arg(dataTypeLabel(dataType)),
+             [&](PropertyTree &tree) { setTemplateOfType(tree, m_list, dataType, content); });
+        if (!m_showText->isChecked())
+            m_showText->trigger();
+    };
+    add(tr("Empty JSON"), [start] { start(u"JSON"_s, "{}"); });
+    add(tr("Empty XML"), [start] { start(u"XML"_s, "<message/>"); });
+    QAction *paste = add(tr("Paste"), [this] { pasteTemplate(); });
+    connect(m_menu, &QMenu::aboutToShow, paste, [paste] {
+        paste->setEnabled(!QGuiApplication::clipboard()->text().trimmed().isEmpty());
+    });
+}
+
+void TemplateCommands::pasteTemplate()
+{
+    QByteArray text = QGuiApplication::clipboard()->text().toUtf8();
+    const QString type =
+        authoring::guessSampleFormat(text).value_or(authoring::SampleFormat()).dataType;
+    if (type == u"HL7V2")
+        text.replace("\r\n", "\r").replace('\n', '\r');
+    if (type.isEmpty() || type == dataType().name
+        || !mayChooseDataType(m_document.tree(), m_list, m_side, type))
+        return takeMessage(text, tr("Paste"));
+    edit(tr("Paste"), [&](PropertyTree &tree) { setTemplateOfType(tree, m_list, type, text); });
+    warnOfPatientData();
 }
 
 void TemplateCommands::chooseFhirResource()
@@ -260,6 +300,11 @@ void TemplateCommands::takeStored(MessageId messageId)
 void TemplateCommands::takeMessage(const QByteArray &content, const QString &undoText)
 {
     take(content, undoText);
+    warnOfPatientData();
+}
+
+void TemplateCommands::warnOfPatientData()
+{
     m_notice.show(MessageBar::Kind::Warning, {},
                   tr("The template is saved and exported with the channel. Remove any patient "
                      "data from it."));
@@ -280,7 +325,7 @@ void TemplateCommands::offerOtherDataType(MessageBar &bar)
     };
     bar.show(MessageBar::Kind::Warning,
              tr("The template is not %1.").arg(dataTypeLabel(dataType().name)), {},
-             {{tr("Change the data type to %1").arg(dataTypeLabel(name)), change}});
+             {{tr("Change to %1").arg(dataTypeLabel(name)), change}});
 }
 
 QByteArray TemplateCommands::contentFor(const Message &message, const StepList &list,

@@ -74,6 +74,9 @@ private:
     void fillTypeMenu(QMenu *menu);
     void fillTemplateMenu();
     void setDataType(const DataTypeDescription &type, CsvHeader header);
+    void addTextTemplates(QAction *before);
+    void pasteTemplate();
+    void warnOfPatientData();
     void chooseFhirResource();
     void addBundleEntry();
     void takeStored(MessageId messageId);

@@ -8,6 +8,8 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace millrace::ui {
 
 namespace {
@@ -42,6 +44,14 @@ bool isJsonKeyword(const QString &value)
     return value == u"true" || value == u"false" || value == u"null";
 }
 
+// The first spelling of each condition is the one that is shown.
+constexpr std::pair<const char *, const char *> conditionWords[] = {
+    {"EXISTS", "exists"},     {"NOT_EXIST", "does not exist"},
+    {"EQUALS", "is"},         {"NOT_EQUAL", "is not"},
+    {"CONTAINS", "contains"}, {"NOT_CONTAIN", "does not contain"},
+    {"EQUALS", "="},          {"EQUALS", "=="},
+    {"NOT_EQUAL", "!="}};
+
 } // namespace
 
 std::optional<QString> unquotedConstant(const QString &text)
@@ -59,6 +69,53 @@ std::optional<QString> variableIn(const QString &text)
     const QRegularExpressionMatch match = variable.match(text);
     return match.hasMatch() ? std::optional<QString>(match.captured(1) + match.captured(2))
                             : std::nullopt;
+}
+
+QStringList splitOutsideQuotes(const QString &text, const QString &separator)
+{
+    QStringList pieces;
+    bool isQuoted = false;
+    qsizetype start = 0;
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        isQuoted ^= text[at] == u'"';
+        if (!isQuoted && at >= start
+            && QStringView(text).mid(at).startsWith(separator, Qt::CaseInsensitive)) {
+            pieces << text.mid(start, at - start).trimmed();
+            start = at + separator.size();
+        }
+    }
+    return pieces << text.mid(start).trimmed();
+}
+
+QString TypedComparison::text() const
+{
+    QStringList words{field};
+    if (quantifier)
+        words.prepend(*quantifier == authoring::mapping::Quantifier::Any ? u"any"_s : u"every"_s);
+    const auto *known = std::ranges::find_if(
+        conditionWords, [this](const auto &word) { return condition == word.first; });
+    words << QLatin1String(known == std::end(conditionWords) ? "" : known->second) << values;
+    return words.join(u' ').trimmed();
+}
+
+std::optional<TypedComparison> splitComparison(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(\A(?:(any|every) )?(.+?)(?|\s*(!=|==?)\s*(.*)| (exists|does not exist)())"
+        R"(| (is not|is|contains|does not contain) (.*))\z)"_s);
+    const QRegularExpressionMatch match = form.match(text.trimmed());
+    if (!match.hasMatch())
+        return std::nullopt;
+
+    using enum authoring::mapping::Quantifier;
+    TypedComparison comparison{{}, match.captured(2), {}, match.captured(4)};
+    if (!match.captured(1).isEmpty())
+        comparison.quantifier = match.captured(1) == u"any" ? Any : Every;
+    for (const auto &[condition, word] : conditionWords) {
+        if (match.captured(3) == QLatin1String(word))
+            comparison.condition = condition;
+    }
+    return comparison;
 }
 
 Result<QStringList> readValues(const QString &typed)
@@ -102,7 +159,8 @@ QStringList ruleValues(const QString &typed, const QString &field)
         return {whole.mid(1).trimmed()};
 
     // In JavaScript, 5 equals '5', but true does not equal 'true'.
-    const bool testsText = field.trimmed().endsWith(u".toString()") || field.startsWith(u"String(");
+    const bool testsText = field.isEmpty() || field.trimmed().endsWith(u".toString()")
+        || field.startsWith(u"String(");
     QStringList expressions;
     for (const QString &value : splitAtCommas(whole)) {
         if (const std::optional<QString> name = variableIn(value))

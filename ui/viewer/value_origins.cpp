@@ -154,7 +154,7 @@ private:
         if (const auto *loop = std::get_if<mapping::Loop>(&row.content))
             return runLoop(row, *loop);
         const auto *assignment = std::get_if<mapping::Assignment>(&row.content);
-        if (!assignment)
+        if (!assignment || (assignment->condition && !mayHold(*assignment->condition)))
             return;
 
         const std::vector<mapping::Path> paths = mapping::fieldsReadBy(row, m_table.inbound.kind);
@@ -207,9 +207,13 @@ private:
         const Values tested = valuesAt(condition.subject.field, condition.subject.field);
         if (condition.subject.field.empty() || tested.size() > 1)
             return true;
-        const bool isListed = condition.values.contains(tested.empty() ? QString()
-                                                                       : tested[0]->text);
-        return isListed == (condition.test == mapping::Condition::Test::OneOf);
+        using enum mapping::Condition::Test;
+        const QString text = tested.empty() ? QString() : tested[0]->text;
+        const bool findsParts = condition.test == Contains || condition.test == ContainsNone;
+        const bool isFound = std::ranges::any_of(condition.values, [&](const QString &value) {
+            return findsParts ? text.contains(value) : text == value;
+        });
+        return isFound == (condition.test == OneOf || condition.test == Contains);
     }
 
     const mapping::Table &m_table;

@@ -135,8 +135,10 @@ CodeTableEditor::CodeTableEditor(Purpose purpose, QWidget *parent)
     layout->addLayout(links);
 
     appendRows({});
-    connect(m_table, &QTableWidget::cellChanged, this, [this](int row) {
+    connect(m_table, &QTableWidget::cellChanged, this, [this](int row, int column) {
         m_error->hide();
+        if (column == FromColumn)
+            showMeaning(row);
         if (row == m_table->rowCount() - 1) {
             m_table->insertRow(row + 1);
             appendRows({});
@@ -204,13 +206,21 @@ void CodeTableEditor::findRow(const QString &text, Search search)
 void CodeTableEditor::suggest(const std::vector<std::pair<QString, QString>> &meanings)
 {
     for (const auto &[code, meaning] : meanings) {
+        m_meanings.insert(code, meaning);
         const int free = m_table->rowCount() - 1;
         const int row = rowFor(code);
         m_table->item(row, FromColumn)->setData(isSuggestedRole, row == free);
-        m_table->item(row, MeaningColumn)->setText(meaning);
+        showMeaning(row);
         if (!meaning.isEmpty())
             m_table->showColumn(MeaningColumn);
     }
+}
+
+void CodeTableEditor::showMeaning(int row)
+{
+    const QSignalBlocker quiet(m_table); // This is no edit.
+    m_table->item(row, MeaningColumn)
+        ->setText(m_meanings.value(m_table->item(row, FromColumn)->text()));
 }
 
 void CodeTableEditor::offerOutboundCodes(const QStringList &codes)

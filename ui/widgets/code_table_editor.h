@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/result.h"
 
+#include <QHash>
 #include <QWidget>
 
 class QTableWidget;
@@ -54,6 +55,7 @@ private:
     int rowFor(const QString &code);
     bool isInUse(int row) const;
     void appendRows(const authoring::mapping::CodeTable &codes);
+    void showMeaning(int row);
     void paste();
     void removeSelectedRows();
     void chooseFile();
@@ -62,6 +64,7 @@ private:
     const Purpose m_purpose;
     QTableWidget *m_table;
     ErrorLine *m_error;
+    QHash<QString, QString> m_meanings; ///< By inbound code.
 };
 
 } // namespace millrace::ui

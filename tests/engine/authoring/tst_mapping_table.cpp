@@ -1240,7 +1240,7 @@ private Q_SLOTS:
         const qsizetype lines = steps()[0].value("script").count('\n');
         QVERIFY2(lines < 190, QByteArray::number(lines));
         qInfo("%d lines", int(lines));
-        const auto &read = std::get<Assignment>(readTable(transformer).rows[0].rows[0].content);
+        const auto &read = std::get<Assignment>(table.rows[0].rows[0].content);
         QVERIFY(read.sources[0].field == path("OBX[*]/OBX.5[0]"));
     }
 

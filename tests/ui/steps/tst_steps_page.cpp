@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         const auto links = find<MessageBar>("outboundTreeWarning")->findChildren<LinkButton *>();
         QCOMPARE(links.size(), 1);
-        QCOMPARE(links.front()->text(), u"Change the data type to JSON"_s);
+        QCOMPARE(links.front()->text(), u"Change to JSON"_s);
         links.front()->click();
         QCOMPARE(m_document->channel().source.transformer.outbound.name, u"JSON"_s);
     }
@@ -629,12 +629,13 @@ private Q_SLOTS:
         setTemplate(sample);
         auto *tree = find<QTreeView>("sampleTree");
         std::unique_ptr<QMimeData> data(tree->model()->mimeData({field({1, 2, 0})})); // PID.3.1
-        QVERIFY2(data->text().startsWith(u"XMLList(msg['PID']['PID.3'][0])['PID.3.1']"_s),
+        QVERIFY2(data->text().startsWith(u"msg['PID']['PID.3'][0]['PID.3.1']"_s),
                  qPrintable(data->text()));
         QVERIFY(drop(view()->viewport(), QPoint(20, view()->viewport()->height() - 4), *data,
                      Qt::CopyAction));
         QCOMPARE(stepKind(element(sourceTransformer, {3}).name), StepKind::Mapper);
-        QCOMPARE(element(sourceTransformer, {3}).string("mapping"), data->text());
+        QCOMPARE(element(sourceTransformer, {3}).string("mapping"),
+                 u"XMLList(msg['PID']['PID.3'][0])['PID.3.1'].toString()"_s);
         QCOMPARE(view()->currentIndex(), row({3}));
         // Into the Iterator over OBX.
         data.reset(tree->model()->mimeData({field({2, 0})}));
@@ -652,7 +653,7 @@ private Q_SLOTS:
         QVERIFY(drop(view()->viewport(), QPoint(20, view()->viewport()->height() - 4), *data,
                      Qt::CopyAction));
         QCOMPARE(stepKind(element(sourceFilter, {0}).name), StepKind::RuleBuilder);
-        QCOMPARE(element(sourceFilter, {0}).string("field"), data->text());
+        QCOMPARE(rows(), u"any PID-3.1 exists"_s);
     }
 
     void twoValuesInOneRowAreNoCondition()

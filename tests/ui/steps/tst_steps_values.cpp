@@ -7,6 +7,7 @@
 #include "ui/document/step_edits.h"
 #include "ui/document/step_text.h"
 #include "ui/steps/field_drag.h"
+#include "ui/steps/rule_fields.h"
 #include "ui/steps/sample_tree.h"
 #include "ui/steps/step_fields.h"
 
@@ -273,9 +274,11 @@ private Q_SLOTS:
         const QModelIndex family = model.index(0, 0, model.index(0, 0, pid));
         QCOMPARE(model.data(family, SampleTreeModel::NameRole).toString(), u"PID.5.1"_s);
         std::unique_ptr<QMimeData> data(model.mimeData({family}));
-        QCOMPARE(data->text(),
+        QCOMPARE(data->text(), u"msg['PID']['PID.5'][0]['PID.5.1'].toString()"_s);
+        const QString guarded = draggedField(*data)->expression();
+        QCOMPARE(guarded,
                  u"XMLList(XMLList(msg['PID']['PID.5'][0])['PID.5.1'].children()[0]).toString()"_s);
-        QCOMPARE(expressionText(data->text()), u"PID-5[0].1"_s);
+        QCOMPARE(expressionText(guarded), u"PID-5[0].1"_s);
         data.reset(model.mimeData({pid}));
         QCOMPARE(data->text(), u"msg['PID']"_s); // what has parts is no text
         model.setTree(sampleTree(xml), TemplateSide::Outbound);
@@ -300,7 +303,7 @@ private Q_SLOTS:
         QCOMPARE(mapper.string("variable"), u"observationValue"_s);
         QCOMPARE(mapper.string("mapping"),
                  u"XMLList(msg['OBX'][0])['OBX.5']['OBX.5.1'].toString()"_s);
-        QCOMPARE(stepForField(field, StepPart::Filter, {}).string("field"),
+        QCOMPARE(ruleForField(field, {}).string("field"),
                  u"XMLList(msg['OBX'][0])['OBX.5']['OBX.5.1'].toString()"_s);
         FieldDrag outbound = field;
         outbound.side = TemplateSide::Outbound;
