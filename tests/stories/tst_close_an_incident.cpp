@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(editor->line(), 2);
     }
 
-    void repairsAllInSevenActions()
+    void repairsAllInEightActions()
     {
         m_person->press(Qt::Key_End, Qt::ShiftModifier); // 1
         m_person->type(u"var year = born.substring(0, 4);"_s); // 2
@@ -127,13 +127,15 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && browser());
         m_person->press(Qt::Key_R, Qt::ControlModifier); // 4
         QVERIFY(m_person->choose("reprocessScope", u"All that failed this way"_s)); // 5, 6
-        QVERIFY(waitForIdle());
-        QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, in"_s), qPrintable(plan()));
+        // This skips Archive, so it is not preselected.
+        QVERIFY(waitForIdle() && m_person->click("process-again") && waitForIdle()); // 7
+        QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, oldest first"_s),
+                 qPrintable(plan()));
         QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150"_s);
         QCOMPARE(m_person->see<QAbstractButton>("deployFirst")->text(),
                  u"Save and deploy the changes first"_s);
         m_person->keepScreen("incident-2-plan");
-        QVERIFY(m_person->click("jobStart")); // 7
+        QVERIFY(m_person->click("jobStart")); // 8
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
                                   u"150 messages reprocessed."_s, pollTimeoutMs);
         expectEachSentOnce();

@@ -11,11 +11,15 @@
 #include "ui/messages/browser/earlier_run_window.h"
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/content_text.h"
+#include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
 
 #include <QAbstractButton>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QTreeWidget>
 
 #include <atomic>
 
@@ -121,12 +125,10 @@ private Q_SLOTS:
         QVERIFY(m_person->clickInErrors(u"Show its content"_s));
         auto *earlier = m_person->see<EarlierRunWindow>("earlierRun");
         QVERIFY(earlier && waitForIdle());
-        const auto showsReport = [](const QPlainTextEdit *edit) {
-            return edit->isVisible() && edit->toPlainText() == u"Benign";
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(
-            std::ranges::any_of(earlier->findChildren<QPlainTextEdit *>(), showsReport),
-            pollTimeoutMs);
+        AttachmentsPage *attachments = earlier->panes()->details()->attachments();
+        QCOMPARE(attachments->list()->topLevelItemCount(), 1);
+        attachments->list()->setCurrentItem(attachments->list()->topLevelItem(0));
+        QTRY_COMPARE_WITH_TIMEOUT(attachments->text()->toPlainText(), u"Benign"_s, pollTimeoutMs);
         keepScreen(*earlier, u"leave-5-earlier-run"_s);
         earlier->close();
 

@@ -113,7 +113,7 @@ private Q_SLOTS:
         const auto *start = person.see<QPushButton>("jobStart");
         QVERIFY(start);
         person.keepScreen("deployment-2-plan");
-        QCOMPARE(start->text(), u"Reprocess %1 messages"_s.arg(wrong.size()));
+        QCOMPARE(start->text(), u"Reprocess %1"_s.arg(wrong.size()));
         QCOMPARE(person.find<QAbstractButton>("difference0")->text(),
                  u"FT1-10 (%1)"_s.arg(wrong.size()));
         QVERIFY(person.click("jobStart")); // 9

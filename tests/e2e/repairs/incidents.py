@@ -73,7 +73,8 @@ def job(box, command, *arguments):
 
 
 def repair(box, *arguments):
-    return job(box, "reprocess", "--status", "ERROR", "--process-again", *arguments)
+    way = [] if "--resend" in arguments else ["--process-again"]
+    return job(box, "reprocess", "--status", "ERROR", *way, *arguments)
 
 
 def outcomes(box, failed_again=0):

@@ -331,7 +331,7 @@ void tst_MessageActions::reprocessesInPlace()
     openForCopies();
     QCOMPARE(scopeText(), u"Message 2"_s);
     toggle("overwrite");
-    QVERIFY(meaning().contains(u"permanently replaced"_s));
+    QVERIFY(meaning().contains(u"take the place of the previous ones"_s));
     chooseAllMatches();
     QVERIFY(!find<QCheckBox>("group-delivered")->isChecked());
     QVERIFY(!find<QAction>("overwrite")->isChecked());
@@ -457,7 +457,7 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("count-possibly-replaced")->text(), u"2"_s);
-    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1"_s);
     QVERIFY(find<QLabel>("note-possibly-replaced")
                 ->text()
                 .contains(u"Message 2 came again as 3, which has not been sent"_s));
@@ -467,7 +467,7 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
 
     choose("resolvePossiblyReplaced");
     QCOMPARE(barText().trimmed(), u"2 messages resolved."_s);
-    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1"_s);
     QVERIFY(!find<QCheckBox>("group-possibly-replaced")->isVisible());
 }
 
@@ -539,7 +539,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
     QCOMPARE(startAfter("showOutdated"), u"Reprocess 3"_s);
     QCOMPARE(m_browser->filterText(), u"id:1,3,5"_s); // The last is the newer message.
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1"_s);
     QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3"_s);
     QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5"_s);
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 2."_s);
@@ -576,6 +576,7 @@ void tst_MessageActions::runsOnlyTheCheckedFollowers()
         choose("reprocess");
         QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
         choose("process-again");
+        choose("wayDetails");
         ui::test::keepScreen(*m_browser, u"messages-followers"_s);
         if (expected == MessageStatus::Filtered)
             choose("follower2");
@@ -702,7 +703,7 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     choose("reprocess");
     chooseAllMatches();
     choose("group-delivered");
-    QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
+    QCOMPARE(startText(), u"Reprocess %1"_s.arg(40 - stored));
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
     click("leaveOutResent");
     QVERIFY(waitForIdle());
@@ -751,7 +752,7 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
     groups->setFocus();
     groups->setCurrentIndex(groups->model()->index(1, 0));
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QCOMPARE(startText(), u"Reprocess 1"_s);
 }
 
 void tst_MessageActions::sendWithWarning()
