@@ -806,8 +806,9 @@ void MessageProcessor::finish()
         std::back_inserter(m_ended));
     batch.markProcessed(m_source.messageId);
     batch.resolveEarlierWarnings(m_source);
-    if (isIntact)
-        restoreUnchanged(m_source, destinationMessages(), m_deleted, batch);
+    // That reads what the first commit of the run has stored.
+    if (isIntact && runOf(m_source).isInPlace() && m_pending.waitUntilWritten())
+        restoreUnchanged(*m_compiled.store, m_source, destinationMessages(), m_deleted, batch);
 
     // In Disabled mode, `batch` is discarded, so the position in the input needs a WriteBatch of
     // its own.

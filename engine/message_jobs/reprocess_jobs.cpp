@@ -679,6 +679,15 @@ private:
         // The credentials may have been changed since the job was planned.
         RETURN_IF_ERROR(
             checkServersConfirmed(planned.decision.serversToConfirm, m_job.requests[item.request]));
+        for (const QString &server : planned.serversOfSkipped) {
+            if (m_job.requests[item.request].confirmedServers.contains(server))
+                continue;
+            m_outcome.addFailure(
+                item.messageId,
+                u"%1 would get the changed credentials, because a skipped destination has supplied "
+                "that server. Send an edited copy or a resend to both destinations."_s.arg(server));
+            return {};
+        }
 
         const std::vector<KeptPlace> keptPlaces = planned.input.run ? planned.input.run->keptPlaces
                                                                     : std::vector<KeptPlace>();
@@ -708,7 +717,7 @@ private:
 
     Result<void> waitUntilProcessed(const ChannelId &channelId, MessageId id) const
     {
-        constexpr std::chrono::milliseconds pollInterval{5};
+        constexpr std::chrono::milliseconds pollInterval{2};
         while (m_control.checkpoint(m_job.position, m_job.total) && !isCanceled()) {
             ASSIGN_OR_RETURN(const auto last, Relatives::summaryOf(*m_reader, channelId, id));
             if (!last || last->processed)
@@ -759,14 +768,14 @@ private:
         return std::move(stored->begin()->second);
     }
 
-    // A source queue processes the messages later. The run gets ahead of it only once a message has
-    // come through, so that a job whose messages all fail still pauses after the first few.
+    // A source queue processes the messages later. The run gets ahead of it only by as many as may
+    // fail before a pause.
     void judgeResults()
     {
         for (; !m_unjudged.empty(); m_unjudged.pop_front()) {
             const SentItem &sent = m_unjudged.front();
             const bool mustKnow = m_extent == ReprocessRequest::Extent::FirstMessage
-                || (!m_hasSucceeded && m_job.position < m_job.total
+                || (m_job.position < m_job.total
                     && m_failures + m_unjudged.size() >= failuresBeforePause);
             std::optional<MessageSummary> message = resultOf(sent);
             if (message && !message->processed) {
@@ -822,7 +831,6 @@ private:
 
     void noteSuccess()
     {
-        m_hasSucceeded = true;
         m_failures = 0;
         m_failedAt.clear();
         m_firstUnsent.reset();
@@ -868,7 +876,6 @@ private:
     ItemResult m_lastResult;
 
     std::deque<SentItem> m_unjudged; // Their results are not counted yet.
-    bool m_hasSucceeded = false;
     size_t m_failures = 0; // In a row, up to the last message that was judged.
     QStringList m_failedAt; // The connectors of those failures.
     std::optional<qint64> m_firstUnsent; // From here on, no message has reached a receiver.

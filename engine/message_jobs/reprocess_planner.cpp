@@ -726,6 +726,12 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
             || decision.skippedEarlier.contains(skipped.metaDataId);
         if (canBeRead && hasLeftValues(skipped))
             step.skippedWithValues.insert(skipped.metaDataId);
+
+        for (const QString &server : decision.serversToConfirm) {
+            const QByteArray host = server.section(u':', 0, 0).toUtf8();
+            if (canBeRead && mapToStored(skipped.channelMap).contains(host))
+                step.serversOfSkipped.insert(server);
+        }
     }
 
     const MessageFamily replacedRuns = overwrites ? MessageFamily{message} : subject.family;

@@ -23,6 +23,9 @@ struct ReprocessStep
     Message stored = {}; ///< For SendStored with one destination; see StoredContentSender.
     bool lacksMaps = false; ///< See ReprocessPlan::lackingMaps.
     ConnectorSet skippedWithValues = {}; ///< See ReprocessPlan::skippedWithValues.
+    /// Those of ReprocessDecision::serversToConfirm that a run from Raw would use too, because it
+    /// has them in the stored variables of a destination that it skips.
+    std::set<QString> serversOfSkipped = {};
     MessageId original = 0; ///< The oldest stored message that it is a copy of, or itself.
     /// Like `original`, but it also goes back past edits. This gives the message its age.
     MessageId firstId = 0;

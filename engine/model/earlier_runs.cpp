@@ -9,27 +9,41 @@ bool hasSentContent(const EarlierRun &run)
                                [](const ConnectorMessage &row) { return row.sent.has_value(); });
 }
 
-bool haveSameAttachments(const EarlierRun &a, const EarlierRun &b)
+bool hasMoreThan(const ConnectorMessage &row, const ConnectorMessage &other)
 {
-    const auto copyOf = [](const KeptAttachment &each) { return each.copy.id; };
-    return std::ranges::equal(a.attachments, b.attachments, {}, copyOf, copyOf);
+    const auto adds = [](const std::optional<Content> &own, const std::optional<Content> &theirs) {
+        return own && (!theirs || own->data != theirs->data);
+    };
+    const auto addsEntries = [](const ValueMap &own, const ValueMap &theirs) {
+        ValueMap merged = theirs;
+        merged.insert(own);
+        return mapToStored(merged) != mapToStored(theirs);
+    };
+    return adds(row.sent, other.sent) || adds(row.encoded, other.encoded)
+        || addsEntries(row.connectorMap, other.connectorMap)
+        || addsEntries(row.channelMap, other.channelMap);
 }
 
 bool hasOwnContent(const EarlierRun &run, const std::vector<EarlierRun> &runs)
 {
-    if (hasSentContent(run))
-        return true;
-
-    const auto resultOf = [](const ConnectorMessage &source) {
-        return std::tuple(source.status, source.encoded.value_or(Content()).data,
-                          mapToStored(source.connectorMap), mapToStored(source.channelMap));
+    const auto isInNoOtherRun = [&](const auto &items, const auto &isSame) {
+        return std::ranges::none_of(runs, [&](const EarlierRun &other) {
+            return &other != &run && std::ranges::any_of(other.*items, isSame);
+        });
     };
-    const auto coversRun = [&](const EarlierRun &other) {
-        return &other != &run && (run.attachments.empty() || haveSameAttachments(run, other))
-            && resultOf(other.connectorMessages.front()) == resultOf(run.connectorMessages.front());
+    const auto isOwnRow = [&](const ConnectorMessage &row) {
+        const auto coversIt = [&row](const ConnectorMessage &other) {
+            return other.metaDataId == row.metaDataId && !hasMoreThan(row, other);
+        };
+        return hasMoreThan(row, {}) && isInNoOtherRun(&EarlierRun::connectorMessages, coversIt);
     };
-    return run.connectorMessages.front().status == MessageStatus::Transformed
-        && std::ranges::none_of(runs, coversRun);
+    const auto isOwnAttachment = [&](const KeptAttachment &kept) {
+        return isInNoOtherRun(&EarlierRun::attachments, [&kept](const KeptAttachment &other) {
+            return other.copy.id == kept.copy.id;
+        });
+    };
+    return hasSentContent(run) || std::ranges::any_of(run.connectorMessages, isOwnRow)
+        || std::ranges::any_of(run.attachments, isOwnAttachment);
 }
 
 std::vector<EarlierRun> runsWithContentOf(const Message &message)
@@ -113,6 +127,8 @@ void restoreSource(ConnectorMessage &source, const ConnectorMessage &earlier)
     source.channelMap = earlier.channelMap;
     source.responseMap = earlier.responseMap;
     source.metaData = earlier.metaData;
+    if (source.doubt == UnconfirmedReason::None)
+        source.doubt = earlier.doubt;
     source.warnings = earlier.warnings;
     source.resolvedWarnings = earlier.resolvedWarnings;
     editRun(source).sourceResponses = runOf(earlier).sourceResponses;

@@ -21,10 +21,10 @@ inline bool isKeptAttachmentId(const QString &id)
 
 /// Returns whether a destination of `run` has Sent content.
 bool hasSentContent(const EarlierRun &run);
-/// Returns whether two runs of a message refer to the same stored copies.
-bool haveSameAttachments(const EarlierRun &a, const EarlierRun &b);
-/// Returns whether `run` has Sent content, or else a result of the source that the other `runs`
-/// lack. A source step may have read a report that no destination has made content from yet.
+/// Returns whether `row` has Sent or Encoded content, or a variable, that `other` lacks. A step may
+/// have read a report, and failed before any content was made from it.
+bool hasMoreThan(const ConnectorMessage &row, const ConnectorMessage &other);
+/// Returns whether `run` has Sent content, or anything else that the other `runs` lack.
 bool hasOwnContent(const EarlierRun &run, const std::vector<EarlierRun> &runs);
 /// Returns those of the earlier runs of `message` that have content of their own, oldest first.
 std::vector<EarlierRun> runsWithContentOf(const Message &message);

@@ -2,6 +2,8 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/run_record.h"
+#include "engine/store/content_codec.h"
 #include "engine/store/failures.h"
 #include "engine/store/message_paths.h"
 #include "engine/store/message_rows.h"
@@ -79,6 +81,48 @@ QString removableCondition(LocalChannelId local, const MessageRemoval &removal)
     return condition;
 }
 
+// The earlier runs of a message are stored with its source, so they outlive the rows of `removed`.
+Result<void> removeFromEarlierRuns(const ChannelRows &channel, const QString &messages,
+                                   const std::vector<MetaDataId> &removed)
+{
+    constexpr ContentType type = ContentType::EarlierRuns;
+    const QString table = u"d_mc%1"_s.arg(channel.local);
+    const QString isRow = u"metadata_id = 0 AND content_type = %1"_s.arg(int(type));
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        channel.connection.query(
+            u"SELECT message_id, content FROM %1 WHERE %2 AND %3"_s.arg(table, isRow, messages),
+            {}));
+    std::map<MessageId, QByteArray> contents;
+    while (rows.next())
+        contents[rows.value(0).toLongLong()] = rows.value(1).toByteArray();
+
+    for (const auto &[id, stored] : contents) {
+        const auto identity = RowIdentity::content(channel.id, id, sourceMetaDataId, type, {});
+        const Result<QByteArray> decoded = channel.codec.decode(stored, identity);
+        if (!decoded) // Nobody else can read it either.
+            continue;
+
+        ConnectorMessage source;
+        source.earlierRuns = *decoded;
+        std::vector<EarlierRun> runs = earlierRunsOf(source);
+        for (EarlierRun &run : runs) {
+            std::erase_if(run.connectorMessages, [&removed](const ConnectorMessage &row) {
+                return !row.isSource() && std::ranges::count(removed, row.metaDataId) > 0;
+            });
+        }
+
+        const Protection protection = ContentCodec::isEncrypted(stored) ? Protection::Encryption
+                                                                        : Protection::Checksum;
+        ASSIGN_OR_RETURN(const QByteArray rest,
+                         channel.codec.encode(earlierRunsToStored(runs), identity, protection));
+        RETURN_IF_ERROR(channel.connection.query(
+            u"UPDATE %1 SET content = ? WHERE message_id = ? AND %2"_s.arg(table, isRow),
+            {rest, id}));
+    }
+    return {};
+}
+
 // Deletes child rows before their parents, so that there are never orphans.
 Result<RemovedSlice> removeSlice(const ChannelRows &channel, const MessageRemoval &removal,
                                  std::span<const MessageId> ids)
@@ -109,6 +153,9 @@ Result<RemovedSlice> removeSlice(const ChannelRows &channel, const MessageRemova
             return queued.error();
         slice.queued = std::move(queued).value();
     }
+
+    if (someConnectors)
+        RETURN_IF_ERROR(removeFromEarlierRuns(channel, messages, removal.connectors));
 
     struct Step
     {

@@ -388,6 +388,19 @@ void MessageDetails::fillErrors()
     quiet.setForeground(tokens[Token::Text2]);
     if (m_errorCount == 0 && m_message)
         cursor.insertText(tr("No errors."), quiet);
+
+    const bool canShowRuns = isSignalConnected(
+        QMetaMethod::fromSignal(&MessageDetails::earlierRunRequested));
+    m_earlierRuns = m_message && canShowRuns ? runsWithContentOf(*m_message)
+                                             : std::vector<EarlierRun>();
+    for (size_t at = 0; at < m_earlierRuns.size(); ++at) {
+        cursor.insertBlock(gap);
+        cursor.insertText(tr("Earlier run, replaced %1").arg(shortTime(m_earlierRuns[at].replaced))
+                              + u" · "_s,
+                          heading);
+        cursor.insertText(tr("Show its content"), linkFormat(u"run:%1"_s.arg(at)));
+    }
+
     const ConnectorMessage *source = m_message ? findConnector(*m_message, sourceMetaDataId)
                                                : nullptr;
     for (const EarlierAttempt &attempt :
@@ -402,18 +415,6 @@ void MessageDetails::fillErrors()
         cursor.insertText(parts.join(u" · "_s), heading);
         cursor.insertBlock(QTextBlockFormat());
         cursor.insertText(shownError(m_mask ? maskedError(attempt.reason) : attempt.reason), quiet);
-    }
-
-    const bool canShowRuns = isSignalConnected(
-        QMetaMethod::fromSignal(&MessageDetails::earlierRunRequested));
-    m_earlierRuns = m_message && canShowRuns ? runsWithContentOf(*m_message)
-                                             : std::vector<EarlierRun>();
-    for (size_t at = 0; at < m_earlierRuns.size(); ++at) {
-        cursor.insertBlock(gap);
-        cursor.insertText(tr("Earlier run, replaced %1").arg(shortTime(m_earlierRuns[at].replaced))
-                              + u" · "_s,
-                          heading);
-        cursor.insertText(tr("Show its content"), linkFormat(u"run:%1"_s.arg(at)));
     }
 
     // Wrapping would move the caret away from the place that it marks in the line above.

@@ -56,9 +56,6 @@ Result<void> copyAttachments(MessageReader &reader, const Message &holder,
                              const std::vector<EarlierRun> &known, EarlierRun &run,
                              std::vector<Attachment> &copies)
 {
-    if (!hasOwnContent(run, {}))
-        run.attachments.clear();
-
     for (KeptAttachment &kept : run.attachments) {
         ASSIGN_OR_RETURN(Attachment attachment,
                          reader.attachment(holder.channelId, holder.messageId, kept.copy.id));
@@ -75,17 +72,18 @@ Result<void> copyAttachments(MessageReader &reader, const Message &holder,
 // repair again and again does not make the message grow.
 void removeRepeatedContent(std::vector<EarlierRun> &runs)
 {
+    const auto copyOf = [](const KeptAttachment &each) { return each.copy.id; };
     for (auto run = std::prev(runs.end()); run != runs.begin();) {
         const EarlierRun &newest = runs.back();
-        const bool hasSameAttachments = haveSameAttachments(*--run, newest);
+        --run;
+        const bool hasSameAttachments = std::ranges::equal(run->attachments, newest.attachments, {},
+                                                           copyOf, copyOf);
         std::erase_if(run->connectorMessages, [&](const ConnectorMessage &row) {
             const auto repeatsIt = [&row](const ConnectorMessage &later) {
-                return later.metaDataId == row.metaDataId && later.sent
-                    && later.sent->data == row.sent->data;
+                return later.metaDataId == row.metaDataId && !hasMoreThan(row, later);
             };
-            if (!row.sent)
-                return !row.isSource();
-            return hasSameAttachments && std::ranges::any_of(newest.connectorMessages, repeatsIt);
+            return !row.isSource() && (hasSameAttachments || !row.sent)
+                && std::ranges::any_of(newest.connectorMessages, repeatsIt);
         });
         if (!hasOwnContent(*run, runs))
             run = runs.erase(run);
@@ -136,6 +134,28 @@ void storeRestoredDestination(const ConnectorMessage &row, WriteBatch &batch)
         batch.resolveFailures({*row.resolvedBy, {row.messageId}, {row.metaDataId}, false});
 }
 
+// Puts back the attachments of `earlier` that the run of `source` has removed, if `rows` need them.
+// One that cannot be read now is still kept with the earlier run.
+void restoreAttachmentsOf(const std::vector<ConnectorMessage> &rows, const EarlierRun &earlier,
+                          const ConnectorMessage &source, MessageReader &reader, WriteBatch &batch)
+{
+    for (const KeptAttachment &kept : earlier.attachments) {
+        const auto needsIt = [&kept](const ConnectorMessage &row) {
+            return row.isSource() || (row.sent && row.sent->data.contains(kept.id.toUtf8()));
+        };
+        if (std::ranges::none_of(rows, needsIt))
+            continue;
+        const auto current = reader.attachment(source.channelId, source.messageId, kept.id);
+        if (current || current.error().code != ErrorCode::NotFound)
+            continue;
+
+        if (auto copy = reader.attachment(source.channelId, source.messageId, kept.copy.id)) {
+            copy->id = kept.id;
+            batch.storeAttachment(source.messageId, std::move(*copy));
+        }
+    }
+}
+
 } // namespace
 
 Result<void> keepReplacedRun(MessageReader &reader,
@@ -157,6 +177,9 @@ Result<void> keepReplacedRun(MessageReader &reader,
     EarlierRun run = storedRunOf(stored, replaced);
     run.replaced = source.receivedDate;
     RETURN_IF_ERROR(copyAttachments(reader, stored, runs, run, attachments));
+    // That run has the source of an earlier one, but this source may have read something too.
+    if (storedSource->status != MessageStatus::Transformed && !runs.empty())
+        runs.push_back({run.replaced, {*storedSource}, run.attachments});
     runs.push_back(std::move(run));
     removeRepeatedContent(runs);
     source.earlierRuns = earlierRunsToStored(runs);
@@ -221,7 +244,7 @@ void storeRestoredSource(const ConnectorMessage &source, MessageStatus previous,
     storeTransformed(batch, source);
 }
 
-void restoreUnchanged(ConnectorMessage &source,
+void restoreUnchanged(MessageStore &store, ConnectorMessage &source,
                       const std::vector<const ConnectorMessage *> &reached,
                       const std::vector<MetaDataId> &deleted, WriteBatch &batch)
 {
@@ -237,7 +260,10 @@ void restoreUnchanged(ConnectorMessage &source,
         const auto found = std::ranges::find(reached, row.metaDataId,
                                              &ConnectorMessage::metaDataId);
         const ConnectorMessage *now = found == reached.end() ? nullptr : *found;
-        if (!isToBeRestored(row, now) || std::ranges::count(deleted, row.metaDataId) > 0)
+        // The run may have taken over the failure of a copy, or of a transfer behind this row.
+        const bool hasOpenFailure = runOf(source).takenOver.contains(row.metaDataId);
+        if (hasOpenFailure || !isToBeRestored(row, now)
+            || std::ranges::count(deleted, row.metaDataId) > 0)
             continue;
 
         if (row.status == MessageStatus::Sent && !hasEndedAtSource) {
@@ -269,6 +295,9 @@ void restoreUnchanged(ConnectorMessage &source,
         if (const QString key = responseMapKey(row.metaDataId); row.responseMap.contains(key))
             source.responseMap.insert(key, row.responseMap.value(key));
     }
+    if (restoresSource)
+        restored.push_back(source);
+    restoreAttachmentsOf(restored, runs.back(), source, *store.openReader(), batch);
     batch.storeMaps(source);
     batch.storeEarlierAttempts(source);
     batch.markProcessed(source.messageId);

@@ -28,15 +28,15 @@ void storeKeptRuns(const ConnectorMessage &source, WriteBatch &batch);
 void storeRestoredSource(const ConnectorMessage &source, MessageStatus previous, WriteBatch &batch);
 
 /// Puts back the destinations that had no open failure, if the run of `source` has made no content
-/// for them. The reason becomes an earlier attempt. If that run has ended at the source, and had no
-/// failure to repair, the source is put back too.
+/// for them. They get their attachments again, and the reason becomes an earlier attempt. If that
+/// run has ended at the source, and had no failure to repair, the source is put back too.
 ///
 /// For example, a delivered message is overwritten, and a filter drops it as a duplicate. The
 /// receiver still has it, so it must not turn into a filtered message.
 ///
 /// `reached` are the destinations of the run, and `deleted` those that a user has deleted. `batch`
 /// must have marked the message as processed.
-void restoreUnchanged(ConnectorMessage &source,
+void restoreUnchanged(MessageStore &store, ConnectorMessage &source,
                       const std::vector<const ConnectorMessage *> &reached,
                       const std::vector<MetaDataId> &deleted, WriteBatch &batch);
 

@@ -234,7 +234,7 @@ std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &mes
     }
     if (m_hasPostprocessor)
         concerns.insert(StoredContentConcern::PostprocessorSkipped);
-    if (m_channel.connector(id)->transportName == "Channel Writer"_L1)
+    if (m_channel.connector(id)->properties.child("channelId"))
         concerns.insert(StoredContentConcern::ChannelWriter);
     return concerns;
 }

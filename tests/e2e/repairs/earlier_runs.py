@@ -6,8 +6,8 @@ import pathlib
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from harness import check, expect, main
-from repair_channels import accept, chain, destination, outcomes, reprocess
+from harness import check, expect, main, until
+from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer
 from scripted_peers import Http, Peer, http_sender, reply
 
 ONLY_ONCE = "return $('reprocessed') != true;"
@@ -68,6 +68,29 @@ def a_report_is_kept_before_any_destination_has_made_content(box):
 
 
 @check
+def what_a_step_has_read_is_kept_wherever_the_run_has_ended(box):
+    read = f"""var path = '{box.folder}/report', text = '';
+        try {{ text = FileUtil.read(path); FileUtil.deleteFile(new java.io.File(path)); }} catch (e) {{}}
+        $c('text', text);"""
+    down = script_writer("throw 'down';")
+    for source_step, step in (
+        (read + "throw 'bug';", None),
+        ("1;", read),
+        ("1;", read + "throw 'bug';"),
+    ):
+        (box.folder / "report").write_text("Benign")
+        box.serve(chain(box, destination(box, down, step), step=source_step))
+        box.send_all("out", "a")
+        for _ in range(4):
+            reprocess(box, "--process-again")
+
+        [message] = box.engine.messages("out")
+        assert "Benign" in json.dumps(message["earlierRuns"]), (source_step, step)
+        expect(len(message["earlierRuns"]), 2)
+        box.run("delete-messages", "--channel", "out", "--all", "--restart")
+
+
+@check
 def all_of_a_chain_is_sent_after_its_first_step_has_failed(box):
     first, last = Peer(box, Http, reply(500)), Peer(box, Http, reply(500))
     step = "if ($('reprocessed') == true) throw 'gone';"
@@ -118,6 +141,62 @@ def a_delivered_message_stays_so_if_the_new_run_makes_nothing(box):
     expect((result["filtered"], result["endedInError"]), (1, 1))
     expect((outcomes(box), peer.received), (["delivered"] * 2, [b"a", b"b"]))
     expect(deliveries(), before)
+
+
+@check
+def a_message_that_is_put_back_has_its_attachments_and_doubts(box):
+    peer = Peer(box, Http, reply(200))
+    step = consuming_step(box, "a") + "router.routeMessage('misspelled', msg);"
+    box.serve(box.channel("out", None, http_sender(peer, content="${report}"), step))
+    box.send_all("out", "a")
+    [before] = box.engine.messages("out")
+    for _ in range(2):
+        reprocess(box, "--resend", "--overwrite")
+        [after] = box.engine.messages("out")
+        expect((after["outcome"], after["attachments"]), ("unconfirmed", before["attachments"]))
+
+    consuming_step(box, "a")
+    reprocess(box, "--resend", "--overwrite")
+    expect(
+        (len(box.engine.messages("out")[0]["attachments"]), peer.received), (1, [b"report a"] * 2)
+    )
+
+
+@check
+def an_old_delivery_does_not_close_the_failure_of_a_copy(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(chain(box, destination(box, http_sender(peer), rule="return $('replaced') != true;")))
+    box.send_all("out", "a")
+    peer.answer = reply(500)
+    reprocess(box, "--resend")
+    box.run("reprocess", "--channel", "out", "--id", 1, "--resend", "--overwrite")
+    assert "failed" in outcomes(box), outcomes(box)
+
+
+@check
+def a_job_pauses_behind_a_source_queue_also_after_a_success(box):
+    peer = Peer(box, Http, reply(500))
+    step = (
+        "if ($('reprocessed') == true && msg != 'a') { java.lang.Thread.sleep(50); throw 'gone'; }"
+    )
+    settings = {"respondAfterProcessing": False}
+    box.serve(box.channel("out", None, http_sender(peer), step, settings))
+    box.send_all("out", "abcdefghij")
+    until(lambda: outcomes(box) == ["failed"] * 10, "the failures")
+    accept(peer)
+    expect(paused_job(box, "--process-again")["done"], 4)
+
+
+@check
+def deleting_a_destination_removes_it_from_the_earlier_runs(box):
+    peer = Peer(box, Http, reply(500))
+    senders = (destination(box, http_sender(peer, content=each)) for each in ("First", "Second"))
+    box.serve(chain(box, *senders, settings={"encryptData": True}))
+    box.send_all("out", "a")
+    reprocess(box, "--process-again")
+    box.run("delete-messages", "--channel", "out", "--id", 1, "--destination", 2)
+    kept = json.dumps(box.engine.messages("out")[0]["earlierRuns"])
+    expect((">First<" in kept, ">Second<" in kept), (True, False))
 
 
 @check

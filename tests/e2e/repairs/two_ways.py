@@ -361,6 +361,24 @@ def changed_credentials_go_to_the_server_of_a_variable_only_after_confirmation(b
 
 
 @check
+def processing_again_takes_no_new_credentials_to_the_server_of_a_skipped_destination(box):
+    first, old, new = Peer(box, Http, reply(200)), Peer(box, Http, reply(401)), Peer(box, Http)
+    for peer, token in (old, "first"), (new, "second"):
+        lookup = destination(box, http_sender(first), f"$c('url', '{peer.url}');")
+        box.serve(
+            chain(box, lookup, destination(box, http_sender(peer, host="${url}?token=" + token)))
+        )
+        if peer is old:
+            box.send_all("out", "a")
+
+    accept(old, new)
+    done = box.run("reprocess", "--channel", "out", "--all", "--process-again", code=1)
+    assert "would get the changed credentials" in done.stdout.decode(), done.stdout
+    reprocess(box, "--resend")
+    expect((old.received, new.received), ([], [b"a"]))
+
+
+@check
 def a_preview_says_what_would_change_and_has_no_effects(box):
     lab, billing = Peer(box, Http, reply(500)), Peer(box, Http)
 
