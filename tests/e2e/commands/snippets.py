@@ -215,6 +215,7 @@ CASES = {
     "Get a channel's statistics": Case(queued="0"),
     "Answer after all destinations": Case(answer=re.compile(r"(?s).*\rMSA\|AA\|7\|Delivered\r")),
     "Check the receiver's ACK": Case(),
+    "Check the HTTP status code": Case(httpStatus="200"),
     "Get an earlier destination's response": Case(earlierStatus="SENT", earlierReply="MSA|AA|7"),
     "Fail a message that lacks a field": [Case(), rejected(MSH + "PID|1||^^^A\r")],
     "Catch an error": Case(options="{}"),
