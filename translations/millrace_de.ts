@@ -5770,16 +5770,56 @@
         <translation>Das ist kein Variablenname: zulässig sind Buchstaben, Ziffern, _ und $, keine Ziffer am Anfang.</translation>
     </message>
     <message>
-        <source>A field such as PID-3.1, whose first value is tested, or a JavaScript expression. You can drag a field here from the sample.</source>
-        <translation>Ein Feld wie PID-3.1, dessen erster Wert geprüft wird, oder ein JavaScript-Ausdruck. Sie können ein Feld aus dem Beispiel hierher ziehen.</translation>
-    </message>
-    <message>
         <source>Exists and Does not exist test the length of a string, so end an expression with .toString().</source>
         <translation>„Existiert“ und „Existiert nicht“ prüfen die Länge einer Zeichenkette; beenden Sie einen Ausdruck daher mit .toString().</translation>
     </message>
     <message>
         <source>Texts such as A01, A04, a ${variable}, or = and a JavaScript expression. Any one must match, or none for a negated condition.</source>
         <translation>Texte wie A01, A04, eine ${variable} oder = und ein JavaScript-Ausdruck. Einer muss passen, bei einer verneinten Bedingung keiner.</translation>
+    </message>
+    <message>
+        <source>A field such as OBX-8 or OBX-5 where OBX-3.1 is K, or a JavaScript expression. You can drag a field here from the sample.</source>
+        <translation>Ein Feld wie OBX-8 oder OBX-5 where OBX-3.1 is K, oder ein JavaScript-Ausdruck. Sie können ein Feld aus dem Beispiel hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>If it repeats</source>
+        <translation>Bei Wiederholung</translation>
+    </message>
+    <message>
+        <source>Which of its values must meet the condition. A message without any has one empty value.</source>
+        <translation>Welche der Werte die Bedingung erfüllen müssen. Eine Nachricht ohne Werte hat einen leeren Wert.</translation>
+    </message>
+    <message>
+        <source>Any value</source>
+        <translation>Mindestens ein Wert</translation>
+    </message>
+    <message>
+        <source>Every value</source>
+        <translation>Jeder Wert</translation>
+    </message>
+    <message>
+        <source>The value at this position</source>
+        <translation>Der Wert an dieser Position</translation>
+    </message>
+    <message>
+        <source>The same item?</source>
+        <translation>Dasselbe Element?</translation>
+    </message>
+    <message>
+        <source>An earlier rule, joined by &quot;and&quot;, tests the same repeating item.</source>
+        <translation>Eine frühere, mit „und“ verknüpfte Regel prüft dasselbe wiederholte Element.</translation>
+    </message>
+    <message>
+        <source>Yes, the one that the earlier rule accepts</source>
+        <translation>Ja, das von der früheren Regel akzeptierte</translation>
+    </message>
+    <message>
+        <source>No, any of them</source>
+        <translation>Nein, ein beliebiges</translation>
+    </message>
+    <message>
+        <source>After &quot;where&quot;, name a field of the same segment or item, as in OBX-5 where OBX-3.1 is K.</source>
+        <translation>Nennen Sie nach „where“ ein Feld desselben Segments oder Elements, wie in OBX-5 where OBX-3.1 is K.</translation>
     </message>
 </context>
 <context>
@@ -5929,6 +5969,35 @@
     <message>
         <source>%1: each value needs its own row</source>
         <translation>%1: Jeder Wert braucht eine eigene Zeile</translation>
+    </message>
+    <message>
+        <source>any %1</source>
+        <translation>mindestens ein %1</translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation>jedes %1</translation>
+    </message>
+    <message>
+        <source>no %1</source>
+        <comment>none of the values of a field</comment>
+        <translation>kein %1</translation>
+    </message>
+    <message>
+        <source>%1, where %2</source>
+        <translation>%1, wobei %2</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation> und </translation>
+    </message>
+    <message>
+        <source>%1, unless it repeats</source>
+        <translation>%1, außer bei Wiederholung</translation>
+    </message>
+    <message>
+        <source>%1, or it repeats</source>
+        <translation>%1, oder es wiederholt sich</translation>
     </message>
 </context>
 <context>
@@ -9997,6 +10066,17 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ConditionDialog</name>
+    <message>
+        <source>Only if</source>
+        <translation>Nur wenn</translation>
+    </message>
+    <message>
+        <source>Remove the condition</source>
+        <translation>Bedingung entfernen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ConfigurationModel</name>
     <message>
         <source>(no key)</source>
@@ -10510,6 +10590,10 @@
     <message>
         <source>A pattern drops the time zone without shifting the time.</source>
         <translation>Ein Muster verwirft die Zeitzone, ohne die Uhrzeit umzurechnen.</translation>
+    </message>
+    <message>
+        <source>Keep other codes without a warning</source>
+        <translation>Andere Codes ohne Warnung beibehalten</translation>
     </message>
 </context>
 <context>
@@ -19373,6 +19457,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>No match</source>
         <translation>Kein Treffer</translation>
     </message>
+    <message>
+        <source>tested: %1</source>
+        <translation>geprüft: %1</translation>
+    </message>
+    <message>
+        <source>At least %1 removed</source>
+        <translation>Mindestens %1 entfernt</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>%1 entfernt</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Übersprungen</translation>
+    </message>
+    <message>
+        <source>Skipped, keeps %1</source>
+        <translation>Übersprungen, behält %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowText</name>
@@ -19406,10 +19510,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>&quot;%1&quot; is not a field of this data type.</source>
         <translation>„%1“ ist kein Feld dieses Datentyps.</translation>
-    </message>
-    <message>
-        <source>A field, a &quot;text&quot;, a ${variable}, # for a counter, several of these joined by +, or = and a JavaScript expression</source>
-        <translation>Ein Feld, ein &quot;Text&quot;, eine ${variable}, # für einen Zähler, mehrere davon mit + verbunden, oder = und ein JavaScript-Ausdruck</translation>
     </message>
     <message>
         <source>Date</source>
@@ -19460,10 +19560,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>„%1“ ist kein Eingangsfeld. Setzen Sie Text in Anführungszeichen.</translation>
     </message>
     <message>
-        <source>A condition is a field, then = or !=, and then one or more values with commas between them.</source>
-        <translation>Eine Bedingung besteht aus einem Feld, = oder != und einem oder mehreren durch Kommas getrennten Werten.</translation>
-    </message>
-    <message>
         <source>for each</source>
         <translation>je</translation>
     </message>
@@ -19482,6 +19578,34 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>To set a variable, type ${name}. The fields of another data type need an outbound template.</source>
         <translation>Um eine Variable zu setzen, geben Sie ${name} ein. Die Felder eines anderen Datentyps brauchen eine ausgehende Vorlage.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove with notes</source>
+        <translation>Mit Notizen entfernen</translation>
+    </message>
+    <message>
+        <source>To join a text and a variable, type them as in &quot;A-&quot; + ${id}.</source>
+        <translation>Um Text und Variable zu verbinden, schreiben Sie sie wie in &quot;A-&quot; + ${id}.</translation>
+    </message>
+    <message>
+        <source>&quot;where&quot; needs inbound fields on both sides. To give a row a condition, type it as in &quot;ER&quot; only if PV1-2 = E.</source>
+        <translation>&quot;where&quot; braucht auf beiden Seiten eingehende Felder. Eine Bedingung für die Zeile schreiben Sie wie in &quot;ER&quot; only if PV1-2 = E.</translation>
+    </message>
+    <message>
+        <source>A field, a &quot;text&quot;, a ${variable}, # for a counter, several of these joined by +, = and a JavaScript expression, or Remove. You can add &quot;only if&quot; and a condition.</source>
+        <translation>Ein Feld, ein &quot;Text&quot;, eine ${Variable}, # für einen Zähler, mehrere davon mit + verbunden, = und ein JavaScript-Ausdruck, oder Entfernen. Sie können &quot;only if&quot; und eine Bedingung anfügen.</translation>
+    </message>
+    <message>
+        <source>Only if %1</source>
+        <translation>Nur wenn %1</translation>
+    </message>
+    <message>
+        <source>A condition is a field, then =, != or &quot;contains&quot;, and then one or more values with commas between them.</source>
+        <translation>Eine Bedingung besteht aus einem Feld, dann =, != oder &quot;contains&quot; und dann einem oder mehreren durch Kommas getrennten Werten.</translation>
     </message>
 </context>
 <context>
@@ -22573,6 +22697,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>%1 is one component, so it never contains ^ or ~. Test each component by itself.</source>
         <translation>%1 ist eine einzelne Komponente und enthält daher nie ^ oder ~. Prüfen Sie jede Komponente für sich.</translation>
     </message>
+    <message>
+        <source>The same %1?</source>
+        <translation>Dasselbe %1?</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepListModel</name>
@@ -22825,10 +22953,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Quelle von %1</translation>
     </message>
     <message>
-        <source>Source or value, or &quot;&quot; to clear it</source>
-        <translation>Quelle oder Wert, oder &quot;&quot; zum Leeren</translation>
-    </message>
-    <message>
         <source>OIE step</source>
         <translation>OIE-Schritt</translation>
     </message>
@@ -22875,6 +22999,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>This edit turns the OIE step into a row of the table. Apply it?</source>
         <translation>Diese Änderung macht aus dem OIE-Schritt eine Zeile der Tabelle. Übernehmen?</translation>
+    </message>
+    <message>
+        <source>Source or value, &quot;&quot; to clear it, or Remove</source>
+        <translation>Quelle oder Wert, &quot;&quot; zum Leeren, oder Entfernen</translation>
+    </message>
+    <message>
+        <source>Put in quotes</source>
+        <translation>In Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>There are several. Which do you mean?</source>
+        <translation>Es gibt mehrere. Welches meinen Sie?</translation>
+    </message>
+    <message>
+        <source>For each %1</source>
+        <translation>Für jedes %1</translation>
+    </message>
+    <message>
+        <source>Only this one: %1</source>
+        <translation>Nur dieses: %1</translation>
     </message>
 </context>
 <context>
@@ -23716,6 +23860,42 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>There can be several. Which do you mean?</source>
         <translation>Es kann mehrere geben. Was ist gemeint?</translation>
     </message>
+    <message>
+        <source>Remove %1 from the message</source>
+        <translation>%1 aus der Nachricht entfernen</translation>
+    </message>
+    <message>
+        <source>Remove the notes of %1 too?</source>
+        <translation>Auch die Notizen zu %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>%1 with its notes</source>
+        <translation>%1 mit seinen Notizen</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>Nur %1</translation>
+    </message>
+    <message>
+        <source>What does ^ mean in %1?</source>
+        <translation>Was bedeutet ^ in %1?</translation>
+    </message>
+    <message>
+        <source>It is part of the text</source>
+        <translation>Es gehört zum Text</translation>
+    </message>
+    <message>
+        <source>It separates components</source>
+        <translation>Es trennt Komponenten</translation>
+    </message>
+    <message>
+        <source>Only if…</source>
+        <translation>Nur wenn…</translation>
+    </message>
+    <message>
+        <source>Change a condition</source>
+        <translation>Bedingung ändern</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TableEdits</name>
@@ -23927,8 +24107,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Vorlage ist nicht %1.</translation>
     </message>
     <message>
-        <source>Change the data type to %1</source>
-        <translation>Datentyp in %1 ändern</translation>
+        <source>Empty JSON</source>
+        <translation>Leeres JSON</translation>
+    </message>
+    <message>
+        <source>Empty XML</source>
+        <translation>Leeres XML</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>Change to %1</source>
+        <translation>In %1 ändern</translation>
     </message>
 </context>
 <context>
