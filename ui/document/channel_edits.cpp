@@ -239,8 +239,11 @@ void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescrip
     transformer.set(isInbound ? "inboundDataType" : "outboundDataType", type.name.toUtf8());
     PropertyTree properties = element(isInbound ? "inboundProperties" : "outboundProperties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
-    for (const PropertySpec &spec : type.properties)
-        properties.set(spec.key, spec.defaultValue);
+    // OIE takes an empty list of column widths for records without any column.
+    for (const PropertySpec &spec : type.properties) {
+        if (spec.kind != PropertyKind::NumberList && spec.kind != PropertyKind::TextList)
+            properties.set(spec.key, spec.defaultValue);
+    }
     // "….hl7v2.HL7v2DataTypeProperties" has parts such as "….hl7v2.HL7v2BatchProperties".
     const QByteArray family = QByteArray(type.propertiesClass).replace("DataTypeProperties", "");
     for (PropertyTree &part : properties.children) {

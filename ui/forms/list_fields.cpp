@@ -212,6 +212,17 @@ void writeRows(const PropertySpec &spec, PropertyTree &properties, const Rows &r
                          spec.key.endsWith("/columnNames") ? splitAtCommas(rows) : rows, "string");
         break;
     }
+
+    // OIE omits these lists if they are empty, and would read no column from an empty one.
+    const bool isOfColumns = spec.key.endsWith("/columnNames")
+        || spec.key.endsWith("/columnWidths");
+    if (isOfColumns && properties.find(spec.key)->children.empty()) {
+        const qsizetype slash = spec.key.lastIndexOf('/');
+        std::erase_if(properties.find(spec.key.first(slash))->children,
+                      [name = spec.key.sliced(slash + 1)](const PropertyTree &each) {
+                          return each.name == name;
+                      });
+    }
 }
 
 QStringList blankRow(const PropertySpec &spec, int columnCount)

@@ -4,6 +4,7 @@
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
+#include "engine/channel_xml/channel_writer.h"
 #include "engine/settings/property_values.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
@@ -257,6 +258,18 @@ private Q_SLOTS:
         QVERIFY(!hasProblem("missing-row"_code));
         set(0, "properties/sourceConnectorProperties/processBatch", "true");
         QVERIFY(hasProblem("missing-row"_code));
+    }
+
+    void delimitedTextHasNoEmptyListsOfColumns()
+    {
+        changeInbound(u"DELIMITED"_s);
+        QVERIFY(!writeProperties(connector(0).transformer.inbound.properties).contains("<columnW"));
+
+        PropertyTree old;
+        old.name = "channel";
+        old.set("serializationProperties/columnWidths", {});
+        old.set("serializationProperties/columnDelimiter", ",");
+        QVERIFY(!writeExport(old).contains("columnWidths") && writeExport(old).contains(">,<"));
     }
 
     void appendingTurnsTheTemporaryFileOff()
