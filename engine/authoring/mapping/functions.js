@@ -1404,6 +1404,10 @@ Mapping.segments = function(structure) {
             }
             // An order begins with ORC or, without that, with OBR.
             var parent = place.group.parent;
+            // In a laboratory order, the timing and notes of an ORC come before its OBR.
+            if (name === 'OBR' && parent && members.indexOf(name) >= 0
+                && /^ORC(,(TQ.|NTE|PRT|Z..))*$/.test(names.slice(place.group.start, n).join()))
+                return {group: place.group, index: members.indexOf(name)};
             if (parent && members.indexOf(name) >= 0
                 && (members[0] === name || name === 'OBR'
                     || names.slice(place.group.start, n).indexOf(name) >= 0))
@@ -1528,20 +1532,29 @@ Mapping.segments = function(structure) {
             return found;
         },
     //if removals
-        // Returns the range of the segments that are removed together with this one.
-        extentOf: function(segment, withNotes) {
-            var n = indexOf(segment), extent = {from: n, to: n + 1}, followers = /^(NTE|PRT|TCD|SID)$/;
-            var isOrder = names[n] === 'OBR' || names[n] === 'ORC', group = placeOf(n).group;
-            if (isOrder && group !== top && has(group.members, names[n])) {
-                // An unknown segment at the end, such as the next FT1, only follows the order.
-                extent = rangeOf(group);
-                while (extent.to > n + 1 && !/^(OB[RX]|ORC|TQ.|SPM|SAC|CT[DI]|R[XQ].|OD[ST]|BLG|IPC)$/.test(names[extent.to - 1]))
-                    extent.to--;
+        // Returns the indexes of a segment, and of those that are removed together with it.
+        removedWith: function(segment, withNotes) {
+            var n = indexOf(segment), group = placeOf(n).group, indexes = [], at;
+            if (names[n] !== 'OBR' && names[n] !== 'ORC') {
+                for (at = n; at < (withNotes ? notesOf(n).to : n + 1); at++) {
+                    if (at === n || /^(NTE|PRT|TCD|SID)$/.test(names[at]))
+                        indexes.push(at);
+                }
+                return indexes;
             }
-            while (extent.to < names.length && names[extent.to] !== names[n]
-                   && (isOrder ? /^(NTE|PRT|TCD|SID|Z..)$/.test(names[extent.to]) : withNotes && followers.test(names[extent.to])))
+
+            // An unknown segment at the end, such as the next FT1, only follows the order.
+            var extent = group !== top && has(group.members, names[n]) ? rangeOf(group) : {from: n, to: n + 1};
+            while (extent.to > n + 1 && !/^(OB[RX]|ORC|TQ.|SPM|SAC|CT[DI]|R[XQ].|OD[ST]|BLG|IPC)$/.test(names[extent.to - 1]))
+                extent.to--;
+            // What is left behind would belong to the order before. After a charge, a DG1 is that of the visit.
+            var rest = /^(NTE|PRT|TCD|SID|OBX|TQ.|CT[DI]|R[XQ].|OD[ST]|BLG|IPC|Z..)$/;
+            var hasDiagnoses = names.lastIndexOf('FT1', n) < 0;
+            while (extent.to < names.length && (rest.test(names[extent.to]) || (hasDiagnoses && names[extent.to] === 'DG1')))
                 extent.to++;
-            return extent;
+            for (at = extent.from; at < extent.to; at++)
+                indexes.push(at);
+            return indexes;
         },
     //end
     //if hl7Output
@@ -1978,8 +1991,7 @@ Mapping.hl7 = function(structure) {
         var all = e4x.array(nodes[0].parent().children()), isGone = [];
         segments().forget();
         nodes.forEach(function(segment) {
-            for (var extent = segments().extentOf(segment, options.withNotes), n = extent.from; n < extent.to; n++)
-                isGone[n] = true;
+            segments().removedWith(segment, options.withNotes).forEach(function(n) { isGone[n] = true; });
         });
         var gone = all.filter(function(_, n) { return isGone[n]; });
         gone.reverse().forEach(e4x.remove);

@@ -1272,6 +1272,16 @@ private Q_SLOTS:
                  "PID|1 ORC|1 OBR|x ORC|2 OBR|y OBX|x");
         QCOMPARE(without("OBR", Removal, "OBR/OBR.1", "FT1|1 ORC|1 OBR|x ZDS|d FT1|2 DG1|1"),
                  "FT1|1 FT1|2 DG1|1");
+        QCOMPARE(without("OBX", RemovalWithNotes, "OBX/OBX.1", "OBX|y OBX|x ZDS|d NTE|n"),
+                 "OBX|y ZDS|d");
+        const char *timed = "ORC|x TQ1|1 OBR|1 OBX|1 ORC|y TQ1|2 OBR|x SPM|2";
+        QCOMPARE(without("ORC", Removal, "ORC/ORC.1", timed), "ORC|y TQ1|2 OBR|x SPM|2");
+        QCOMPARE(without("OBR", Removal, "OBR/OBR.1", timed), "ORC|x TQ1|1 OBR|1 OBX|1");
+        for (const char *last :
+             {"OBR|2 DG1|2", "RXO|2 RXR|2 RXE|2 RXR|3 RXC|2", "RXA|2 RXR|2 RXA|3"}) {
+            const QByteArray both = "ORC|y OBR|1 DG1|1 ORC|x " + QByteArray(last);
+            QCOMPARE(without("ORC", Removal, "ORC/ORC.1", both.constData()), "ORC|y OBR|1 DG1|1");
+        }
         QCOMPARE(without("PID/PID.3", Removal, "PID/PID.3/PID.3.2", "PID|||a^x~b~c^x|d PV1|1"),
                  "PID|||b|d PV1|1");
         QCOMPARE(without("PID/PID.3", Removal, "PID/PID.3/PID.3.2", "PID|||a^x|d"), "PID||||d");
