@@ -19607,6 +19607,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>A condition is a field, then =, != or &quot;contains&quot;, and then one or more values with commas between them.</source>
         <translation>Eine Bedingung besteht aus einem Feld, dann =, != oder &quot;contains&quot; und dann einem oder mehreren durch Kommas getrennten Werten.</translation>
     </message>
+    <message>
+        <source>A condition tests one field. Put commas between its values, and quotation marks around a text with &quot;and&quot; or &quot;or&quot;.</source>
+        <translation>Eine Bedingung prüft ein Feld. Kommas zwischen ihre Werte setzen, und Anführungszeichen um einen Text mit „and“ oder „or“.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowsField</name>

@@ -2,6 +2,7 @@
 #include "ui/document/table_edits.h"
 
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/functions_step.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
@@ -303,6 +304,25 @@ mapping::Path targetInTemplate(const mapping::Table &table, const mapping::RowPa
         target[at].index = loop == loops.end() ? 0 : loop->templateItem.value_or(0);
     }
     return target;
+}
+
+void completeFunctions(PropertyTree &document, const StepList &list)
+{
+    const auto functionsIn = [](PropertyTree &transformer) -> PropertyTree * {
+        PropertyTree *steps = transformer.child("elements");
+        const bool hasThem = steps && !steps->children.empty()
+            && mapping::isFunctionsStep(steps->children.front());
+        return hasThem ? &steps->children.front() : nullptr;
+    };
+    if (list.part == StepPart::Filter || !stepHolder(document, list))
+        return;
+    PropertyTree *functions = functionsIn(*transformerElement(document, list));
+    if (!functions || functions->value("script").contains("format.texts = "))
+        return;
+
+    PropertyTree rewritten = *stepHolder(document, list);
+    if (writeRows(rewritten, tableOf(document, list)) && functionsIn(rewritten))
+        functions->set("script", functionsIn(rewritten)->value("script"));
 }
 
 void followFormatChanges(const PropertyTree &before, PropertyTree &after)

@@ -60,4 +60,8 @@ mapping::Path targetInTemplate(const mapping::Table &table, const mapping::RowPa
 /// changing back restores the rows.
 void followFormatChanges(const PropertyTree &before, PropertyTree &after);
 
+/// Call this after a step was edited as text. A table that only collects fields has few of the
+/// mapping functions, so this adds those that the edit needs. No other step changes.
+void completeFunctions(PropertyTree &document, const StepList &list);
+
 } // namespace millrace::ui

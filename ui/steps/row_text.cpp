@@ -708,6 +708,14 @@ Result<mapping::Condition> readCondition(const QString &text, const FieldLookup 
             RowText::tr("A condition is a field, then =, != or \"contains\", and then one or more "
                         "values with commas between them.")};
     }
+    for (const QString &word : {u" and "_s, u" or "_s}) {
+        if (splitOutsideQuotes(comparison->values, word).size() > 1) {
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("A condition tests one field. Put commas between its values, "
+                                     "and quotation marks around a text with \"and\" or \"or\".")};
+        }
+    }
+
     FieldLookup allItems = lookup;
     allItems.untypedIndex = PathPart::single;
     const std::optional<mapping::Source> subject = findSource(comparison->field, allItems);

@@ -155,9 +155,17 @@ std::optional<FieldRule> readTypedRule(const QString &typed, const RuleContext &
         // The rule cannot tell which segment of another name belongs to its own.
         if (key.field.empty() || (isHl7Rule(rule) && !hasNamesOf(key.field, rule.test.field, 1)))
             return std::nullopt;
+
+        // "or" separates values. A whole comparison after it must not be taken for one.
+        const QStringList alternatives = splitOutsideQuotes(comparison->values, u" or "_s);
+        const auto isComparison = [&context](const QString &alternative) {
+            const std::optional<TypedComparison> other = splitComparison(alternative.trimmed());
+            return other && !rulePath(other->field, context).empty();
+        };
+        if (std::ranges::any_of(alternatives.mid(1), isComparison))
+            return std::nullopt;
         if (!comparison->values.isEmpty())
-            key.values = ruleValues(splitOutsideQuotes(comparison->values, u" or "_s).join(u','),
-                                    {});
+            key.values = ruleValues(alternatives.join(u','), {});
         key.quantifier = comparison->quantifier.value_or(key.usualQuantifier());
         rule.where.push_back(key);
     }
@@ -271,6 +279,41 @@ QString expressionInIterators(const QString &typed, const RuleContext &context)
     if (!path || !context.fieldAt || std::ranges::count(context.fields, *path) == 0)
         return typed;
     return ruleExpressionIn(context.fieldAt(*path), context.iterators);
+}
+
+// Takes the conditions of earlier rules out of the rules from row `first` on.
+RuleFollowers detachFollowers(PropertyTree &document, const StepList &list, int first)
+{
+    // The last comes first, because each has the selections of those before it.
+    int end = first;
+    while (list.part == StepPart::Filter && stepElement(document, list, {end}))
+        ++end;
+
+    RuleFollowers followers;
+    for (int row = end - 1; row >= first; --row) {
+        std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, {row}));
+        const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, {row}))
+                               : std::nullopt;
+        if (same && testsSameItem(*rule, *same)) {
+            removeSelections(*rule, *same);
+            setFieldRule(*stepElement(document, list, {row}), *rule);
+            followers.insert(row);
+        }
+    }
+    return followers;
+}
+
+void attachFollowers(PropertyTree &document, const StepList &list, const RuleFollowers &followers)
+{
+    for (const int row : followers) {
+        PropertyTree *step = stepElement(document, list, {row});
+        std::optional<FieldRule> rule = step ? fieldRuleOf(*step) : std::nullopt;
+        if (const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, {row}))
+                                   : std::nullopt) {
+            addSelections(*rule, *same);
+            setFieldRule(*step, *rule);
+        }
+    }
 }
 
 } // namespace
@@ -425,6 +468,11 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
     FieldTest &test = rule->test;
     test.condition = edited.value("condition", "EXISTS").trimmed();
     test.values = comparedValuesOf(edited);
+    // The earlier Field may have been a Boolean, but a named field gives text.
+    for (QString &value : test.values) {
+        if (!keepsField && (value.trimmed() == u"true" || value.trimmed() == u"false"))
+            value = mapping::literal(value.trimmed());
+    }
     test.quantifier = test.usualQuantifier();
     if (rule->expectsSeveral)
         test.quantifier = choices.quantifier.value_or(test.quantifier);
@@ -439,28 +487,40 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
 }
 
 void replaceRule(PropertyTree &document, const StepList &list, const StepPath &path,
-                 const PropertyTree &step)
+                 const PropertyTree &step, RuleChoices &choices)
 {
-    std::vector<std::pair<StepPath, FieldRule>> followers;
-    for (StepPath later{path.front() + 1}; path.size() == 1 && stepElement(document, list, later);
-         ++later.front()) {
-        std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, later));
-        const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, later))
-                               : std::nullopt;
-        if (same && testsSameItem(*rule, *same)) {
-            removeSelections(*rule, *same);
-            followers.emplace_back(later, *rule);
-        }
-    }
-
+    if (path.size() == 1)
+        choices.followers.merge(detachFollowers(document, list, path.front() + 1));
     *stepElement(document, list, path) = step;
-    // A follower whose item is no longer shared keeps its condition, and shows it after `where`.
-    for (auto &[later, rule] : followers) {
-        if (const auto same = sameItemFor(rule, ruleContextAt(document, list, later))) {
-            addSelections(rule, *same);
-            setFieldRule(*stepElement(document, list, later), rule);
-        }
+    attachFollowers(document, list, choices.followers);
+}
+
+void joinRule(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join)
+{
+    if (path.size() != 1)
+        return setRuleJoin(document, list, path, join);
+
+    RuleFollowers followers = detachFollowers(document, list, path.front());
+    setRuleJoin(document, list, path, join);
+    const std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, path));
+    const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, path)) : std::nullopt;
+    if (same && !same->isSameField) // As for a new rule.
+        followers.insert(path.front());
+    attachFollowers(document, list, followers);
+}
+
+void removeRules(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths)
+{
+    RuleFollowers remaining;
+    for (const int row : detachFollowers(document, list, 0)) {
+        const auto isBefore = [row](const StepPath &each) {
+            return each.size() == 1 && each.front() < row;
+        };
+        if (std::ranges::count(paths, StepPath{row}) == 0)
+            remaining.insert(row - int(std::ranges::count_if(paths, isBefore)));
     }
+    removeSteps(document, list, paths);
+    attachFollowers(document, list, remaining);
 }
 
 QString ruleNameOf(const FieldDrag &field, const mapping::Format &format)

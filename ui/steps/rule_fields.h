@@ -6,9 +6,11 @@
 /// ordinary E4X for one HL7 value, and otherwise a FieldRule. Reentrant.
 
 #include "ui/document/field_rule.h"
+#include "ui/document/step_edits.h"
 #include "ui/steps/field_drag.h"
 
 #include <functional>
+#include <set>
 
 namespace millrace::ui {
 
@@ -39,11 +41,15 @@ struct RuleContext
 /// Returns the context of the step at `path`, which need not exist yet, without a sample.
 RuleContext ruleContextAt(const PropertyTree &document, const StepList &list, const StepPath &path);
 
+/// The rows of the rules that test the same item as an earlier rule, and so repeat its condition.
+using RuleFollowers = std::set<int>;
+
 /// What the user has chosen for a rule. It outlasts the moments in which the Field is incomplete.
 struct RuleChoices
 {
     std::optional<mapping::Quantifier> quantifier = {};
     std::optional<bool> testsSameItem = {};
+    RuleFollowers followers = {}; ///< Those that have followed this rule since the edit began.
 };
 RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context);
 
@@ -57,7 +63,11 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
                         RuleChoices &choices);
 /// Replaces the step at `path`. Later rules that test the same item follow its condition.
 void replaceRule(PropertyTree &document, const StepList &list, const StepPath &path,
-                 const PropertyTree &step);
+                 const PropertyTree &step, RuleChoices &choices);
+/// Like setRuleJoin() and removeSteps(). A rule keeps no condition of one that it no longer
+/// follows.
+void joinRule(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join);
+void removeRules(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
 
 /// Returns the text for the Field of a rule that tests all values of a dragged field, or an empty
 /// string if it has no name.

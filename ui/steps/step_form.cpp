@@ -6,6 +6,7 @@
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/step_text.h"
+#include "ui/document/table_edits.h"
 #include "ui/forms/form_section.h"
 #include "ui/steps/sample_pane.h"
 #include "ui/steps/step_inputs.h"
@@ -437,9 +438,10 @@ void StepForm::edit(const QString &text, const QByteArray &path,
         text,
         [&](PropertyTree &tree) {
             if (stored.child("field"))
-                replaceRule(tree, m_list, m_path, stored);
+                replaceRule(tree, m_list, m_path, stored, m_ruleChoices);
             else
                 *stepElement(tree, m_list, m_path) = stored;
+            completeFunctions(tree, m_list);
         },
         key);
     MILLRACE_CHECK(done.ok());

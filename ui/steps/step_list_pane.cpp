@@ -210,7 +210,7 @@ void StepListPane::makeView()
     connect(m_model, &StepListModel::joinChanged, this,
             [this](const StepPath &path, RuleJoin join) {
                 edit(tr("Change operator"),
-                     [&](PropertyTree &tree) { setRuleJoin(tree, m_list, path, join); });
+                     [&](PropertyTree &tree) { joinRule(tree, m_list, path, join); });
             });
     connect(m_model, &StepListModel::moveRequested, this, &StepListPane::move);
     connect(m_model, &StepListModel::dropped, this, &StepListPane::takeDrop);
@@ -890,7 +890,7 @@ void StepListPane::remove()
     const std::vector<StepPath> paths = selected();
     m_next = paths.empty() ? StepPath() : paths.front();
     edit(tr("Delete %n steps", nullptr, int(paths.size())),
-         [&](PropertyTree &tree) { removeSteps(tree, m_list, paths); });
+         [&](PropertyTree &tree) { removeRules(tree, m_list, paths); });
 }
 
 void StepListPane::toggleEnabled()

@@ -95,7 +95,9 @@ Result<void> selectTestedItem(Source &source, const Assignment &assignment, cons
     const Path list = isHl7 ? sharedOpenList(source.field, tested) : Path();
     const bool sharesItem = isHl7 ? !list.empty()
                                   : sharedLength(source.field, tested) > boundLength(tested);
-    if (!sharesItem || source.pick != Source::Pick::Unchosen || startsWith(source.field, tested)
+    const bool onlySkipsEmpty = startsWith(source.field, tested)
+        && assignment.condition->values == QStringList(QString());
+    if (!sharesItem || source.pick != Source::Pick::Unchosen || onlySkipsEmpty
         || !takesPick(source, assignment, table))
         return {};
 

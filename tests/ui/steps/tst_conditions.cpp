@@ -5,6 +5,7 @@
 #include "ui/document/data_type_edits.h"
 #include "ui/document/field_rule.h"
 #include "ui/document/table_edits.h"
+#include "ui/steps/rule_fields.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -177,6 +178,42 @@ private Q_SLOTS:
         QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH"_s);
         addRule(u"OBX-8"_s, Equals, u"N"_s);
         QCOMPARE(verdicts({sample}), "+");
+    }
+
+    void aRuleFollowsAnotherOnlyWhileBothMustHold()
+    {
+        const auto setJoin = [this](RuleJoin join) {
+            m_editor->steps().view()->model()->setData(m_editor->current(), int(join), JoinRole);
+            StepsEditor::settle();
+        };
+        m_editor->start(filter, sample);
+        addRule(u"OBX-3"_s, Equals, u"NA"_s);
+        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        setJoin(RuleJoin::Or);
+        QCOMPARE(verdicts({header + potassium, header + sodium, header + report}), "++-");
+        setJoin(RuleJoin::And);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is NA"_s);
+
+        m_editor->steps().setCurrent({0});
+        m_editor->typeField(u"OBX-3."_s);
+        m_editor->typeField(u"OBX-3.4"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.4 is NA"_s);
+
+        QVERIFY(m_editor->document().edit(
+            u"Delete"_s, [](PropertyTree &tree) { removeRules(tree, filter, {{0}}); }));
+        StepsEditor::settle();
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
+    }
+
+    void aSecondComparisonIsNotTakenForAValue()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"PV1-2"_s, u"Remove only if PV1-2 != I and PV1-2 != E"_s);
+        QCOMPARE(output(), sample);
+
+        m_editor->start(filter, sample);
+        addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, Equals, u"140"_s);
+        QCOMPARE(verdicts({sample}), "!");
     }
 
     void aSavedRuleKeepsItsCodeAndShowsItsPosition()
