@@ -91,7 +91,7 @@ bool isCommonConcern(StoredContentConcern concern)
 {
     using enum StoredContentConcern;
     return concern == EditsUnknown || concern == EarlierUndelivered || concern == FollowerSkipped
-        || concern == PostprocessorSkipped || concern == ChannelWriter;
+        || concern == PostprocessorSkipped;
 }
 
 QString replacementText(MessageId id, const Replacement &replacement)
@@ -415,8 +415,13 @@ WayFacts scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &sc
         return plan.preview && plan.preview->lackingResponses > 0;
     };
     if (std::ranges::any_of(plans, lacksResponses)) {
-        facts.details += ReprocessPlanTr::tr(
-            "In the preview, later destinations see a simulated success of the earlier ones.");
+        // A field that comes from a response then seems to lose its value.
+        const auto showsDifference = [&](const ReprocessPlan &plan) {
+            return lacksResponses(plan) && !plan.preview->differences.empty();
+        };
+        (std::ranges::any_of(plans, showsDifference) ? facts.notable : facts.details) +=
+            ReprocessPlanTr::tr(
+                "In the preview, later destinations see a simulated success of the earlier ones.");
     }
     return facts;
 }
