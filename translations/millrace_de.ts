@@ -19597,7 +19597,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>A field, a &quot;text&quot;, a ${variable}, # for a counter, several of these joined by +, = and a JavaScript expression, or Remove. You can add &quot;only if&quot; and a condition.</source>
-        <translation>Ein Feld, ein &quot;Text&quot;, eine ${Variable}, # für einen Zähler, mehrere davon mit + verbunden, = und ein JavaScript-Ausdruck, oder Entfernen. Sie können &quot;only if&quot; und eine Bedingung anfügen.</translation>
+        <translation>Ein Feld, ein &quot;Text&quot;, eine ${variable}, # für einen Zähler, mehrere davon mit + verbunden, = und ein JavaScript-Ausdruck, oder Entfernen. Sie können &quot;only if&quot; und eine Bedingung anfügen.</translation>
     </message>
     <message>
         <source>Only if %1</source>
