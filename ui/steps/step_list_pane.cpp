@@ -172,7 +172,12 @@ void StepListPane::makeView()
     (new QVBoxLayout(m_view->viewport()))->addWidget(m_emptyText);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &StepListPane::updateCommands);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this] {
+    const auto followCurrent = [this] {
+        // The list has another height beside a script.
+        if (m_view->isHandlingPress() && !m_isRefreshing) {
+            m_awaitsEndOfPress = true;
+            return;
+        }
         if (!m_isRefreshing && !m_revealed.empty() && m_revealed != current()) {
             m_revealed.clear();
             arrangeTable();
@@ -180,6 +185,11 @@ void StepListPane::makeView()
         updateCommands();
         if (!m_isRefreshing)
             Q_EMIT currentChanged();
+    };
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, followCurrent);
+    connect(m_view, &StepView::pressHandled, this, [this, followCurrent] {
+        if (std::exchange(m_awaitsEndOfPress, false))
+            followCurrent();
     });
 
     connect(m_view, &QTreeView::activated, this, &StepListPane::activate);

@@ -198,6 +198,7 @@ private:
     int m_failureCount = 0; ///< How often showFailure() has been called.
     int m_nextCount = 1; ///< The number of steps to select from m_next.
     bool m_isRefreshing = false;
+    bool m_awaitsEndOfPress = false; ///< To emit currentChanged().
     bool m_isCrowded = false;
     bool m_wantsTarget = false; ///< Whether m_target is shown if there is room.
 };

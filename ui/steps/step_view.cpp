@@ -100,6 +100,14 @@ void StepView::keyPressEvent(QKeyEvent *event)
     }
 }
 
+void StepView::mousePressEvent(QMouseEvent *event)
+{
+    m_isHandlingPress = true;
+    QTreeView::mousePressEvent(event);
+    m_isHandlingPress = false;
+    Q_EMIT pressHandled();
+}
+
 void StepView::resizeEvent(QResizeEvent *event)
 {
     QTreeView::resizeEvent(event);

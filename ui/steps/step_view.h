@@ -30,11 +30,18 @@ public:
     int stepHeight() const;
     /// Opens an editor for Qt::EditRole or CellTextRole. Returns it, or null if `index` has none.
     QLineEdit *editRole(const QModelIndex &index, int role);
+    /// Returns whether the view is handling a mouse press. It changes the current row first, and
+    /// then selects what is under the pointer, so nothing may move the rows until pressHandled().
+    bool isHandlingPress() const { return m_isHandlingPress; }
+
+Q_SIGNALS:
+    void pressHandled();
 
 protected:
     void drawBranches(QPainter *, const QRect &, const QModelIndex &) const override {}
     QModelIndex moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -47,6 +54,7 @@ private:
     StepDelegate *m_delegate;
     AfterTyping *m_fitter; ///< Keeps the columns in place while the user types.
     int m_rowCount = 0;
+    bool m_isHandlingPress = false;
 };
 
 } // namespace millrace::ui

@@ -205,6 +205,26 @@ private Q_SLOTS:
         QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
     }
 
+    void aClickSelectsItsRowAlthoughTheListChangesItsHeight()
+    {
+        m_editor->start(transformer, sample);
+        for (int field = 11; field <= 18; ++field)
+            m_editor->typeRow(u"PV1-%1"_s.arg(field), u"x"_s);
+        m_editor->add(StepKind::JavaScript);
+
+        QTreeView *view = m_editor->steps().view();
+        const int scriptRow = m_editor->current().row();
+        for (const int row : {scriptRow - 1, scriptRow}) {
+            const QModelIndex index = view->model()->index(row, 1);
+            view->scrollTo(index);
+            QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                              view->visualRect(index).center());
+            StepsEditor::settle();
+            QCOMPARE(m_editor->current().row(), row);
+            QCOMPARE(view->selectionModel()->selectedRows(), {index.siblingAtColumn(0)});
+        }
+    }
+
     void aSecondComparisonIsNotTakenForAValue()
     {
         m_editor->start(transformer, sample);
