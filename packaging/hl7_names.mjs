@@ -14,8 +14,12 @@ import {readFileSync} from 'node:fs';
 const packageVersion =
     JSON.parse(readFileSync('node_modules/hl7v2-dictionary/package.json', 'utf8')).version;
 // Some dashes in the package went through a wrong code page.
-const clean = text =>
-    (text ?? '').replaceAll('вЂ“', ' - ').replace(/[–]/g, '-').replaceAll(' _ ', ' - ').replace(/\s+/g, ' ').trim();
+const clean = text => (text ?? '')
+                          .replaceAll('вЂ“', ' - ')
+                          .replace(/[–]/g, '-')
+                          .replaceAll(' _ ', ' - ')
+                          .replace(/\s+/g, ' ')
+                          .trim();
 
 function lines(kind, name, part) {
     const fields = Object.entries(part.fields ?? {}).sort(([a], [b]) => a - b);
