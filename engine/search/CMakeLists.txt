@@ -10,5 +10,6 @@ millrace_add_module(millrace_search
         filter_words.cpp
         list_columns.cpp
         message_filter.cpp
+        ordered_values.cpp
         value_lists.cpp
 )

@@ -6,6 +6,7 @@
 #include "engine/search/field_stage.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -58,9 +59,10 @@ void readKey(const QString &line, int &at, FilterTerm &term)
     }
 
     const int name = end;
-    end += int(stagedKeyLength(line.mid(name)));
+    const QString dashed = withDashedFields(line.mid(name));
+    end += int(stagedKeyLength(dashed));
     if (end == name)
-        end += int(FieldSelector::pathLength(line.mid(name)));
+        end += int(FieldSelector::pathLength(dashed));
     if (end == name) {
         if (end >= line.size() || !(line[end].isLetter() || line[end] == QLatin1Char('_')))
             return;
@@ -280,6 +282,14 @@ QString contentKeyword(ContentType type)
             return word.word();
     }
     return u"text"_s;
+}
+
+QString withDashedFields(QString key)
+{
+    static const QRegularExpression dot(
+        uR"((?:\A(?:\w+(?:\[[^\]]*\])?:)?| where )[A-Za-z][A-Za-z\d]{2}(?:\[(?:\d+|\*)\])?\K\.)"
+        uR"((?=[1-9]\d*(?:\[(?:\d+|\*)\])?(?:\.[1-9]\d*){0,2}(?:\z|[ :=!<>~])))"_s);
+    return key.replace(dot, u"-"_s);
 }
 
 std::vector<FilterTerm> splitFilter(const QString &line)

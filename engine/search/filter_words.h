@@ -83,6 +83,10 @@ struct FilterTerm
     bool isQuoted = false;
 };
 
+/// Returns `key` with its HL7 fields written as paths, so that `PID.3.1`, as scripts spell it,
+/// becomes `PID-3.1`. The length does not change.
+QString withDashedFields(QString key);
+
 /// Splits `line` into terms at spaces outside quotes. Within quotes, "" is a literal quote. An
 /// unclosed quote extends to the end of the line.
 std::vector<FilterTerm> splitFilter(const QString &line);

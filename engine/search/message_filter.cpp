@@ -7,6 +7,7 @@
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_time.h"
 #include "engine/search/filter_words.h"
+#include "engine/search/ordered_values.h"
 #include "engine/search/search_pattern.h"
 #include "engine/search/value_lists.h"
 
@@ -47,11 +48,10 @@ public:
     QString read(const FilterTerm &term)
     {
         m_term = &term;
-        if (const StagedField field = StagedField::parse(term.key);
-            FieldSelector::parse(field.path))
+        const MetaDataColumn *column = columnOf(term.key);
+        if (const StagedField field = stagedField(); !column && FieldSelector::parse(field.path))
             return readField(field);
         const FilterKeyword *keyword = filterKeyword(term.key);
-        const MetaDataColumn *column = columnOf(term.key);
         const bool isPattern = term.op == FilterOperator::Matches
             || term.op == FilterOperator::MatchesNot;
         const bool isKeyword = keyword
@@ -67,6 +67,7 @@ public:
 
 private:
     const QString &value() const { return m_term->value; }
+    StagedField stagedField() const { return StagedField::parse(withDashedFields(m_term->key)); }
     Wanted wanted(bool isNot) const
     {
         return m_term->isNegated != isNot ? Wanted::Absent : Wanted::Present;
@@ -399,27 +400,16 @@ private:
         return {};
     }
 
-    // A later date has the same digits up to some position, and a greater one there.
-    QString readFieldDate(ContentCondition condition)
+    QString readFieldComparison(ContentCondition condition)
     {
-        using enum FilterOperator;
-        static const QRegularExpression form(uR"(\A\d{8}(\d\d){0,3}\z)"_s);
-        const QString date = value();
-        if (!date.contains(form) || !QDate::fromString(date.first(8), u"yyyyMMdd").isValid())
-            return MessageFilterTr::tr("Compare the field %1 with =, != or ~; > and < take a date "
-                                       "such as 20260302 or 202603020930")
+        const std::optional<QString> pattern = patternOfComparison(m_term->op, value());
+        if (!pattern)
+            return MessageFilterTr::tr(
+                       "Compare the field %1 with =, != or ~; > and < take a number "
+                       "such as 6.5, or a date such as 20260302 or 202603020930")
                 .arg(m_term->key);
 
-        const FilterOperator op = m_term->op;
-        const QString otherDigit = op == Less || op == LessOrEqual ? u"(?!%1)[0-%1]"_s
-                                                                   : u"(?!%1)[%1-9]"_s;
-        QStringList starts;
-        for (qsizetype at = 0; at < date.size(); ++at)
-            starts += date.first(at) + otherDigit.arg(date[at]);
-        if (op == LessOrEqual || op == GreaterOrEqual)
-            starts += date;
-
-        condition.text = uR"(\A(?=(?:\d\d){2,7}(?:[.+-]|\z))(?:%1))"_s.arg(starts.join(u'|'));
+        condition.text = *pattern;
         m_query.contents.push_back(std::move(condition));
         return {};
     }
@@ -437,7 +427,7 @@ private:
                 return noConnector(field.connector);
         }
         if (op == Less || op == LessOrEqual || op == Greater || op == GreaterOrEqual)
-            return readFieldDate(condition);
+            return readFieldComparison(condition);
 
         if (op == Matches || op == MatchesNot) {
             if (const QString problem = patternProblem(); !problem.isEmpty())
@@ -525,8 +515,7 @@ private:
         const QString whole = isExact ? uR"(\A(?-i:%1)\z)"_s : uR"(\A(?s:%1)\z)"_s;
 
         // The text of an element is compared without the spaces around it.
-        const Result<FieldSelector> path = FieldSelector::parse(
-            StagedField::parse(m_term->key).path);
+        const Result<FieldSelector> path = FieldSelector::parse(stagedField().path);
         const bool isElement = path && path->syntax() == FieldSelector::Syntax::Xml
             && path->attribute().isEmpty();
 
@@ -628,18 +617,29 @@ private:
     const FilterTerm *m_term = nullptr;
 };
 
-// Next to a keyed term, "and", "or" and "not" are mistaken operators. Between plain words they are
-// search text.
+// "and" and "or" between two terms are mistaken operators, and so are they and "not" next to a
+// keyed term. Otherwise they are search text, as in "Portland OR" and "not found".
 QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
 {
     const auto hasKey = [&terms](size_t index) {
         return index < terms.size() && !terms[index].key.isEmpty();
     };
     const FilterTerm &term = terms[at];
-    if (!term.key.isEmpty() || term.isQuoted || term.isNegated
-        || !(hasKey(at + 1) || (at > 0 && hasKey(at - 1))))
+    if (!term.key.isEmpty() || term.isQuoted || term.isNegated)
         return {};
+
     const QString word = term.value.toLower();
+    const bool isLast = at + 1 == terms.size();
+    const bool joinsTerms = at > 0 && !isLast && (word == u"and" || word == u"or");
+    const bool negatesTerm = !isLast && term.value == u"NOT";
+    const bool isBesideKey = hasKey(at + 1) || (at > 0 && hasKey(at - 1));
+    if (!isBesideKey && joinsTerms && word == u"or")
+        return MessageFilterTr::tr(
+            "“or” is not supported: list the words, as in any:400100,400107; "
+            "quote the word to search for it");
+    if (!isBesideKey && !joinsTerms && !negatesTerm)
+        return {};
+
     if (word == QLatin1String("where") && at + 1 < terms.size()
         && FieldSelector::parse(terms[at + 1].value))
         return MessageFilterTr::tr("Put the value last, as in PID-3.1 where PID-3.5 is MR=123");

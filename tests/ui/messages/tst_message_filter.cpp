@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the message filter's grammar, error messages and completion.
 #include "engine/base/literals.h"
+#include "engine/search/field_search.h"
 #include "engine/search/filter_time.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
@@ -140,6 +141,9 @@ private Q_SLOTS:
     void reportsErrors_data();
     void reportsErrors();
     void marksTheWrongWord();
+    void readsFieldsAsScriptsSpellThem();
+    void comparesNumbers();
+    void comparesDates();
     void times_data();
     void times();
     void linesForOthers();
@@ -202,7 +206,8 @@ void tst_MessageFilter::asks_data()
     row("-smith", "not text 'smith'");
     row("smith -\"john x\"", "text 'smith'; not text 'john x'");
     row("12:30", "text '12:30'");
-    row("salt and pepper or not", "text 'salt'; text 'and'; text 'pepper'; text 'or'; text 'not'");
+    row("salt \"and\" pepper", "text 'salt'; text 'and'; text 'pepper'");
+    row("not found Portland OR", "text 'not'; text 'found'; text 'Portland'; text 'OR'");
     row("status:E \"or\" raw:x", "status E; text 'or'; text 1 'x'");
     row("PID|1||12=3", "text 'PID|1||12=3'");
     row("\"say \"\"no\"\"\"", "text 'say \"no\"'");
@@ -305,7 +310,13 @@ void tst_MessageFilter::reportsErrors_data()
     row("weight=1,2", "Commas list values");
     row("PID-0=Probanda", "Write a path as in");
     row("msg['PID']=x", "Write a path as in");
-    row("PID-7>1970", "with =, != or ~");
+    row("PID-7>soon", "with =, != or ~");
+    row("PID-7>19701340", "or a date such as");
+    row("OBX-5>6,5", "take a number such as 6.5");
+    row("400100 OR 400107", "as in any:400100,400107");
+    row("smith or jones", "as in any:400100,400107");
+    row("400100 AND ORU", "“and” is not needed");
+    row("400100 NOT ORU", "“-” to negate a term");
     row("PID-8=F,", "Commas list values");
     row("PID-5~(", "not a valid regular expression");
     row("mrn = 1", "without spaces");
@@ -326,6 +337,66 @@ void tst_MessageFilter::reportsErrors()
     const MessageFilter filter = parseMessageFilter(line, channel(), now);
     QVERIFY(!filter.isValid());
     QVERIFY2(filter.problem().contains(problem), qPrintable(filter.problem()));
+}
+
+void tst_MessageFilter::readsFieldsAsScriptsSpellThem()
+{
+    for (const auto &[line, field] :
+         {std::pair("PID.3.1=7", "PID-3.1"),
+          {"-pid.8=F", "pid-8"},
+          {"sent[Archive]:OBX[2].5=7", "OBX[2]-5"},
+          {"OBX.5 where OBX.3.1 is ABC.1>6", "OBX-5 where OBX-3.1 is ABC.1"},
+          {"PID.3.1", ""},
+          {"raw:PID.3", ""}}) {
+        const MessageFilter filter = parseMessageFilter(QLatin1String(line), channel(), now);
+        QVERIFY2(filter.isValid(), line);
+        QCOMPARE(filter.conditions.contents.at(0).field, QLatin1String(field));
+    }
+    QCOMPARE(parseMessageFilter(u"raw:PID.3"_s, channel(), now).conditions.contents.at(0).text,
+             u"PID.3"_s);
+}
+
+static bool fieldMatches(const QString &comparison, const QString &value)
+{
+    const MessageFilter filter = parseMessageFilter(u"OBX-5"_s + comparison, channel(), now);
+    return value.contains(fieldValuePattern(filter.conditions.contents.at(0)));
+}
+
+void tst_MessageFilter::comparesNumbers()
+{
+    const QStringList numbers =
+        u"0 -0 0.0 .5 0.50 0.05 -0.05 +1 6 6. 06.0 6.01 6.5 6.49 6.501 7 9.99 "
+        u"10 59 60 100 109 110 -1 -6 -6.5 -6.51 -10 1970 1971 12345678"_s.split(u' ');
+    for (const QString &bound : numbers) {
+        for (const QString &value : numbers) {
+            const double difference = value.toDouble() - bound.toDouble();
+            for (const auto &[op, holds] : {std::pair(u"<"_s, difference < 0),
+                                            {u"<="_s, difference <= 0},
+                                            {u">"_s, difference > 0},
+                                            {u">="_s, difference >= 0}})
+                QVERIFY2(fieldMatches(op + bound, value) == holds, qPrintable(value + op + bound));
+        }
+    }
+
+    for (const QString &value : {u">10"_s, u">^6"_s, u">=7"_s, u"^6.1"_s, u" 7 "_s})
+        QVERIFY2(fieldMatches(u">6"_s, value), qPrintable(value));
+    for (const QString &value : {u"<10"_s, u">5"_s, u">=6"_s})
+        QVERIFY2(!fieldMatches(u">6"_s, value), qPrintable(value));
+    for (const QString &value : {QString(), u"7 mg"_s, u"1,5"_s, u"high"_s, u"-"_s, u"."_s})
+        QVERIFY2(!fieldMatches(u">6"_s, value) && !fieldMatches(u"<=6"_s, value),
+                 qPrintable(value));
+}
+
+void tst_MessageFilter::comparesDates()
+{
+    for (const QString &born :
+         {u"19440211"_s, u"1944-02-11"_s, u"194402110830+0100"_s, u"1944-02-11T08:30:00Z"_s}) {
+        for (const QString &holds :
+             u"<1970 >1943 <=1944 >194401 >1944-01 <19440212 >=1944-02-11"_s.split(u' '))
+            QVERIFY2(fieldMatches(holds, born), qPrintable(born + holds));
+        for (const QString &fails : u">1970 >1944 <1944-02 >19440211 <1944-02-11"_s.split(u' '))
+            QVERIFY2(!fieldMatches(fails, born), qPrintable(born + fails));
+    }
 }
 
 void tst_MessageFilter::marksTheWrongWord()
