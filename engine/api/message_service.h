@@ -111,8 +111,8 @@ public:
     virtual QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) = 0;
     /// Fails with Invalid if the channel is running and the request does not allow a restart.
     virtual QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) = 0;
-    /// A job that writes messages to files and returns how many were written.
-    virtual QFuture<Result<qint64>> exportMessages(const ExportRequest &request) = 0;
+    /// A job that writes messages to files.
+    virtual QFuture<Result<ExportOutcome>> exportMessages(const ExportRequest &request) = 0;
     /// A job that stores exported messages without processing them, and skips those that it has
     /// stored before. Fails with Invalid if the channel's storage is disabled, or with Busy during
     /// another import. `files` may include folders and archives; `password` is for ZIP files.

@@ -53,9 +53,10 @@ bool controlsParsing(const FieldPath &path)
             || path.field == 18);
 }
 
+constexpr qsizetype longestCodedValue = 40;
+
 bool mayBeFreeText(const ContentField &field, FieldContent content)
 {
-    constexpr qsizetype longestCodedValue = 40;
     const FieldPath &path = field.range.path;
     bool isNumber = false;
     field.value.toDouble(&isNumber);
@@ -64,6 +65,35 @@ bool mayBeFreeText(const ContentField &field, FieldContent content)
     if (path.field == 0) // A line of another format, whose whole reply is listed, or a stray one.
         return path.segment.startsWith(u'(');
     return content == FieldContent::FreeText || field.value.size() > longestCodedValue;
+}
+
+// A coded result is kept, unlike in mayBeFreeText(), where the user is only asked to look at it.
+bool cannotBeChecked(const ContentField &field, FieldContent content)
+{
+    if (field.range.path.segment.startsWith(u'Z') || content == FieldContent::FreeText)
+        return true;
+    return !isIdentifying(content) && field.value.size() > longestCodedValue;
+}
+
+// A line break in a note turns the rest of the note into a line of its own.
+QByteArray withoutStrayLines(const QByteArray &er7)
+{
+    static const std::vector<Hl7Names> versions = Hl7Names::allVersions();
+    static const QRegularExpression lines(uR"(([^\r\n]*)[\r\n]*)"_s);
+    static const QRegularExpression custom(u"^Z[A-Z0-9]{2}$"_s);
+
+    const QString text = QString::fromUtf8(er7);
+    const QString separator = text.mid(3, 1);
+    QString kept;
+    for (const QRegularExpressionMatch &line : lines.globalMatch(text)) {
+        const QString name = line.captured(1).section(separator, 0, 0);
+        const auto isDefined = [&name](const Hl7Names &names) {
+            return !names.segment(name).isEmpty();
+        };
+        if (name.contains(custom) || std::ranges::any_of(versions, isDefined))
+            kept += line.capturedView();
+    }
+    return kept.toUtf8();
 }
 
 // Returns the date of an HL7 date or time stamp, or an invalid one.
@@ -110,7 +140,20 @@ struct ContentToReplace
 class Deidentifier
 {
 public:
-    explicit Deidentifier(quint64 seed) : m_random(seed), m_dayShift(-30 - int(m_random() % 336)) {}
+    enum class FreeText { Kept, Emptied };
+
+    explicit Deidentifier(quint64 seed, FreeText freeText = FreeText::Kept)
+        : m_random(seed), m_dayShift(-30 - int(m_random() % 336)), m_freeText(freeText)
+    {}
+
+    // Forgets what learn() has collected, but not the replacements.
+    void forget()
+    {
+        m_known.clear();
+        m_knownOfPatient.clear();
+        m_knownSizes.clear();
+        m_dates.clear();
+    }
 
     // Collects the values to look for outside their fields. Call it for all contents first.
     void learn(const ContentToReplace &content)
@@ -147,7 +190,8 @@ public:
                 continue;
             if (!isIdentifying(data) && mayBeFreeText(field, data))
                 report.unverified += wholeFieldName(field);
-            const QString replacement = replaceValue(field.value, data);
+            const bool isEmptied = m_freeText == FreeText::Emptied && cannotBeChecked(field, data);
+            const QString replacement = isEmptied ? QString() : replaceValue(field.value, data);
             if (replacement == field.value)
                 continue;
             report.replaced += wholeFieldName(field);
@@ -301,6 +345,7 @@ private:
 
     std::mt19937_64 m_random;
     const int m_dayShift;
+    const FreeText m_freeText;
     QSet<QString> m_known; // In lower case.
     QSet<QString> m_knownOfPatient; // A subset of those.
     std::set<qsizetype, std::greater<>> m_knownSizes;
@@ -462,6 +507,36 @@ Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
     result.replaced.removeDuplicates();
     result.unverified.removeDuplicates();
     return result;
+}
+
+struct MessageDeidentifier::Private
+{
+    Deidentifier deidentifier;
+};
+
+MessageDeidentifier::MessageDeidentifier(quint64 seed)
+    : m_private(new Private{Deidentifier(seed, Deidentifier::FreeText::Emptied)})
+{}
+
+MessageDeidentifier::~MessageDeidentifier() = default;
+
+Result<QByteArray> MessageDeidentifier::deidentify(QByteArray message)
+{
+    if (!message.isValidUtf8())
+        return Error{ErrorCode::Invalid, u"it is not valid UTF-8"_s};
+
+    const TextKind kind = authoring::textKindOf(message, {});
+    if (kind == TextKind::Hl7)
+        message = withoutStrayLines(message.sliced(std::max(message.indexOf("MSH"), qsizetype(0))));
+    ASSIGN_OR_RETURN(std::vector<ContentField> fields, hl7Values(message));
+
+    const ContentToReplace content{&message, std::move(fields), kind == TextKind::Xml};
+    Deidentifier &deidentifier = m_private->deidentifier;
+    Deidentified unused;
+    deidentifier.forget();
+    deidentifier.learn(content);
+    deidentifier.replaceFields(content, unused);
+    return message;
 }
 
 } // namespace millrace

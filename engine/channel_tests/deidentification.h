@@ -3,6 +3,8 @@
 
 #include "engine/model/channel_test.h"
 
+#include <memory>
+
 namespace millrace {
 
 /// Replaces the values that identify a patient in the input, maps, replies and calls of a test, and
@@ -13,5 +15,23 @@ namespace millrace {
 /// random and is not kept. Fails with Invalid unless the input is HL7 v2 in ER7 or XML.
 /// Thread-safe.
 Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed);
+
+/// De-identifies messages that leave without anybody checking them. It replaces what deidentify()
+/// replaces, and also empties free text, embedded documents and Z segments. A word gets the same
+/// replacement in all messages, so those of one patient still belong together. Not thread-safe.
+class MessageDeidentifier
+{
+public:
+    /// `seed` must be random.
+    explicit MessageDeidentifier(quint64 seed);
+    ~MessageDeidentifier();
+
+    /// Fails with Invalid unless `message` is HL7 v2 in ER7 or XML, and valid UTF-8.
+    Result<QByteArray> deidentify(QByteArray message);
+
+private:
+    struct Private;
+    std::unique_ptr<Private> m_private;
+};
 
 } // namespace millrace

@@ -3,6 +3,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/streamed_content.h"
+#include "engine/channel_tests/deidentification.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/message_jobs/document_lines.h"
 #include "engine/message_jobs/message_archive.h"
@@ -20,6 +21,7 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QScopeGuard>
 
@@ -161,7 +163,7 @@ public:
         : m_request(request), m_reserved(reserved), m_file(request.path, FileAccess::OwnerOnly)
     {}
 
-    bool isFolder() const { return m_request.content && m_request.archive == Archive::None; }
+    bool isFolder() const { return m_request.writesFolder(); }
 
     Result<void> open()
     {
@@ -239,6 +241,43 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
     return ExportedFile{name, *content};
 }
 
+// The name has neither the message's ID nor its channel, which would lead back to the patient.
+// Fails with NotFound unless the message has Raw content that can be de-identified.
+Result<ExportedFile> exportDeidentified(MessageReader &reader, MessageDeidentifier &deidentifier,
+                                        const ChannelId &channelId, MessageId id, qint64 number)
+{
+    ASSIGN_OR_RETURN(const Message message, reader.load(channelId, id));
+    if (const QString damage = message.damage(); !damage.isEmpty())
+        return Error{ErrorCode::Corrupt, damage};
+
+    const auto &rows = message.connectorMessages;
+    const auto source = std::ranges::find(rows, sourceMetaDataId, &ConnectorMessage::metaDataId);
+    if (source == rows.end() || !source->raw)
+        return Error{ErrorCode::NotFound, u"the content is not stored"_s};
+    const Result<QByteArray> content = deidentifier.deidentify(source->raw->data);
+    if (!content)
+        return Error{ErrorCode::NotFound, content.error().message};
+
+    const QString suffix = content->startsWith('<') ? u"xml"_s : u"hl7"_s;
+    return ExportedFile{u"message-%1.%2"_s.arg(number, 4, 10, QLatin1Char('0')).arg(suffix),
+                        *content};
+}
+
+Error nothingToExport(const ExportRequest &request)
+{
+    if (request.isDeidentified())
+        return {ErrorCode::NotFound,
+                u"None of the selected messages has HL7 v2 as its Raw content, "
+                "and nothing else can be de-identified"_s};
+    if (request.content->connector == sourceMetaDataId)
+        return {ErrorCode::NotFound,
+                u"None of the selected messages has this content at its source. "
+                "Choose a destination as the connector"_s};
+    return {ErrorCode::NotFound,
+            u"None of the selected messages has this content at connector %1"_s.arg(
+                request.content->connector)};
+}
+
 Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
                                     const ChannelId &channelId, MessageId id)
 {
@@ -292,7 +331,8 @@ QString confinedFileName(QString name)
     return name == "."_L1 || name == ".."_L1 ? u"_"_s : name;
 }
 
-Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const JobControl &control)
+Result<ExportOutcome> MessageFiles::exportMessages(const ExportRequest &request,
+                                                   const JobControl &control)
 {
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
     const bool hasSeveralChannels = request.messages.size() > 1;
@@ -304,7 +344,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         if (hasSeveralChannels && !found && found.error().code == ErrorCode::NotFound)
             continue; // The channel has never been deployed.
         RETURN_IF_ERROR(found);
-        if (request.content)
+        if (request.content && !request.isDeidentified())
             RETURN_IF_ERROR(checkFileNames(*request.content, channel, found->size()));
         for (const MessageId id : *found)
             ids.emplace_back(channels.size(), id);
@@ -316,16 +356,23 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
     qint64 written = 0;
     qint64 looked = 0;
     qint64 damaged = 0;
+    MessageDeidentifier deidentifier(QRandomGenerator::system()->generate64());
+    const auto fileOf = [&](const ChannelConfig &channel, MessageId id) -> Result<ExportedFile> {
+        if (request.isDeidentified())
+            return exportDeidentified(*reader, deidentifier, channel.id, id, written + 1);
+
+        ASSIGN_OR_RETURN(ExportedFile file,
+                         request.content ? exportContent(*reader, request, channel, id)
+                                         : exportDocument(*reader, request, channel.id, id));
+        if (hasSeveralChannels) // Their message IDs repeat.
+            file.name.prepend(confinedFileName(channel.name) + u'-');
+        return file;
+    };
     for (const auto &[index, id] : ids) {
-        const ChannelConfig &channel = channels[index];
         if (!control.checkpoint(looked++, qint64(ids.size())))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        Result<ExportedFile> exported = request.content
-            ? exportContent(*reader, request, channel, id)
-            : exportDocument(*reader, request, channel.id, id);
+        const Result<ExportedFile> exported = fileOf(channels[index], id);
         if (exported) {
-            if (hasSeveralChannels) // Their message IDs repeat.
-                exported->name.prepend(confinedFileName(channel.name) + u'-');
             RETURN_IF_ERROR(target.write(*exported));
             ++written;
         } else if (exported.error().code == ErrorCode::Corrupt) {
@@ -336,15 +383,8 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
         if (target.isFolder()) // These files remain if the job is canceled.
             control.setCount(written);
     }
-    if (request.content && !ids.empty() && written + damaged == 0) {
-        const MetaDataId connector = request.content->connector;
-        return Error{ErrorCode::NotFound,
-                     connector == sourceMetaDataId
-                         ? u"None of the selected messages has this content at its source. Choose "
-                           "a destination as the connector"_s
-                         : u"None of the selected messages has this content at connector %1"_s.arg(
-                               connector)};
-    }
+    if ((request.content || request.isDeidentified()) && !ids.empty() && written + damaged == 0)
+        return nothingToExport(request);
     RETURN_IF_ERROR(target.commit());
     control.setCount(written);
     if (damaged > 0) {
@@ -354,7 +394,7 @@ Result<qint64> MessageFiles::exportMessages(const ExportRequest &request, const 
                 .arg(written)
                 .arg(damaged)};
     }
-    return written;
+    return ExportOutcome{written, qint64(ids.size()) - written};
 }
 
 Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,

@@ -35,11 +35,11 @@ public:
           m_archiveKeys(archiveKeys), m_reserved(reserved)
     {}
 
-    /// Returns the number of messages written. Fails with Stopped if the job is canceled.
+    /// Writes the selected messages to files. Fails with Stopped if the job is canceled.
     /// If some messages are damaged, writes the others and then fails with Corrupt. Fails
     /// with Invalid if there is a password but no ZIP archive, or if the pattern for file names
     /// has an unknown variable or would make one file replace another.
-    Result<qint64> exportMessages(const ExportRequest &request, const JobControl &control);
+    Result<ExportOutcome> exportMessages(const ExportRequest &request, const JobControl &control);
     /// Stores the messages of export files, recording each line that is malformed. Fails like
     /// importWith().
     Result<JobOutcome> importMessages(const ChannelId &channelId, const QStringList &files,

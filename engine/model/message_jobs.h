@@ -484,6 +484,22 @@ struct ExportRequest
     Format format = Format::Millrace;
     /// Applies to a single file or archive. The files in a directory are never replaced.
     ExistingFile existing = ExistingFile::Keep;
+    /// Deidentified writes only the Raw content of HL7 v2 messages, one numbered file each, and
+    /// ignores `content`, `format` and `credentials`.
+    enum class PatientData { Kept, Deidentified };
+    PatientData patientData = PatientData::Kept;
+
+    bool isDeidentified() const { return patientData == PatientData::Deidentified; }
+    /// Returns whether `path` is a directory.
+    bool writesFolder() const { return (content || isDeidentified()) && archive == Archive::None; }
+};
+
+/// The result of an export, in numbers of messages.
+struct ExportOutcome
+{
+    qint64 written = 0;
+    /// Those that lack the content, or cannot be de-identified, or were deleted meanwhile.
+    qint64 leftOut = 0;
 };
 
 /// A destination queue whose messages have an address that the deployed channel no longer uses.

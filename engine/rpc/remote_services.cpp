@@ -349,7 +349,7 @@ public:
     {
         return call(__func__, request);
     }
-    QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override
+    QFuture<Result<ExportOutcome>> exportMessages(const ExportRequest &request) override
     {
         return call(__func__, request);
     }

@@ -324,6 +324,7 @@ ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blo
      NoReply, SkippedWrite);
 ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
+ENUM(ExportRequest::PatientData, Kept, Deidentified);
 ENUM(Wanted, Present, Absent);
 ENUM(ServerProfile::Access, ReadOnly, ReadWrite);
 ENUM(SyncState, Same, ChangedHere, ChangedThere, ChangedBoth, OnlyHere, OnlyThere, Unreadable);
@@ -479,7 +480,9 @@ STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMe
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);
-STRUCT(ExportRequest, messages, path, content, credentials, archive, password, format, existing);
+STRUCT(ExportRequest, messages, path, content, credentials, archive, password, format, existing,
+       patientData);
+STRUCT(ExportOutcome, written, leftOut);
 STRUCT(OutdatedQueue, channelId, metaDataId, destinationName, oldAddress, newAddress);
 STRUCT(ClearStatisticsRequest, channelId, statuses, connectors, channelTotals, includeLifetime);
 STRUCT(PrunerSettings, enabled, schedule, blockSize, archives, archiveFolder, eventDays);

@@ -328,12 +328,14 @@ QFuture<Result<void>> LocalMessageService::deleteAllMessages(const DeleteAllRequ
                         });
 }
 
-QFuture<Result<qint64>> LocalMessageService::exportMessages(const ExportRequest &request)
+QFuture<Result<ExportOutcome>> LocalMessageService::exportMessages(const ExportRequest &request)
 {
     const auto work = [this, request](const JobControl &control) {
         control.annotate(u"path"_s, request.path);
         if (request.credentials == ExportRequest::Credentials::Included)
             control.annotate(u"credentials"_s, u"included"_s);
+        if (request.isDeidentified())
+            control.annotate(u"patientData"_s, u"de-identified"_s);
         return m_files.exportMessages(request, control);
     };
     QStringList ids;

@@ -60,7 +60,7 @@ public:
                                                              int maxFinished) override;
     QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override;
     QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override;
-    QFuture<Result<qint64>> exportMessages(const ExportRequest &request) override;
+    QFuture<Result<ExportOutcome>> exportMessages(const ExportRequest &request) override;
     QFuture<Result<JobOutcome>> importMessages(const ChannelId &id, const QStringList &files,
                                                const QString &password) override;
     QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(

@@ -758,13 +758,30 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
             {ErrorCode::Invalid, u"--format takes millrace or oie, not \"%1\""_s.arg(format)});
     if (line.has(u"--include-credentials"_s))
         request.credentials = ExportRequest::Credentials::Included;
+    if (line.has(u"--deidentify"_s))
+        request.patientData = ExportRequest::PatientData::Deidentified;
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     ASSIGN_OR_RETURN(request.messages, inSearchedChannels(line, services, *selection));
-    const auto written = resultWithProgress("Exporting", services.messages.exportMessages(request));
-    if (!written)
-        return failed(written.error());
+    const auto outcome = resultWithProgress("Exporting", services.messages.exportMessages(request));
+    if (!outcome)
+        return failed(outcome.error());
 
-    printDone(line, u"Exported"_s, *written, u"message"_s);
+    if (!printsText(line)) {
+        QJsonObject answer{{u"done"_s, outcome->written}};
+        if (outcome->leftOut > 0)
+            answer.insert(u"leftOut"_s, outcome->leftOut);
+        printJson(answer);
+        return ExitCode::Done;
+    }
+
+    printDone(line, u"Exported"_s, outcome->written, u"message"_s);
+    if (outcome->leftOut > 0) {
+        const QString lacking = request.isDeidentified() ? u"HL7 v2 as Raw content"_s
+                                                         : u"this content"_s;
+        printError(
+            u"Left out %1 without %2"_s.arg(counted(outcome->leftOut, u"message"_s), lacking),
+            LogLevel::Warning);
+    }
     return ExitCode::Done;
 }
 
@@ -832,6 +849,10 @@ void addMessageJobCommands(CommandList &list)
         .option("--name", "PATTERN", "With --content: the file name pattern")
         .option("--format", "FORMAT", "For complete messages: millrace (the default) or oie")
         .exclusive("--format", "--content")
+        .flag("--deidentify", "Write only HL7 v2 Raw content, without what identifies people")
+        .exclusive("--deidentify", "--content")
+        .exclusive("--deidentify", "--format")
+        .exclusive("--deidentify", "--include-credentials")
         .option("--archive", "FORMAT", "Write an archive: zip, tar.gz or tar.bz2")
         .choices("zip tar.gz tar.bz2")
         .option("--password-file", "FILE", "With --archive zip: encrypt with this password")

@@ -93,6 +93,37 @@ private Q_SLOTS:
         }
     }
 
+    void anExportKeepsNothingThatNobodyHasChecked()
+    {
+        const QByteArray more = "\rOBX|3|ED|PDF||^AP^PDF^Base64^JVBERi0xLjQK\r"
+                                "NTE|1||Told\nher neighbor|Stranger\nANN\r"
+                                "OBX|4|CE|HIV||POS^Positive\rZIN|1|19991231|Outsider^Pat\r";
+        MessageDeidentifier deidentifier(7);
+        const QByteArray first = *deidentifier.deidentify(message + more);
+        for (const char *secret :
+             {"481516", "Sampleson", "Robin", "19440211", "Unrelated", "JVBER", "Told", "neighbor",
+              "Stranger", "ANN", "Outsider", "1999", "call"})
+            QVERIFY2(!first.contains(secret), secret);
+        QCOMPARE(valueOf(first, "OBX-5"), u"63.4"_s);
+        QCOMPARE(valueOf(first, "OBX[4]-5.1"), u"POS"_s);
+        QVERIFY(first.startsWith("MSH|^~\\&|LAB|HOSP|") && first.endsWith("\rZIN|||^\r"));
+
+        const QByteArray second = *deidentifier.deidentify(
+            xmlMessage("<PID><PID.3><PID.3.1>00481516</PID.3.1></PID.3></PID>"
+                       "<NTE><NTE.3><NTE.3.1><![CDATA[Stranger]]></NTE.3.1></NTE.3></NTE>"));
+        QVERIFY(second.contains("<PID.3.1>" + valueOf(first, "PID-3.1").toUtf8() + '<'));
+        QVERIFY(second.contains("<NTE.3.1></NTE.3.1>"));
+
+        for (const char *other : {R"({"name":"MSH|Robin"})", "MSHELLEY,Mary", "<a>Robin</a>", ""})
+            QVERIFY2(!deidentifier.deidentify(other), other);
+        for (const char *version : {"2.3", "2.8"}) {
+            const millrace::test::MarkedMessage marked(version);
+            const QString text = QString::fromUtf8(*deidentifier.deidentify(marked.content));
+            QCOMPARE(marked.survivors(marked.personal, text), QString());
+            QCOMPARE(marked.survivors(marked.freeText, text), QString());
+        }
+    }
+
     void replacesEachPersonalFieldOfTheStandard()
     {
         for (const char *version : {"2.3", "2.8"}) {

@@ -581,7 +581,7 @@ void TestMessageJobs::exportRoundTrips()
     send("fail");
     send("three");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->messages().exportMessages({{named({1, 2})}, path}).result(), 2);
+    QCOMPARE(m_engine->messages().exportMessages({{named({1, 2})}, path}).result()->written, 2);
     const Counters before = snapshot().statistics.lifetime;
     const auto outcome = m_engine->messages().importMessages(m_id, {path}).result();
     QVERIFY2(outcome, outcome ? "" : qPrintable(outcome.error().message));
@@ -599,7 +599,7 @@ void TestMessageJobs::exportRoundTrips()
     // Of an import, the id it had first is kept.
     QVERIFY(!m_engine->messages().exportMessages({{named({5})}, path}).result());
     QVERIFY(QFile::remove(path));
-    QCOMPARE(*m_engine->messages().exportMessages({{named({5})}, path}).result(), 1);
+    QCOMPARE(m_engine->messages().exportMessages({{named({5})}, path}).result()->written, 1);
     QCOMPARE(m_engine->messages().importMessages(m_id, {path}).result()->skipped, 1);
     QCOMPARE(*m_engine->messages().deleteMessages({named({5})}).result(), 1);
     QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_id).result());
@@ -611,7 +611,7 @@ void TestMessageJobs::importReportsErrors()
 {
     send("one");
     const QString path = m_folder->filePath(u"out.jsonl"_s);
-    QCOMPARE(*m_engine->messages().exportMessages({{matching({})}, path}).result(), 1);
+    QCOMPARE(m_engine->messages().exportMessages({{matching({})}, path}).result()->written, 1);
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray good = file.readAll();
@@ -668,7 +668,7 @@ void TestMessageJobs::exportsOneContent()
     ExportRequest request{{matching({})}, folder};
     request.content = ExportRequest::SingleContent{
         ContentType::Encoded, 1, u"${channelName}/${messageId}-${connector}.txt"_s};
-    QCOMPARE(*m_engine->messages().exportMessages(request).result(),
+    QCOMPARE(m_engine->messages().exportMessages(request).result()->written,
              1); // the other one has no destination
     QCOMPARE(QDir(folder).entryList(QDir::Files), QStringList{u"raw_raw_1-1.txt"_s});
     QFile file(QDir(folder).filePath(u"raw_raw_1-1.txt"_s));

@@ -51,6 +51,7 @@ private Q_SLOTS:
     void storesTheRejectingRules();
     void keepsBadFrames();
     void exportsAndImportsArchives();
+    void exportsDeidentifiedMessages();
     void importsOieFolders();
 
 private:
@@ -172,7 +173,8 @@ void TestStoredMessages::storesTheRejectingRules()
     query.contents = {{u"Apples"_s}};
     QVERIFY(messages().findMessages(query).result()->messages.empty());
     const QString path = m_folder->filePath(u"out"_s);
-    QCOMPARE(*messages().exportMessages({{MessageSelection{everything()}}, path}).result(), 2);
+    QCOMPARE(messages().exportMessages({{MessageSelection{everything()}}, path}).result()->written,
+             2);
     QVERIFY(!contentOfFile(path).contains("Apples"));
     QVERIFY(!QJsonDocument(messageToJson(rejected)).toJson().contains("Apples"));
 
@@ -235,7 +237,7 @@ void TestStoredMessages::exportsAndImportsArchives()
     for (const auto &[archive, magic] :
          {std::pair(Archive::TarGz, "\x1f\x8b"), {Archive::TarBz2, "BZh"}, {Archive::Zip, "PK"}}) {
         request.archive = archive;
-        QCOMPARE(*messages().exportMessages(request).result(), 2);
+        QCOMPARE(messages().exportMessages(request).result()->written, 2);
         QVERIFY(contentOfFile(request.path).startsWith(magic));
         QCOMPARE(import().done, 2);
     }
@@ -243,7 +245,7 @@ void TestStoredMessages::exportsAndImportsArchives()
              QByteArray("two"));
 
     request.password = u"sécret"_s;
-    QCOMPARE(*messages().exportMessages(request).result(), 2);
+    QCOMPARE(messages().exportMessages(request).result()->written, 2);
     QVERIFY(import().failures.at(0).reason.contains(u"needs a password"_s));
     const JobOutcome wrong = import(u"other"_s);
     QVERIFY(wrong.done == 0 && wrong.failed == 1);
@@ -252,6 +254,25 @@ void TestStoredMessages::exportsAndImportsArchives()
     QCOMPARE(import(request.password).failed, 1);
     request.archive = Archive::TarGz;
     QCOMPARE(messages().exportMessages(request).result().error().code, ErrorCode::Invalid);
+}
+
+void TestStoredMessages::exportsDeidentifiedMessages()
+{
+    deploy(m_raw);
+    send("Sampleson,Robin");
+    ExportRequest request{{MessageSelection{everything()}}, m_folder->filePath(u"samples"_s)};
+    request.patientData = ExportRequest::PatientData::Deidentified;
+    QCOMPARE(messages().exportMessages(request).result().error().code, ErrorCode::NotFound);
+
+    send("MSH|^~\\&|LAB||||||ORU^R01|1|P|2.5\rPID|1||481516||Sampleson^Robin\r");
+    const Result<ExportOutcome> outcome = messages().exportMessages(request).result();
+    QCOMPARE(outcome->written, 1);
+    QCOMPARE(outcome->leftOut, 1);
+    const QDir folder(request.path);
+    QCOMPARE(folder.entryList(QDir::Files), QStringList(u"message-0001.hl7"_s));
+    const QByteArray content = contentOfFile(folder.filePath(u"message-0001.hl7"_s));
+    QVERIFY(content.contains("\rPID|1||"));
+    QVERIFY(!content.contains("Sampleson") && !content.contains("481516"));
 }
 
 void TestStoredMessages::importsOieFolders()

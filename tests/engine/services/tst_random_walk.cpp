@@ -286,7 +286,7 @@ void TestRandomWalk::exportAndImport()
     QFile::remove(request.path);
     const auto exported = m_engine->messages().exportMessages(request).result();
     QVERIFY2(exported, exported ? "" : qPrintable(exported.error().message));
-    QCOMPARE(*exported, 1);
+    QCOMPARE(exported->written, 1);
     const auto imported = m_engine->messages().importMessages(m_id, {request.path}).result();
     QVERIFY2(imported, imported ? "" : qPrintable(imported.error().message));
     QCOMPARE(imported->done + imported->skipped, 1);

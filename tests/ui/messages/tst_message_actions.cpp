@@ -112,6 +112,7 @@ private Q_SLOTS:
     void asksForTheWayOfAnOldJob();
     void copiesAFixToALaterChannel();
     void exportsEncryptedArchive();
+    void exportsDeidentifiedMessages();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
     void saysWhyNothingWouldBeSent();
@@ -622,6 +623,27 @@ void tst_MessageActions::asksForTheWayOfAnOldJob()
     clickLink(u"Process again"_s);
     QVERIFY(waitForIdle());
     QVERIFY(barText().startsWith(u"The operation failed."_s)); // The engine has no such job.
+}
+
+void tst_MessageActions::exportsDeidentifiedMessages()
+{
+    send(1, 2);
+    open();
+    QVERIFY(waitForIdle());
+    select({0, 1});
+    m_browser->messageActions()->action(MessageActions::Command::Export)->trigger();
+    click("how1");
+    find<QCheckBox>("jobDeidentify")->click();
+    QVERIFY(!find<QWidget>("how1")->isVisible() && !find<QWidget>("jobFileName")->isVisible());
+
+    const QDir folder(m_folder->filePath(u"samples"_s));
+    find<QLineEdit>("jobPath")->setText(folder.path());
+    QVERIFY(waitForIdle());
+    ui::test::keepScreen(*m_browser, u"messages-deidentify"_s);
+    click("jobStart");
+    QVERIFY(waitForIdle());
+    QCOMPARE(folder.entryList(QDir::Files),
+             (QStringList{u"message-0001.hl7"_s, u"message-0002.hl7"_s}));
 }
 
 void tst_MessageActions::exportsEncryptedArchive()

@@ -109,7 +109,7 @@ void JobPanel::clear()
     m_body = nullptr;
     m_which = nullptr;
     m_how = m_subject = nullptr;
-    m_clearCounters = m_entireMessages = m_includeCredentials = nullptr;
+    m_clearCounters = m_entireMessages = m_includeCredentials = m_deidentifies = nullptr;
     m_content = m_archive = nullptr;
     m_fileName = m_path = m_password = m_note = nullptr;
     m_meaning = m_undelivered = nullptr;
@@ -336,6 +336,11 @@ void JobPanel::addPath(const QString &label)
 
 void JobPanel::addExport()
 {
+    m_deidentifies = new QCheckBox(tr("De-identify"));
+    m_deidentifies->setObjectName(u"jobDeidentify"_s);
+    m_deidentifies->setAccessibleName(m_deidentifies->text());
+    addRow(tr("Patient data"), m_deidentifies);
+
     m_how = addChoices(tr("Format"), u"how"_s,
                        {tr("Complete messages (can be imported)"),
                         tr("One content type, one file per message"),
@@ -366,15 +371,7 @@ void JobPanel::addExport()
     connect(m_content, &QComboBox::currentIndexChanged, this, &JobPanel::describe);
     addRow(tr("Content"), m_content);
     addRow(tr("File pattern"), m_fileName);
-    const auto showContentRows = [this, last = m_rows->rowCount() - 1] {
-        for (const int row : {last - 1, last}) {
-            for (const int column : {0, 1})
-                m_rows->itemAtPosition(row, column)
-                    ->widget()
-                    ->setHidden(m_how->checkedId() != SingleContent);
-        }
-    };
-    showContentRows();
+    const int patternRow = m_rows->rowCount() - 1;
 
     m_archive = new QComboBox;
     m_archive->setObjectName(u"jobArchive"_s);
@@ -394,18 +391,41 @@ void JobPanel::addExport()
     m_includeCredentials->setObjectName(u"includeCredentials"_s);
     m_includeCredentials->setAccessibleName(m_includeCredentials->text());
     addRow({}, m_includeCredentials);
-    auto *privacy = new QLabel(tr("Patient data is not masked in the files, even with Mask on. For "
-                                  "a ticket, use Copy as report."));
+    auto *privacy = new QLabel;
     privacy->setObjectName(u"jobPrivacy"_s);
     privacy->setWordWrap(true);
     addRow({}, privacy);
-    suggestExportPath();
+
+    const auto showChoices = [this, patternRow, privacy] {
+        // Until the rows are in the panel, showing a widget would open it as a window.
+        const auto show = [](QWidget *widget, bool isShown) {
+            if (!isShown || widget->parentWidget())
+                widget->setVisible(isShown);
+        };
+        const auto showRow = [this, show](int row, bool isShown) {
+            for (const int column : {0, 1})
+                show(m_rows->itemAtPosition(row, column)->widget(), isShown);
+        };
+        const bool deidentifies = m_deidentifies->isChecked();
+        showRow(patternRow - 2, !deidentifies); // The format.
+        showRow(patternRow - 1, exportsOneContent());
+        showRow(patternRow, exportsOneContent());
+        show(m_includeCredentials, !deidentifies);
+        privacy->setText(
+            deidentifies
+                ? tr("Only the Raw content of HL7 v2 messages is written. Names, numbers and dates "
+                     "are replaced. Free text, documents and Z segments are emptied. Codes, "
+                     "results "
+                     "and facilities stay, so read the files before you pass them on.")
+                : tr("Patient data is not masked in the files, even with Mask on. For a ticket, "
+                     "use "
+                     "Copy as report."));
+        suggestExportPath();
+    };
+    showChoices();
     connect(m_archive, &QComboBox::currentIndexChanged, this, &JobPanel::suggestExportPath);
-    connect(m_how, &QButtonGroup::idToggled, this, [this, showContentRows](int, bool isChecked) {
-        showContentRows();
-        if (isChecked)
-            suggestExportPath();
-    });
+    connect(m_deidentifies, &QCheckBox::toggled, this, showChoices);
+    connect(m_how, &QButtonGroup::idToggled, this, showChoices);
 }
 
 // Files, archives and folders need different default names.
@@ -707,9 +727,14 @@ ExportRequest::Archive JobPanel::archive() const
     return ExportRequest::Archive(m_archive->currentIndex());
 }
 
+bool JobPanel::exportsOneContent() const
+{
+    return m_how->checkedId() == SingleContent && !m_deidentifies->isChecked();
+}
+
 bool JobPanel::exportsToFolder() const
 {
-    return m_job == Job::Export && m_how->checkedId() == SingleContent
+    return m_job == Job::Export && (exportsOneContent() || m_deidentifies->isChecked())
         && archive() == ExportRequest::Archive::None;
 }
 
@@ -727,8 +752,7 @@ QString JobPanel::describeExport()
     const QString host = engineHost(*this);
     const QFileInfo target(host.isEmpty() ? path : QString());
     const bool isFolder = exportsToFolder();
-    const bool lacksPattern = m_how->checkedId() == SingleContent
-        && m_fileName->text().trimmed().isEmpty();
+    const bool lacksPattern = exportsOneContent() && m_fileName->text().trimmed().isEmpty();
     m_start->setEnabled(!path.isEmpty() && !lacksPattern
                         && !(isFolder ? target.isFile() : target.isDir()));
     const bool isZip = archive() == ExportRequest::Archive::Zip;
@@ -741,7 +765,7 @@ QString JobPanel::describeExport()
         return each.query.channelId != m_channel.id;
     };
 
-    if (m_how->checkedId() == SingleContent
+    if (exportsOneContent()
         && m_content->currentData().value<QPair<int, int>>().first != sourceMetaDataId
         && std::ranges::any_of(selections(), isElsewhere)) {
         m_start->setEnabled(false);
@@ -757,10 +781,13 @@ QString JobPanel::describeExport()
     }
     if (!host.isEmpty())
         return tr("Writes to this path on %1. No existing file is replaced.").arg(host);
+    if (isFolder && target.isFile())
+        return tr("%1 is a file: a folder is needed.").arg(path);
+    if (isFolder && m_deidentifies->isChecked())
+        return tr("Writes one numbered file per message. No existing file is replaced.");
     if (isFolder)
-        return target.isFile() ? tr("%1 is a file: a folder is needed.").arg(path)
-                               : tr("Writes the stored bytes, one file per message, in ID order. "
-                                    "No existing file is replaced.");
+        return tr("Writes the stored bytes, one file per message, in ID order. "
+                  "No existing file is replaced.");
     if (target.isDir())
         return tr("%1 is a folder: a file is needed.").arg(path);
     if (target.isFile())
@@ -834,9 +861,11 @@ void JobPanel::start()
         if (m_how->checkedId() == OieMessages)
             request.format = ExportRequest::Format::Oie;
         request.password = password;
-        if (m_includeCredentials->isChecked())
+        if (m_deidentifies->isChecked())
+            request.patientData = ExportRequest::PatientData::Deidentified;
+        else if (m_includeCredentials->isChecked())
             request.credentials = ExportRequest::Credentials::Included;
-        if (m_how->checkedId() == SingleContent) {
+        if (exportsOneContent()) {
             const auto [connector, type] = m_content->currentData().value<QPair<int, int>>();
             request.content = ExportRequest::SingleContent{ContentType(type), connector,
                                                            m_fileName->text().trimmed()};

@@ -104,6 +104,7 @@ private:
     DeleteRequest deleteRequest() const;
     void countUndelivered();
     ExportRequest::Archive archive() const;
+    bool exportsOneContent() const;
     bool exportsToFolder() const;
     void suggestExportPath();
     bool replacesFile() const;
@@ -132,6 +133,7 @@ private:
     QCheckBox *m_clearCounters = nullptr;
     QCheckBox *m_entireMessages = nullptr;
     QCheckBox *m_includeCredentials = nullptr;
+    QCheckBox *m_deidentifies = nullptr;
     QLineEdit *m_note = nullptr;
     QComboBox *m_content = nullptr;
     QComboBox *m_archive = nullptr;

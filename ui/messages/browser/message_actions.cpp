@@ -626,18 +626,26 @@ void MessageActions::deleteAll(const DeleteAllRequest &request)
 
 void MessageActions::exportMessages(const ExportRequest &request)
 {
-    const bool isFolder = request.content && request.archive == ExportRequest::Archive::None;
+    const bool isFolder = request.writesFolder();
     const QString folder = isFolder ? request.path : QFileInfo(request.path).absolutePath();
-    run<qint64>(
+    run<ExportOutcome>(
         tr("Exporting…"), m_messageService.exportMessages(request),
-        [this, path = request.path, folder](const qint64 &count) {
+        [this, request, folder](const ExportOutcome &outcome) {
             std::vector<MessageBar::Link> links;
             if (engineHost(*m_browser).isEmpty())
                 links.push_back({tr("Open the folder"), [folder] {
                                      QDesktopServices::openUrl(QUrl::fromLocalFile(folder));
                                  }});
-            m_bar->show(MessageBar::Kind::Good, tr("%1 exported to %2.").arg(counted(count), path),
-                        {}, links);
+            const QString lead =
+                tr("%1 exported to %2.").arg(counted(outcome.written), request.path);
+            if (outcome.leftOut == 0)
+                return m_bar->show(MessageBar::Kind::Good, lead, {}, links);
+
+            const QString leftOut = request.isDeidentified()
+                ? tr("Left out for lack of HL7 v2 as Raw content: %1.")
+                : tr("Left out for lack of this content: %1.");
+            m_bar->show(MessageBar::Kind::Warning, lead, leftOut.arg(grouped(outcome.leftOut)),
+                        links);
         },
         [this, isFolder] {
             m_bar->show(MessageBar::Kind::Info, tr("Canceled."),
