@@ -112,6 +112,7 @@ private Q_SLOTS:
     void asksForTheWayOfAnOldJob();
     void copiesAFixToALaterChannel();
     void exportsEncryptedArchive();
+    void anInvalidSearchIsNoScope();
     void exportsDeidentifiedMessages();
     void escapeAndDisabledDestinations();
     void jobsShowTheirProgressAndAreCancelled();
@@ -644,6 +645,26 @@ void tst_MessageActions::exportsDeidentifiedMessages()
     QVERIFY(waitForIdle());
     QCOMPARE(folder.entryList(QDir::Files),
              (QStringList{u"message-0001.hl7"_s, u"message-0002.hl7"_s}));
+}
+
+void tst_MessageActions::anInvalidSearchIsNoScope()
+{
+    using Command = MessageActions::Command;
+    send(1, 3);
+    open();
+    m_browser->setFilterText(u"MSH"_s);
+    QVERIFY(waitForIdle());
+    m_browser->setFilterText(u"400100 OR 400107"_s);
+
+    m_browser->messageActions()->action(Command::Delete)->trigger();
+    QCOMPARE(find<QComboBox>("jobScope")->count(), 1);
+    QCOMPARE(find<QComboBox>("jobScope")->currentText(), u"Message 3"_s);
+    m_browser->messageActions()->action(Command::Reprocess)->trigger();
+    QCOMPARE(find<QComboBox>("reprocessScope")->count(), 1);
+    QCOMPARE(find<QComboBox>("reprocessScope")->currentText(), u"Message 3"_s);
+
+    m_browser->table()->clearSelection();
+    QVERIFY(!m_browser->messageActions()->action(Command::Delete)->isEnabled());
 }
 
 void tst_MessageActions::exportsEncryptedArchive()

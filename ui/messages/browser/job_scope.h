@@ -49,6 +49,9 @@ public:
     bool isSelectionOnlyWarned = false;
     std::vector<MessageQuery> matching; ///< The table's queries, one for each channel.
     QString filter; ///< The filter text of `matching`; empty for all messages.
+    /// Whether the search field has another text than `filter`. The user would take the matches for
+    /// those of that text, so they are not offered.
+    bool isSearchOutdated = false;
     int found = 0; ///< The number of matches found so far.
     bool isCounted = false; ///< Whether `found` is the final count.
     bool hasSeveralChannels = false; ///< Whether the browser is not that of one channel.

@@ -108,7 +108,7 @@ QList<QAction *> MessageActions::rowActions() const
 void MessageActions::update(Message message)
 {
     const JobScope scope = m_scope();
-    const bool hasAny = !scope.selected.empty() || scope.found > 0;
+    const bool hasAny = !scope.selected.empty() || (scope.found > 0 && !scope.isSearchOutdated);
     action(Command::Reprocess)->setEnabled(hasAny || scope.sameCause);
     action(Command::TakeOut)->setEnabled(hasAny && scope.mayHaveQueued);
     action(Command::Resolve)

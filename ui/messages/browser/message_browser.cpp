@@ -927,6 +927,7 @@ void MessageBrowser::connectState()
     const auto update = [this] { updateActions(); };
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
     connect(m_panes, &MessagePanes::messageChanged, this, update);
+    connect(m_filterLine, &QLineEdit::textChanged, this, update);
     connect(m_model, &QAbstractItemModel::modelReset, this, update);
     connect(m_model, &QAbstractItemModel::rowsInserted, this, update);
     connect(m_model, &QAbstractItemModel::rowsRemoved, this, update);
@@ -1038,6 +1039,7 @@ JobScope MessageBrowser::jobScope()
     }
 
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
+    scope.isSearchOutdated = m_filterLine->text().trimmed() != m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;

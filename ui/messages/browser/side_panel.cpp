@@ -55,6 +55,7 @@ ScopeBox::ScopeBox(const JobScope &scope, const std::vector<JobScope::Extent> &e
     setSizeAdjustPolicy(QComboBox::AdjustToContents);
     for (const Extent each : extents) {
         const bool isMissing = (each == Extent::Selected && scope.selected.empty())
+            || (each == Extent::Matching && scope.isSearchOutdated)
             || (each == Extent::SameCause && !scope.sameCause);
         if (!isMissing)
             addItem(scope.label(each), int(each));

@@ -32,7 +32,12 @@ public:
 
     JobScope::Extent extent() const { return JobScope::Extent(currentData().toInt()); }
     bool offers(JobScope::Extent extent) const { return findData(int(extent)) >= 0; }
-    void setExtent(JobScope::Extent extent) { setCurrentIndex(findData(int(extent))); }
+    /// Does nothing unless `extent` is offered.
+    void setExtent(JobScope::Extent extent)
+    {
+        if (offers(extent))
+            setCurrentIndex(findData(int(extent)));
+    }
     void setLabel(JobScope::Extent extent, const QString &label)
     {
         setItemText(findData(int(extent)), label);
