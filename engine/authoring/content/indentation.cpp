@@ -6,6 +6,7 @@
 #include "engine/xml/xml_tokenizer.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace millrace::authoring {
 
@@ -19,6 +20,17 @@ void startIndentedLine(QByteArray &out, qsizetype depth)
     out.append(2 * std::clamp<qsizetype>(depth, 0, maxLevels), ' ');
 }
 
+// Such as "OBX.5" in HL7 v2, or "N1.02" in X12.
+bool isNameOfSegmentField(QByteArrayView name)
+{
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    const auto isInSegment = [&](char c) { return isDigit(c) || (c >= 'A' && c <= 'Z'); };
+    const qsizetype dot = name.indexOf('.');
+    return (dot == 2 || dot == 3) && dot + 1 < name.size()
+        && std::ranges::all_of(name.first(dot), isInSegment)
+        && std::ranges::all_of(name.sliced(dot + 1), isDigit);
+}
+
 } // namespace
 
 QByteArray indentXml(QByteArrayView xml)
@@ -28,6 +40,7 @@ QByteArray indentXml(QByteArrayView xml)
     out.reserve(xml.size() * 2);
     qsizetype depth = 0;
     bool isInContent = false; // A line break before the next end tag would change a value.
+    std::optional<qsizetype> fieldDepth; // Set inside a field, which stays on one line.
     XmlTokenizer tokens(xml, byteOrderMarkSize(xml));
     for (Kind kind = tokens.next(); kind != Kind::EndOfInput; kind = tokens.next()) {
         const QByteArrayView text = xml.first(tokens.end()).sliced(tokens.begin());
@@ -36,14 +49,19 @@ QByteArray indentXml(QByteArrayView xml)
                 continue;
         } else if (text.startsWith("</")) {
             --depth;
-            if (!isInContent)
+            if (!isInContent && !fieldDepth)
                 startIndentedLine(out, depth);
+            if (fieldDepth == depth)
+                fieldDepth.reset();
             isInContent = false;
         } else if (kind == Kind::Text || kind == Kind::CData
                    || (kind == Kind::Error && tokens.name().isEmpty())) {
             isInContent = true;
         } else {
-            startIndentedLine(out, depth);
+            if (!fieldDepth)
+                startIndentedLine(out, depth);
+            if (!fieldDepth && kind == Kind::StartTag && isNameOfSegmentField(tokens.name()))
+                fieldDepth = depth;
             isInContent = kind == Kind::StartTag || (kind == Kind::Error && !text.contains("/>"));
             if (isInContent)
                 ++depth;

@@ -11,7 +11,8 @@
 
 namespace millrace::authoring {
 
-/// Returns `xml` with one element per line. Only whitespace next to tags changes.
+/// Returns `xml` with one element per line, or one field of HL7 v2 or X12. Only whitespace next to
+/// tags changes.
 QByteArray indentXml(QByteArrayView xml);
 
 /// Returns `json` with one value per line. Only whitespace outside strings changes.

@@ -144,6 +144,10 @@ void tst_MessageContent::indentsXml_data()
                            << "<a><![CDATA[<x>]]></a>";
     QTest::newRow("bracket in attribute") << "<a t=\"1>2\"><b/></a>"
                                           << "<a t=\"1>2\">\n  <b/>\n</a>";
+    QTest::newRow("a field per line")
+        << "<OBX><OBX.5>\n <OBX.5.1>5.4</OBX.5.1><OBX.5.2/></OBX.5><OBX.6/><OBX.7>a</OBX.7></OBX>"
+        << "<OBX>\n  <OBX.5><OBX.5.1>5.4</OBX.5.1><OBX.5.2/></OBX.5>\n  <OBX.6/>\n"
+           "  <OBX.7>a</OBX.7>\n</OBX>";
     QTest::newRow("cut off") << "<a><b>1</b><c"
                              << "<a>\n  <b>1</b>\n  <c";
     QTest::newRow("too many ends") << "</a></b>"

@@ -70,7 +70,7 @@ void tst_MessagePanes::fiveStagesAtOnce()
     QCOMPARE(m_panes->paneCount(), 5);
     const auto lines = [](QByteArray text) { return QString::fromUtf8(text.replace('\r', '\n')); };
     QCOMPARE(shownText(m_panes->pane(1)), lines(raw));
-    QVERIFY(shownText(m_panes->pane(2)).contains(u"      <PID.5.1>TESTFAMILY</PID.5.1>\n"_s));
+    QVERIFY(shownText(m_panes->pane(2)).contains(u"\n    <PID.5><PID.5.1>TESTFAMILY</PID.5.1>"_s));
     QCOMPARE(shownText(m_panes->pane(3)), lines(encoded));
     QCOMPARE(shownText(m_panes->pane(4)), lines(encoded)); // the payload of Sent
     QCOMPARE(shownText(m_panes->pane(5)), lines(ack));
