@@ -398,7 +398,6 @@ void ContentText::setMarks(std::vector<TextRange> ranges, FieldMark mark)
 void ContentText::setLineChanges(std::vector<LineChange> changes)
 {
     m_lineChanges = std::move(changes);
-    setLineNumbers(m_lineNumbers);
     m_gutter->update();
     viewport()->update();
 }
@@ -603,7 +602,7 @@ QMimeData *ContentText::createMimeDataFromSelection() const
 
 int ContentText::signWidth() const
 {
-    return m_lineChanges.empty() ? 0 : scaled(14, this);
+    return scaled(8, this); // Also without signs, so that equal lines wrap alike in all panes.
 }
 
 int ContentText::gutterWidth() const
@@ -639,9 +638,8 @@ void ContentText::paintGutter(QPaintEvent *event)
         const auto number = size_t(block.blockNumber());
         if (number < m_lineChanges.size() && m_lineChanges[number] != LineChange::None
             && !m_content.isFiller(number))
-            painter.drawText(
-                QRectF(0, rect.top(), m_gutter->width() - scaled(2, this), fontMetrics().height()),
-                Qt::AlignRight | Qt::AlignVCenter, lookOf(m_lineChanges[number]).sign);
+            painter.drawText(QRectF(0, rect.top(), m_gutter->width(), fontMetrics().height()),
+                             Qt::AlignRight | Qt::AlignVCenter, lookOf(m_lineChanges[number]).sign);
         if (hasNumbers && number < m_numbers.size() && m_numbers[number] > 0)
             painter.drawText(QRectF(0, rect.top(), right, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignVCenter, QString::number(m_numbers[number]));
@@ -784,24 +782,33 @@ void ContentText::paintDifferences(QPainter &painter, Layer layer)
     const Tokens &tokens = Tokens::of(palette());
     const int thickness = std::max(1, scaled(2, this));
     for (const QRectF &rect : visibleRects(m_differences)) {
-        const double width = std::max(rect.width(), double(thickness));
-        if (layer == Layer::BelowText)
-            painter.fillRect(QRectF(rect.left(), rect.top(), width, rect.height()),
-                             tokens[Token::WarningFill]);
-        else
-            painter.fillRect(QRectF(rect.left(), rect.bottom(), width, thickness),
+        if (layer == Layer::BelowText) {
+            painter.fillRect(rect, tokens[Token::WarningFill]);
+            continue;
+        }
+
+        // A value that was emptied gets a bar on a foot.
+        QRectF underline(rect.left(), rect.bottom(), rect.width(), thickness);
+        if (rect.width() < thickness) {
+            painter.fillRect(rect.adjusted(-thickness / 2.0, 0, thickness / 2.0, 0),
                              tokens[Token::Warning]);
+            underline.adjust(-2 * thickness, 0, 2 * thickness, 0);
+        }
+        painter.fillRect(underline, tokens[Token::Warning]);
     }
 }
 
 void ContentText::paintHits(QPainter &painter, Layer layer)
 {
     const Tokens &tokens = Tokens::of(palette());
-    painter.setPen(tokens[Token::Accent]); // Changes are amber.
+    // Changes are amber, and the selected field is blue.
+    QColor fill = tokens[Token::CodeKeyword];
+    painter.setPen(fill);
+    fill.setAlphaF(0.18f);
     painter.setBrush(Qt::NoBrush);
     for (const QRectF &rect : visibleRects(m_hits)) {
         if (layer == Layer::BelowText)
-            painter.fillRect(rect, tokens[Token::QuietSelection]);
+            painter.fillRect(rect, fill);
         else
             painter.drawRect(
                 QRectF(rect.left() - 0.5, rect.top() - 0.5, rect.width(), rect.height() + 1));

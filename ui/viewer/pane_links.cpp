@@ -131,8 +131,6 @@ void PaneLinks::showComparison()
     const bool areMarked = m_panes.tools()->isOn(PaneTools::Toggle::Differences);
     for (size_t index = 0; index < PaneCount; ++index) {
         PaneMarks marks = areMarked ? m_compared->marks(index) : PaneMarks();
-        if (m_panes.view() == PaneGrid::View::RawAndSent) // All texts begin in the same column.
-            marks.lines.resize(text(index)->content().ends.size());
         text(index)->setDifferences(std::move(marks.ranges));
         text(index)->setLineChanges(std::move(marks.lines));
         text(index)->setNote({}, {});
