@@ -58,7 +58,7 @@ protected:
         const int available = option->rect.width() - scaled(16, option->font);
         if (!option->text.isEmpty() && !address.isEmpty()
             && option->fontMetrics.horizontalAdvance(option->text) > available)
-            option->text = address; // The tooltip has the connector type.
+            option->text = option->text.section(u' ', 0, 0) + u' ' + address; // "HTTP" is enough.
     }
 };
 

@@ -20,11 +20,14 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
+#include <array>
+
 namespace millrace::ui {
 
 namespace {
 
 constexpr int twoLineChangeHeight = 40; // In pixels at the base font.
+constexpr int changeWrapsRole = Qt::UserRole + 1; // Whether the row needs two lines.
 
 // Long paths begin alike, and differ at their ends.
 class PathEndDelegate : public SmallRowDelegate
@@ -35,7 +38,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         QSize size = SmallRowDelegate::sizeHint(option, index);
-        if (option.features.testFlag(QStyleOptionViewItem::WrapText))
+        if (index.data(changeWrapsRole).toBool())
             size.setHeight(scaled(twoLineChangeHeight, option.font));
         return size;
     }
@@ -60,6 +63,8 @@ ChangesPage::ChangesPage(QWidget *parent)
     m_table->setObjectName(u"changedFields"_s);
     m_table->setItemDelegateForColumn(Field, new PathEndDelegate(m_table));
     m_table->setRootIsDecorated(false);
+    m_table->setUniformRowHeights(false);
+    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->header()->setFixedHeight(scaled(24, this));
     m_table->installEventFilter(this);
@@ -294,17 +299,40 @@ void ChangesPage::fitColumns()
     std::ranges::sort(wishes, {},
                       [&](const auto &wish) { return 100 * wish.first / shares[wish.second]; });
     int restShares = 100;
-    bool isCut = false;
     for (const auto &[wanted, column] : wishes) {
         const int extra = std::min(wanted, rest * shares[column] / restShares);
         header->resizeSection(column, titleWidth(column) + extra);
         rest -= extra;
         restShares -= shares[column];
-        isCut = isCut || extra < wanted;
     }
 
-    const int wrappedHeight = m_table->topLevelItemCount() * scaled(twoLineChangeHeight, this);
-    m_table->setWordWrap(isCut && wrappedHeight <= m_table->viewport()->height());
+    wrapCutRows();
+}
+
+// Rows get a second line only while all of them stay in view.
+void ChangesPage::wrapCutRows()
+{
+    const auto isCut = [this](const QTreeWidgetItem *item) {
+        return std::ranges::any_of(std::array{Field, Received, Sent, By}, [&](int column) {
+            const QFontMetrics metrics(item->font(column).resolve(m_table->font()));
+            return metrics.horizontalAdvance(item->text(column)) + scaled(12, this)
+                > m_table->columnWidth(column);
+        });
+    };
+
+    const int count = m_table->topLevelItemCount();
+    const int extra = scaled(twoLineChangeHeight / 2, this);
+    int spare = m_table->viewport()->height() - count * scaled(twoLineChangeHeight * 3 / 5, this);
+    for (int row = 0; row < count; ++row) {
+        QTreeWidgetItem *item = m_table->topLevelItem(row);
+        const bool wraps = spare >= extra && isCut(item);
+        item->setData(Field, changeWrapsRole, wraps);
+        if (wraps) {
+            spare -= extra;
+            m_table->setWordWrap(true);
+        }
+    }
+    m_table->doItemsLayout();
 }
 
 void ChangesPage::openAuthor(const QModelIndex &index)

@@ -81,6 +81,7 @@ private:
     void replay(const ChannelConfig &channel);
     void fill();
     void fitColumns();
+    void wrapCutRows();
     void openAuthor(const QModelIndex &index);
 
     Replay m_replay;

@@ -89,8 +89,13 @@ void ContentHeader::showTitle()
     const QString name = m_connectorName.isEmpty() && config ? config->name : m_connectorName;
     const QString time = shortTime(m_time).section(u'.', 0, 0);
     const QString connector = connectorLabel(m_stage.connector, name);
+    // The path and the title of the response name the destination too.
+    const bool needsRoomForAddress = m_stage.type == ContentType::Sent && !m_detail.isEmpty()
+        && width() < scaled(520, this);
     if (m_stage == StageKey())
         m_owner->setText(time.isEmpty() ? tr("as received") : tr("received %1").arg(time));
+    else if (needsRoomForAddress && !time.isEmpty())
+        m_owner->setText(time);
     else
         m_owner->setText(time.isEmpty() ? connector : u"%1, %2"_s.arg(time, connector));
     m_owner->setVisible(isStage);
@@ -116,6 +121,7 @@ void ContentHeader::setDetail(const QString &text, std::optional<MessageStatus> 
     m_status->setVisible(status.has_value());
     if (status)
         m_status->setStatus(*status);
+    showTitle();
     showDescription();
 }
 
@@ -137,6 +143,12 @@ void ContentHeader::showDescription()
     QStringList parts{m_verdict, m_detail, m_typeText, m_typeToolTip}; // The label may be elided.
     parts.removeAll(QString());
     m_type->setToolTip(parts.join(u" · "_s));
+}
+
+void ContentHeader::resizeEvent(QResizeEvent *event)
+{
+    PaneHeader::resizeEvent(event);
+    showTitle();
 }
 
 void ContentHeader::mouseDoubleClickEvent(QMouseEvent *)

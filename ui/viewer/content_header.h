@@ -65,6 +65,7 @@ Q_SIGNALS:
     void maximizeRequested();
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
 
 private:

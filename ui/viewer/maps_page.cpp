@@ -40,7 +40,6 @@ MapsPage::MapsPage(QWidget *parent)
     m_tree->setHeaderHidden(true);
     m_tree->setMinimumHeight(scaled(24, this));
     m_value->setMinimumHeight(scaled(24, this));
-    m_tree->header()->resizeSection(0, scaled(125, this));
     m_tree->header()->resizeSection(1, scaled(62, this));
     m_tree->header()->setStretchLastSection(true);
     m_tree->header()->setMinimumSectionSize(scaled(24, this));
@@ -134,6 +133,19 @@ void MapsPage::fill()
         group->setExpanded(true);
     }
     filter(m_filter->text());
+    fitNames();
+}
+
+void MapsPage::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    fitNames();
+}
+
+void MapsPage::fitNames()
+{
+    m_tree->resizeColumnToContents(0);
+    m_tree->setColumnWidth(0, std::min(m_tree->columnWidth(0), width() * 2 / 5));
 }
 
 void MapsPage::filter(const QString &text)

@@ -42,8 +42,12 @@ public:
     QTreeWidget *tree() const { return m_tree; }
     ContentText *value() const { return m_value; }
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void fill();
+    void fitNames();
     void filter(const QString &text);
     void showValue();
 

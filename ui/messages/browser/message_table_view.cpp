@@ -428,11 +428,12 @@ int MessageTableView::preferredWidth(int column) const
         const bool isEmpty = m_messages->columnOf(Column::Channel) >= 0
             && m_messages->rowCount() > 0
             && m_messages->valuesOf(m_messages->metaDataColumns()[number].name).isEmpty();
-        return isEmpty ? scaled(36, this) : std::max(title, text(u"MMMMMMMM"_s));
+        return isEmpty ? title : std::max(title, text(u"MMMMMMMM"_s));
     }
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
-            return text(u"Sampleson, Robin · 00012345"_s);
+            return std::clamp(widthInView(column), text(u"Sampleson, Robin · 00012345"_s),
+                              text(QString(48, u'0')));
         return std::max(std::min(title + scaled(18, this), scaled(320, this)),
                         text(u"00000000000000+0000"_s));
     case Column::Source: break;
@@ -464,6 +465,20 @@ int MessageTableView::preferredWidth(int column) const
     case Column::Note: return std::max(leastNoteWidth(), viewport()->width() * 3 / 10);
     }
     return title;
+}
+
+// Returns the width at which the column's title and its texts in view are complete.
+int MessageTableView::widthInView(int column) const
+{
+    const auto widthOf = [this](const QVariant &text) {
+        return fontMetrics().horizontalAdvance(text.toString().left(100)) + scaled(18, this);
+    };
+
+    int widest = widthOf(m_messages->headerData(column, Qt::Horizontal));
+    for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount()); row < end;
+         ++row)
+        widest = std::max(widest, widthOf(m_messages->index(row, column).data()));
+    return widest;
 }
 
 // Returns a width at which the start of each reason in view can be read.
@@ -524,6 +539,8 @@ void MessageTableView::applyMetrics()
         {Column::Id,
          idWidth
              + (header()->visualIndex(m_messages->columnOf(Column::Id)) == 0 ? indentation() : 0)},
+        {Column::Outcome, widthInView(m_messages->columnOf(Column::Outcome))},
+        {Column::Note, widthInView(m_messages->columnOf(Column::Note))},
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},

@@ -98,6 +98,7 @@ private:
     void addRuleActions(QMenu *menu, const QModelIndex &index);
     bool isStretched(int column) const;
     int preferredWidth(int column) const;
+    int widthInView(int column) const;
     int leastNoteWidth() const;
     void applyMetrics();
     void setDelegates();
