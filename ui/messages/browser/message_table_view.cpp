@@ -252,6 +252,9 @@ MessageTableView::MessageTableView(QWidget *parent)
     header()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     viewport()->setMouseTracking(true);
     keepSelectionHighlighted(this); // it drives the panes below
+    // Scrolling back to the top follows new messages again.
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this,
+            [this] { m_isBeingRead = false; });
     connect(header(), &QHeaderView::sectionResized, this, [this](int column, int before, int now) {
         // The header also resizes a section when it hides, shows or stretches it.
         if (!m_isApplyingMetrics && before > 0 && now > 0 && !isStretched(column))
@@ -616,6 +619,7 @@ void MessageTableView::currentChanged(const QModelIndex &current, const QModelIn
 void MessageTableView::reset()
 {
     QTreeView::reset();
+    m_isBeingRead = false;
     m_current = {}; // The selection model emits nothing on reset.
 }
 
@@ -634,12 +638,17 @@ void MessageTableView::rowsInserted(const QModelIndex &parent, int start, int en
 {
     // Keep the visible rows still when new messages are inserted at the top.
     const int value = verticalScrollBar()->value();
-    const bool above = !parent.isValid() && value > 0 && start <= firstVisibleRow();
+    const bool isAbove = !parent.isValid() && start <= firstVisibleRow();
+    const bool holdsStill = value > 0 || (m_isBeingRead && viewport()->underMouse());
     QTreeView::rowsInserted(parent, start, end);
-    if (above) {
-        executeDelayedItemsLayout();
+    if (!isAbove || (!holdsStill && !m_isBeingRead))
+        return;
+
+    executeDelayedItemsLayout();
+    if (holdsStill)
         verticalScrollBar()->setValue(value + end - start + 1);
-    }
+    else
+        scrollTo(currentIndex());
 }
 
 const ConnectorSummary *MessageTableView::chipAt(const QPoint &position) const
@@ -667,6 +676,7 @@ const ConnectorSummary *MessageTableView::chipAt(const QPoint &position) const
 void MessageTableView::mousePressEvent(QMouseEvent *event)
 {
     QTreeView::mousePressEvent(event);
+    m_isBeingRead = currentIndex().isValid();
     if (event->button() != Qt::LeftButton)
         return;
     if (const ConnectorSummary *connector = chipAt(event->pos()))
@@ -697,7 +707,9 @@ void MessageTableView::keyPressEvent(QKeyEvent *event)
         copyRows();
         return;
     }
+    const QModelIndex before = currentIndex();
     QTreeView::keyPressEvent(event);
+    m_isBeingRead |= currentIndex() != before;
 }
 
 void MessageTableView::copyCell() const

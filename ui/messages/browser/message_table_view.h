@@ -108,6 +108,7 @@ private:
     QAbstractItemDelegate *m_figures;
     MessageListModel *m_messages = nullptr;
     std::pair<ChannelId, MessageId> m_current;
+    bool m_isBeingRead = false; ///< The user has chosen a row, and has not scrolled since.
     bool m_hasUserWidths = false;
     bool m_isApplyingMetrics = false;
     ChannelConfig m_channel;
