@@ -233,6 +233,7 @@ MessageBrowser::~MessageBrowser()
     m_table->selectionModel()->disconnect(this);
     m_table->disconnect(this);
     m_model->setFieldColumns({}); // They are no part of the saved layout.
+    restoreFiveStages();
     saveLayout();
 }
 
@@ -310,10 +311,23 @@ QWidget *MessageBrowser::buildFormArea()
         makeRoomFor(form);
         form->setFocus(Qt::OtherFocusReason);
         connect(form, &ReprocessForm::dismissed, this, focusList);
+
+        // In the rest of a small window, each of six panes would have only a few lines.
+        if (m_panes->view() == PaneGrid::View::FiveStages && width() < scaled(1350, this)) {
+            m_panes->setView(PaneGrid::View::RawAndSent);
+            m_owesFiveStages = true;
+        }
+        connect(form, &ReprocessForm::dismissed, this, &MessageBrowser::restoreFiveStages);
         connect(form, &ReprocessForm::comparisonRequested, this, &MessageBrowser::showPreview);
         connect(form, &ReprocessForm::previewDiscarded, this, &MessageBrowser::closePreview);
     });
     return area;
+}
+
+void MessageBrowser::restoreFiveStages()
+{
+    if (std::exchange(m_owesFiveStages, false))
+        m_panes->setView(PaneGrid::View::FiveStages);
 }
 
 void MessageBrowser::showPreview(const std::vector<ReprocessPlan> &plans)
@@ -1267,6 +1281,7 @@ void MessageBrowser::jobEnded()
     } else {
         // A refresh reads only new and visible rows, but a job can change which others match.
         m_toKeep = view() == View::List ? m_table->currentMessage() : 0;
+        m_keptRow = std::max(0, rowOf(m_toKeep).row());
         m_model->setQueries(m_queries);
     }
     m_loader->reload();
@@ -1286,12 +1301,6 @@ void MessageBrowser::rowsArrived()
     updateState();
     if (view() != View::List)
         return;
-
-    if (!m_model->isLoading() && std::exchange(m_reprocessesMatches, false)
-        && m_model->rowCount() > 0) {
-        m_selectFirst = false; // Without a selection, the job applies to all matches.
-        m_actions->action(MessageActions::Command::Reprocess)->trigger();
-    }
 
     if (rowOf(m_toFollow).isValid())
         m_toSelect = std::exchange(m_toFollow, 0);
@@ -1315,6 +1324,9 @@ void MessageBrowser::rowsArrived()
     } else if (m_toKeep && !m_model->isLoading()) {
         if (const QModelIndex row = rowOf(std::exchange(m_toKeep, 0)); row.isValid())
             m_table->setCurrentIndex(row);
+        else if (m_toFollow && m_model->rowCount() > 0) // The user has corrected it, and goes on.
+            m_table->setCurrentIndex(
+                m_model->index(std::min(m_keptRow, m_model->rowCount() - 1), 0));
         else if (shownMessage())
             dropShown();
     } else if (m_selectFirst && m_model->rowCount() > 0) {
@@ -1332,6 +1344,11 @@ void MessageBrowser::rowsArrived()
                                                                           : m_model->index(0, 0));
         m_selectedFirst = m_table->selectionByChannel();
     }
+
+    // After an automatic selection, the form starts with all matches.
+    if (!m_model->isLoading() && std::exchange(m_reprocessesMatches, false)
+        && m_model->rowCount() > 0)
+        m_actions->action(MessageActions::Command::Reprocess)->trigger();
 }
 
 void MessageBrowser::showMessage(MessageId id)

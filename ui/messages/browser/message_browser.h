@@ -140,6 +140,7 @@ private:
     /// Puts a comparison with the previewed content in the place of the message panes.
     void showPreview(const std::vector<ReprocessPlan> &plans);
     void closePreview();
+    void restoreFiveStages();
     void leaveSearch(const QString &next);
     void connectTable();
     void buildReports();
@@ -180,6 +181,8 @@ private:
     MessageId m_shownBefore = 0; ///< Selected again if the new search finds it.
     MessageId m_toSelect = 0; ///< Selected when its row arrives.
     MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.
+    bool m_owesFiveStages = false; ///< Whether a form has switched the panes to Raw and Sent.
+    int m_keptRow = 0; ///< Where `m_toKeep` was.
     MessageId m_toKeep = 0; ///< Selected again after a job, or else removed from the panes.
     int m_tableHeight = 0; ///< The most that the user wants it to take, or 0.
     bool m_selectFirst = false; ///< Select the first result of the filter just run.
