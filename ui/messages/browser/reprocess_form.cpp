@@ -12,7 +12,6 @@
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/mask_switch.h"
-#include "ui/widgets/menu_button.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -51,7 +50,7 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
       m_extent(new ScopeBox(
           scope,
           {JobScope::Extent::Selected, JobScope::Extent::Matching, JobScope::Extent::SameCause})),
-      m_to(new MenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
+      m_to(new ComboMenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
       m_groups(new ReprocessGroups(scope)), m_ways(new ReprocessWays(scope)),
       m_questions(new CopyQuestions(scope)), m_deploysFirst(new QCheckBox),
       m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
@@ -750,9 +749,10 @@ void ReprocessForm::dismiss()
 
 void ReprocessForm::keyPressEvent(QKeyEvent *event)
 {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Escape)
         dismiss();
-    else if (event->key() == Qt::Key_Return && event->modifiers() == Qt::ControlModifier)
+    else if (isEnter && (event->modifiers().testFlag(Qt::ControlModifier) || m_extent->hasFocus()))
         m_start->click();
     else
         QFrame::keyPressEvent(event);

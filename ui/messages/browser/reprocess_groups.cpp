@@ -276,7 +276,7 @@ QWidget *ReprocessGroups::createRemark(Remark &remark, const QString &name, bool
     link->setObjectName(u"show"_s + name);
     if (!isLeftOut)
         return remark.row = packedRow({remark.text, link});
-    remark.toggle = new LinkButton({});
+    remark.toggle = new QCheckBox(tr("Leave out"));
     remark.toggle->setObjectName(u"leaveOut"_s + name);
     connect(remark.toggle, &QAbstractButton::clicked, this, [this, isLeftOut] {
         *isLeftOut = !*isLeftOut;
@@ -412,14 +412,14 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
                 listed.push_back(id);
         }
     }
-    m_outdated.toggle->setText(m_leavesOutOutdated ? tr("Send anyway") : tr("Leave out"));
+    m_outdated.toggle->setChecked(m_leavesOutOutdated);
     m_corrected.show(plans, &ReprocessPlan::corrected,
                      tr("Sent without the correction that an edited copy has made since: %1."));
     m_resent.show(plans, &ReprocessPlan::alreadyResent,
                   m_leavesOutResent
                       ? tr("Left out because an unfinished job has sent them: %1.")
                       : tr("Sent again, although an unfinished job has sent them: %1."));
-    m_resent.toggle->setText(m_leavesOutResent ? tr("Send anyway") : tr("Leave out"));
+    m_resent.toggle->setChecked(m_leavesOutResent);
     m_dropped.show(plans, &ReprocessPlan::dropped,
                    tr("Left out where they would now be filtered or fail: %1."));
     m_uncompared.show(plans, &ReprocessPlan::uncompared,

@@ -63,7 +63,7 @@ private:
     {
         QWidget *row = nullptr;
         QLabel *text = nullptr;
-        LinkButton *toggle = nullptr; ///< Null unless the user can choose whether to send them.
+        QCheckBox *toggle = nullptr; ///< Null unless the user can choose whether to send them.
         MessagesByChannel messages;
 
         void show(const std::vector<ReprocessPlan> &plans, PlannedMessages ReprocessPlan::*member,
@@ -93,7 +93,7 @@ private:
     void offerKeyColumns(const std::vector<ReprocessPlan> &plans);
     void showReplacements();
     void showPossiblyReplaced(const std::vector<ReprocessPlan> &plans);
-    /// If `isLeftOut` is not null, the remark gets a link that toggles it.
+    /// If `isLeftOut` is not null, the remark gets a check box that toggles it.
     QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
     LinkButton *createShowLink(const MessagesByChannel &messages);
     void showFields();

@@ -6,6 +6,8 @@
 
 #include <QBoxLayout>
 #include <QScrollArea>
+#include <QStyleOptionComboBox>
+#include <QStylePainter>
 
 namespace millrace::ui {
 
@@ -47,6 +49,25 @@ void layOutSidePanel(QWidget *panel, const QString &title, QBoxLayout *body, QLa
     column->addWidget(createPanelScrollArea(content), 1);
     column->addWidget(line);
     column->addLayout(footer);
+}
+
+QSize ComboMenuButton::sizeHint() const
+{
+    QStyleOptionComboBox option;
+    option.initFrom(this);
+    const QSize content(fontMetrics().horizontalAdvance(text()) + scaled(12, this),
+                        fontMetrics().height());
+    return style()->sizeFromContents(QStyle::CT_ComboBox, &option, content, this);
+}
+
+void ComboMenuButton::paintEvent(QPaintEvent *)
+{
+    QStyleOptionComboBox option;
+    option.initFrom(this);
+    option.currentText = text();
+    QStylePainter painter(this);
+    painter.drawComplexControl(QStyle::CC_ComboBox, option);
+    painter.drawControl(QStyle::CE_ComboBoxLabel, option);
 }
 
 ScopeBox::ScopeBox(const JobScope &scope, const std::vector<JobScope::Extent> &extents)

@@ -8,6 +8,7 @@
 #include "ui/messages/browser/job_scope.h"
 
 #include <QComboBox>
+#include <QPushButton>
 
 class QBoxLayout;
 class QVBoxLayout;
@@ -21,6 +22,16 @@ QWidget *createPanelScrollArea(QWidget *content);
 /// Fills the empty `panel` with a title, `body` in a scroll area, and `footer`, which always stays
 /// in sight. Takes ownership of the layouts.
 void layOutSidePanel(QWidget *panel, const QString &title, QBoxLayout *body, QLayout *footer);
+
+/// A button with a menu that looks like a combo box, for a choice that stands beside a ScopeBox.
+class ComboMenuButton : public QPushButton
+{
+public:
+    QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+};
 
 /// Lets the user choose the messages that a job applies to.
 class ScopeBox : public QComboBox
