@@ -202,6 +202,17 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
     });
 }
 
+void wrapBetweenValues(QPlainTextEdit &editor, TextKind kind, const QString &delimiters)
+{
+    auto *document = new QTextDocument(&editor);
+    auto *layout = new SpacedLayout(document);
+    layout->kind = kind;
+    layout->delimiters = delimiters;
+    document->setDocumentLayout(layout);
+    editor.setDocument(document);
+    editor.setWordWrapMode(QTextOption::WrapAnywhere);
+}
+
 PreparedText PreparedText::of(DisplayText text, const TextFormat &format)
 {
     auto fields = shareWithAsyncDelete(FieldMap(text, format));

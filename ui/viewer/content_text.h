@@ -184,4 +184,8 @@ private:
     QWidget *m_gutter;
 };
 
+/// Gives `editor` a new, empty document whose lines wrap as those of a ContentText do. See
+/// valueDelimiters() for `delimiters`.
+void wrapBetweenValues(QPlainTextEdit &editor, TextKind kind, const QString &delimiters);
+
 } // namespace millrace::ui

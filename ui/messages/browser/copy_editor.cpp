@@ -5,10 +5,13 @@
 #include "ui/core/source_map_editor.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/code_spans.h"
+#include "ui/viewer/content_text.h"
 #include "ui/viewer/field_differences.h"
 #include "ui/viewer/named_places.h"
 #include "ui/viewer/sent_properties.h"
 #include "ui/viewer/stage_content.h"
+#include "ui/viewer/value_origins.h"
+#include "ui/viewer/value_wrap.h"
 #include "ui/widgets/link_button.h"
 
 #include <QCheckBox>
@@ -27,7 +30,9 @@ class CopyHighlighter : public QSyntaxHighlighter
 public:
     CopyHighlighter(QPlainTextEdit &editor, TextKind kind)
         : QSyntaxHighlighter(editor.document()), m_editor(editor), m_kind(kind),
-          m_delimiters(Hl7Delimiters::of(editor.toPlainText()))
+          m_delimiters(Hl7Delimiters::of(editor.toPlainText())),
+          m_original(editor.document()->toRawText().split(QChar::ParagraphSeparator)),
+          m_originalLines(m_original.begin(), m_original.end())
     {}
 
 protected:
@@ -39,12 +44,38 @@ protected:
             int(authoring::syntaxSpans(line, m_kind, state, m_delimiters, &spans)));
         for (const SyntaxSpan &span : spans)
             setFormat(span.start, span.length, Tokens::of(m_editor.palette())[spanColor(span)]);
+        if (!m_originalLines.contains(line))
+            markEdit(line);
     }
 
 private:
+    // Marks what lies between the beginning and the end that the line shares with the original one.
+    void markEdit(const QString &line)
+    {
+        const bool hasSameLines = document()->blockCount() == m_original.size();
+        const QString before = hasSameLines ? m_original[currentBlock().blockNumber()] : QString();
+        qsizetype start = std::ranges::mismatch(line, before).in1 - line.begin();
+        qsizetype end = line.size();
+        for (qsizetype other = before.size();
+             end > start && other > start && line[end - 1] == before[other - 1]; --other)
+            --end;
+        if (start == end) { // The neighbors stand for deleted text.
+            start = std::max<qsizetype>(0, start - 1);
+            end = std::min(line.size(), end + 1);
+        }
+
+        for (auto at = int(start); at < end; ++at) {
+            QTextCharFormat marked = format(at);
+            marked.setBackground(Tokens::of(m_editor.palette())[Token::WarningFill]);
+            setFormat(at, 1, marked);
+        }
+    }
+
     const QPlainTextEdit &m_editor;
     const TextKind m_kind;
     const Hl7Delimiters m_delimiters;
+    const QStringList m_original;
+    const QSet<QString> m_originalLines;
 };
 
 ComparedText comparedStage(const Message &message, const ChannelConfig &channel, StageKey key)
@@ -72,7 +103,16 @@ std::optional<std::pair<QString, QString>> refusedInRaw(const Message &message,
         {raw, comparedStage(message, channel, {destination, ContentType::Sent}),
          comparedStage(message, channel, {destination, ContentType::Response})});
     const std::optional<RefusedPlace> place = refusedPlace(stages.fields(2), stages.fields(1));
-    const int part = place ? stages.counterpart({1, place->part}, 0) : -1;
+    if (!place)
+        return std::nullopt;
+
+    // If Sent has another format, only the value leads back to Raw.
+    int part = stages.counterpart({1, place->part}, 0);
+    if (part <= 0 && !stages.areComparable(0, 1)) {
+        const std::vector<int> equal =
+            EqualValues(stages.fields(0)).find(stages.fields(1), place->part);
+        part = equal.size() == 1 ? equal.front() : -1;
+    }
     if (part <= 0)
         return std::nullopt;
 
@@ -93,15 +133,16 @@ CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidg
     m_lineEnds = LineEnds(text.value_or(QString()));
     m_text->setObjectName(u"copyText"_s);
     m_text->setAccessibleName(tr("Raw content"));
+    const TextKind kind = authoring::textKindOf(m_stored, source.raw->dataType);
+    const QByteArrayView start = startOfText(m_stored, maxAnalyzedCopyBytes);
+    wrapBetweenValues(*m_text, kind, valueDelimiters(displayText(start, kind, Indent::Off), kind));
     m_text->setFont(editorFont());
     m_text->setTabChangesFocus(true);
-    m_text->setWordWrapMode(QTextOption::WrapAnywhere);
     m_text->setPlainText(
         text.value_or(tr("The content is not UTF-8 text. It is sent byte for byte.")));
     m_text->setReadOnly(!text);
     if (text && m_stored.size() <= maxAnalyzedCopyBytes)
-        (new CopyHighlighter(*m_text, authoring::textKindOf(m_stored, source.raw->dataType)))
-            ->rehighlight();
+        (new CopyHighlighter(*m_text, kind))->rehighlight();
     m_text->document()->setModified(false);
     m_carriageReturns->setHidden(m_lineEnds.areAllCr());
     setFocusProxy(m_text);
