@@ -1009,7 +1009,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
         return Error{ErrorCode::Stopped,
                      u"Channel \"%1\" was halted"_s.arg(m_compiled.config.name)};
     }
-    if (!overwrites)
+    if (!raw.reprocessing) // That does not end the silence of the sender.
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
     auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(), attempt);

@@ -238,10 +238,13 @@ Result<std::vector<VolumeSeries>> VolumeHistory::read(
         if (!request.channels.contains(id))
             continue;
         ASSIGN_OR_RETURN(VolumeParts parts, storedVolume(m_connection, id, request));
+        // A copy that a user has resent does not say when the sender was last heard from.
         ASSIGN_OR_RETURN(
             QSqlQuery newest,
-            m_connection.query(u"SELECT id, received_date FROM d_m%1 WHERE import_id IS NULL"
-                               " ORDER BY id DESC LIMIT 1"_s.arg(local)));
+            m_connection.query(
+                u"SELECT id, (SELECT received_date FROM d_m%1 WHERE import_id IS NULL"
+                " AND original_id IS NULL ORDER BY id DESC LIMIT 1)"
+                " FROM d_m%1 WHERE import_id IS NULL ORDER BY id DESC LIMIT 1"_s.arg(local)));
         const bool hasMessages = newest.next();
         if (const MessageId highest = hasMessages ? newest.value(0).toLongLong() : 0;
             highest > positions[id].errors) {
