@@ -236,7 +236,11 @@ QString NamedFields::pathByCode(const Field &field) const
         return other.field == number && other.component == 1 && other.segment == path.segment
             && each.value == code;
     };
-    if (number == 0 || !isRepeated || code.isEmpty() || std::ranges::count_if(all(), hasCode) > 1)
+    if (number == 0 || !isRepeated || code.isEmpty())
+        return exact;
+
+    // X12 repeats whole loops, so the position of a segment means something else in each message.
+    if (m_syntax != ediTypeName && std::ranges::count_if(all(), hasCode) > 1)
         return exact;
 
     const FieldRange key{.path = {path.segment, 1, number}, .hasComponents = m_syntax == hl7Syntax};

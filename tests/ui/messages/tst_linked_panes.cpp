@@ -257,6 +257,9 @@ private Q_SLOTS:
         QCOMPARE(pathsOfX("MSH|^~\\&\rOBX|||a^b||x\rOBX|||c||y"),
                  u"OBX[1]-5; OBX-5 where OBX-3.1 is a"_s);
         QCOMPARE(pathsOfX("MSH|^~\\&\rOBX|||a||y\rOBX|||a||x"), u"OBX[2]-5; OBX[2]-5"_s);
+        const QByteArray claims = "ST*837~NM1*IL*1*a~NM1*PR*2*b~NM1*IL*1*x~SE*5~";
+        const NamedFields x12(claims, formatOf({claims, u"EDI/X12"_s}, {}, ContentType::Raw));
+        QCOMPARE(x12.pathByCode(*x12.from(int(claims.indexOf('x')))), u"NM1-3 where NM1-1 is IL"_s);
         QCOMPARE(pathsOfX("MSH|^~\\&\rPID|||x^a~y"), u"PID-3[1].1; PID-3[1].1"_s);
         QCOMPARE(pathsOfX("<a><b c='x'/><b/></a>"), u"/a/b[1]/@c; /a/b[1]/@c"_s);
     }
