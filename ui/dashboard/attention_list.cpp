@@ -92,7 +92,7 @@ QString howManyText(const AttentionItem &item)
                              : QString();
 }
 
-// Unlike durationText(), this does not round: a limit of 90 minutes is not "1 h".
+// Unlike durationText(), this never rounds.
 QString limitText(int minutes)
 {
     return minutes % 60 == 0 ? AttentionList::tr("%1 h").arg(minutes / 60)

@@ -16,15 +16,23 @@ struct TextTr
     Q_DECLARE_TR_FUNCTIONS(Text)
 };
 
+// One digit alone would be too coarse: 1 h 52 min is not "1 h".
 QString inLargestUnit(qint64 seconds)
 {
     if (seconds < 60)
         return TextTr::tr("%1 s").arg(seconds);
     if (seconds < 3600)
         return TextTr::tr("%1 min").arg(seconds / 60);
-    if (seconds < 48 * 3600)
-        return TextTr::tr("%1 h").arg(seconds / 3600);
-    return TextTr::tr("%1 d").arg(seconds / (24 * 3600));
+
+    const qint64 minutes = seconds / 60 % 60;
+    const qint64 hours = seconds / 3600;
+    if (hours < 10 && minutes > 0)
+        return TextTr::tr("%1 h %2 min").arg(hours).arg(minutes);
+    if (hours < 48)
+        return TextTr::tr("%1 h").arg(hours);
+    if (hours < 10 * 24 && hours % 24 > 0)
+        return TextTr::tr("%1 d %2 h").arg(hours / 24).arg(hours % 24);
+    return TextTr::tr("%1 d").arg(hours / 24);
 }
 
 } // namespace

@@ -156,6 +156,8 @@ void tst_Dashboard::numbersAndTimes()
     QCOMPARE(byteCount(2), u"2 bytes"_s);
     QCOMPARE(durationText(18), u"18\u202Fms"_s);
     QCOMPARE(durationText(591'871), u"9 min"_s);
+    QCOMPARE(durationText(112 * 60'000), u"1 h 52 min"_s);
+    QCOMPARE(durationText(70 * 3'600'000), u"2 d 22 h"_s);
     QCOMPARE(grouped(0), u"0"_s);
     QCOMPARE(grouped(999), u"999"_s);
     QCOMPARE(grouped(12040), u"12\u202F040"_s);
