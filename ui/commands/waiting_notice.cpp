@@ -26,7 +26,7 @@ QString WaitingNotice::workText(const ChannelSnapshot &channel, const ChannelWor
                                          &ConnectorSnapshot::metaDataId);
     const QString connector = connectorLabel(
         work.metaDataId, found == channel.connectors.end() ? QString() : found->name);
-    const QString message = work.messageId > 0 ? tr("message %1").arg(grouped(work.messageId))
+    const QString message = work.messageId > 0 ? tr("message %1").arg(work.messageId)
                                                : tr("a message");
     switch (work.kind) {
     case ChannelWork::Kind::DeployScript: return tr("Waiting for the deploy script.");

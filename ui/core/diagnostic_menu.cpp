@@ -12,6 +12,7 @@
 #include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QToolTip>
 
 namespace millrace::ui {
 
@@ -155,7 +156,15 @@ void addDiagnosticActions(QMenu *menu, const Diagnostic &diagnostic, const Chann
         action->setObjectName(u"level.%1"_s.arg(diagnosticLevelName(level)));
         action->setCheckable(true);
         action->setChecked(level == current);
-        QObject::connect(action, &QAction::triggered, menu, [choose, level] { choose(level); });
+        QObject::connect(
+            action, &QAction::triggered, menu, [choose, level, action, code = diagnostic.code] {
+                choose(level);
+                // Fail opens a question or the editor, but nothing else would show that this has
+                // worked.
+                if (level != DiagnosticLevel::Fail)
+                    QToolTip::showText(QCursor::pos(),
+                                       u"%1: %2"_s.arg(QString::fromUtf8(code), action->text()));
+            });
     }
 }
 

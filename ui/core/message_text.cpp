@@ -259,8 +259,10 @@ QString attemptsText(int attempts)
 static QString warningsNote(const ConnectorSummary &connector)
 {
     QStringList texts;
-    for (const Diagnostic &warning : openWarnings(connector))
+    for (Diagnostic warning : openWarnings(connector)) {
+        warning.origin = Diagnostic().origin; // A note has no room for "Script:".
         texts += textWithCode(warning);
+    }
     if (!texts.isEmpty())
         return MessageTextTr::tr("Warning: %1").arg(texts.join(u' '));
 

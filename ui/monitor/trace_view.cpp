@@ -238,7 +238,7 @@ void TraceView::addMessage(const MessageTrace &trace, int index, int senderLane,
     const int depth = senderLane < 0 ? 0 : m_lanes[size_t(senderLane)].depth + 1;
     QTreeWidgetItem *row = addTraceRow(
         senderLane < 0 ? invisibleRootItem() : m_lanes[size_t(senderLane)].item, message,
-        tr("%1 · Message %2").arg(message.channelName, grouped(message.summary.messageId)),
+        tr("%1 · Message %2").arg(message.channelName, QString::number(message.summary.messageId)),
         message.summary.receivedDate, end);
     row->setData(Name, IconRole, u"channel"_s);
     row->setData(Name, BoldRole, true);

@@ -148,7 +148,7 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         const QString name = sample.lacksAttachments()
             ? SampleNames::tr("Message %1 without attachments")
             : SampleNames::tr("Message %1");
-        PreviewInput input = inputOf(name.arg(grouped(sample.message.messageId)), source.raw->data);
+        PreviewInput input = inputOf(name.arg(sample.message.messageId), source.raw->data);
         input.message.sourceMap = source.sourceMap;
         input.message.sourceMap.remove(MapKey::destinationSet); // The run decides that again.
         // The stored replies acknowledge its own ID. A batch that is yet to be split has none.

@@ -205,22 +205,22 @@ void PreviewSession::loadSample(MessageId id)
     m_hasDefaultSample = false;
     m_isLoadingSample = true;
     invalidate(0);
-    whenReady(this, m_previews.services().messages.loadMessage(m_channelId, id),
-              m_sampleRequest.start().guard([this, id](const Result<Message> &message) {
-                  m_isLoadingSample = false;
-                  const ConnectorMessage *source = message
-                      ? findConnector(*message, sourceMetaDataId)
-                      : nullptr;
-                  if (source && source->raw && source->damage.isEmpty()) {
-                      setSampleWithAttachments(
-                          {.kind = PreviewSample::Kind::Stored, .message = *message});
-                      return;
-                  }
-                  const QString reason = !message    ? message.error().message
-                      : !message->damage().isEmpty() ? message->damage()
-                                                     : tr("Its Raw content is not stored.");
-                  fail(tr("Message %1 can't be used as the sample. %2").arg(grouped(id), reason));
-              }));
+    whenReady(
+        this, m_previews.services().messages.loadMessage(m_channelId, id),
+        m_sampleRequest.start().guard([this, id](const Result<Message> &message) {
+            m_isLoadingSample = false;
+            const ConnectorMessage *source = message ? findConnector(*message, sourceMetaDataId)
+                                                     : nullptr;
+            if (source && source->raw && source->damage.isEmpty()) {
+                setSampleWithAttachments(
+                    {.kind = PreviewSample::Kind::Stored, .message = *message});
+                return;
+            }
+            const QString reason = !message    ? message.error().message
+                : !message->damage().isEmpty() ? message->damage()
+                                               : tr("Its Raw content is not stored.");
+            fail(tr("Message %1 can't be used as the sample. %2").arg(QString::number(id), reason));
+        }));
 }
 
 // The user has not asked for it, so the template stays the sample if anything goes wrong.

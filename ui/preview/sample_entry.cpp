@@ -202,7 +202,7 @@ QString SampleEntry::origin() const
     if (!kept)
         return tr("Shown now");
     if (kept->kind == KeptSample::Kind::Stored)
-        return tr("Message %1").arg(grouped(kept->messageId));
+        return tr("Message %1").arg(kept->messageId);
     return kept->kind == KeptSample::Kind::Text ? tr("Pasted") : tr("Built-in");
 }
 

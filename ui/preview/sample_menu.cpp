@@ -108,7 +108,7 @@ void SampleMenu::fillStoredMenu()
                   }
                   for (const MessageSummary &message : page->messages) {
                       QString text = tr("Message %1   %2")
-                                         .arg(grouped(message.messageId),
+                                         .arg(QString::number(message.messageId),
                                               shortTime(message.receivedDate));
                       if (const QString type = message.metaData.value(u"TYPE"_s).toText();
                           !type.isEmpty())

@@ -161,7 +161,8 @@ std::vector<RunProblem> runProblems(const PreviewSession &session, const EditedS
     for (const PreviewScriptError &error : session.storedErrors())
         add(error.position,
             ScriptMarks::tr("Message %1 failed here: %2")
-                .arg(grouped(session.sample().message.messageId), mask.sentence(error.text)),
+                .arg(QString::number(session.sample().message.messageId),
+                     mask.sentence(error.text)),
             Error, false);
     return problems;
 }

@@ -287,13 +287,13 @@ void TemplateCommands::takeStored(MessageId messageId)
                                                    : QByteArray();
                   if (bytes.isEmpty()) {
                       m_notice.show(MessageBar::Kind::Warning,
-                                    tr("Message %1 could not be loaded.").arg(grouped(messageId)),
+                                    tr("Message %1 could not be loaded.").arg(messageId),
                                     message ? tr("The connector did not receive the message, or "
                                                  "its content was not stored.")
                                             : message.error().message);
                       return;
                   }
-                  takeMessage(bytes, tr("Load message %1 as the template").arg(grouped(messageId)));
+                  takeMessage(bytes, tr("Load message %1 as the template").arg(messageId));
               });
 }
 

@@ -47,8 +47,8 @@ QString reasonText(UncheckedMessages::Reason reason)
 
 QTreeWidgetItem *addMessageItem(QTreeWidgetItem *parent, MessageId id)
 {
-    auto *item = new QTreeWidgetItem(
-        parent, QStringList(HistoryCheckView::tr("Message %1").arg(grouped(id))));
+    auto *item = new QTreeWidgetItem(parent,
+                                     QStringList(HistoryCheckView::tr("Message %1").arg(id)));
     item->setData(FieldColumn, historyMessageRole, id);
     item->setData(FieldColumn, TextColorTokenRole, int(Token::Accent));
     return item;

@@ -446,14 +446,14 @@ void MessageDetails::fillInfo()
     };
 
     const auto time = [](Timestamp at) { return at ? shortTime(at) : QString(); };
-    add(m_info, tr("Message"), grouped(m_message->messageId));
+    add(m_info, tr("Message"), QString::number(m_message->messageId));
     add(m_info, tr("Received"),
         dateAndTime(m_message->receivedDate).section(QLatin1String(" ("), 0, 0));
     add(m_info, tr("Complete"), m_message->processed ? tr("Yes") : tr("Not yet"));
     if (m_message->originalId)
-        add(m_info, tr("Original message"), grouped(*m_message->originalId));
+        add(m_info, tr("Original message"), QString::number(*m_message->originalId));
     if (m_message->importId)
-        add(m_info, tr("Imported as"), grouped(*m_message->importId));
+        add(m_info, tr("Imported as"), QString::number(*m_message->importId));
     for (const ConnectorMessage &connector : m_message->connectorMessages) {
         auto *group = new QTreeWidgetItem(
             m_info, {connectorLabel(connector.metaDataId, connector.connectorName)});

@@ -130,7 +130,7 @@ void MessagePath::setMessage(const Message *message, const QString &channelName)
         if (connector.isSource()) {
             label = channelName.isEmpty() ? tr("Message") : channelName;
             label += label.back().isDigit() ? u" · "_s : u" "_s;
-            label += grouped(message->messageId);
+            label += QString::number(message->messageId);
         }
         // The status of a connector does not show these two outcomes.
         const MessageOutcome own = connectorOutcome(connector, message->continuations);

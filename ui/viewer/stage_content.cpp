@@ -50,6 +50,11 @@ QString firstLine(const QString &text)
 // set if it is unknown.
 QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
 {
+    const auto label = [](StorageMode each) -> QString {
+        const QString name = storageModeName(each);
+        return name[0] + name.sliced(1).toLower();
+    };
+
     const bool isSource = key.connector == sourceMetaDataId;
     QString kept;
     switch (mode.value_or(StorageMode::Development)) {
@@ -68,8 +73,7 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
     for (auto candidate = allStorageModes.rbegin(); candidate != allStorageModes.rend();
          ++candidate) {
         if (StorageSettings::forMode(*candidate).stores(key.type, isSource)) {
-            const QString name = storageModeName(*candidate);
-            better += name[0] + name.sliced(1).toLower();
+            better += label(*candidate);
         }
     }
 
@@ -83,7 +87,7 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
             .arg(modes);
 
     return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.")
-        .arg(storageModeName(*mode), kept, modes);
+        .arg(label(*mode), kept, modes);
 }
 
 // Returns whether `message` has content that `settings` do not keep, so that they were not in

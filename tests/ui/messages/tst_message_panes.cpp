@@ -161,7 +161,7 @@ void tst_MessagePanes::takesTheChannelFromTheMessage()
     m_panes->setMessage(billed);
     m_panes->setChannel(channel());
     QCOMPARE(m_panes->pane(4)->accessibleName(), u"D1 Ledger · Sent"_s);
-    QCOMPARE(m_panes->path()->steps().front().label, u"Billing "_s + grouped(12040));
+    QCOMPARE(m_panes->path()->steps().front().label, u"Billing 12040"_s);
     QVERIFY(shownText(m_panes->pane(4)).startsWith(u"MSH|"_s));
 }
 
@@ -212,9 +212,9 @@ void tst_MessagePanes::explainsMissingStages()
     }
     m_panes->setMessage(bare);
     QCOMPARE(m_panes->pane(2)->notice(),
-             u"Not stored: mode RAW keeps only Raw. Development would keep it."_s);
+             u"Not stored: mode Raw keeps only Raw. Development would keep it."_s);
     QCOMPARE(m_panes->pane(4)->notice(),
-             u"Not stored: mode RAW keeps only Raw. Production or Development would keep it."_s);
+             u"Not stored: mode Raw keeps only Raw. Production or Development would keep it."_s);
     QVERIFY(m_panes->pane(1)->notice().isEmpty());
     // A message that has more than Raw was stored in another mode, and under another name.
     bare.connectorMessages.front().encoded = bare.connectorMessages.front().raw;

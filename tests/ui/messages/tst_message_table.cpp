@@ -250,7 +250,7 @@ void tst_MessageTable::formatsMessageRow()
         return model.index(row, model.columnOf(column), parent).data().toString();
     };
     using Column = MessageTableModel::Column;
-    QCOMPARE(text(Column::Id), u"12\u202f040"_s);
+    QCOMPARE(text(Column::Id), u"12040"_s);
     QCOMPARE(model.index(0, 0).data(Qt::EditRole).toLongLong(), 12040);
     QCOMPARE(text(Column::MetaData), u"M12040"_s);
     QCOMPARE(model.headerData(model.columnOf(Column::MetaData), Qt::Horizontal).toString(),
@@ -684,7 +684,7 @@ void tst_MessageTable::evictsAndReloadsDistantSummaries()
     const size_t asked = rows.queries.size();
     const QModelIndex middle = model.index(5000, model.columnOf(MessageTableModel::Column::Source));
     QCOMPARE(middle.data().toString(), QString()); // dropped, and asked for by looking at it
-    QCOMPARE(model.index(5000, 0).data().toString(), u"7\u202f000"_s);
+    QCOMPARE(model.index(5000, 0).data().toString(), u"7000"_s);
     QCOMPARE(rows.queries.size(), asked + 1);
     rows.deliver();
     settle();

@@ -223,8 +223,8 @@ void ComparePage::load()
     m_stageList->clear();
     m_differences->clear();
     m_differences->setHeaderLabels({tr("Field"), tr("Name"),
-                                    tr("Message %1").arg(grouped(address(m_sides[0]).id)),
-                                    tr("Message %1").arg(grouped(address(m_sides[1]).id))});
+                                    tr("Message %1").arg(address(m_sides[0]).id),
+                                    tr("Message %1").arg(QString::number(address(m_sides[1]).id))});
     for (Side &side : m_sides) {
         const MessageAddress wanted = address(side);
         const Result<ChannelConfig> channel = m_channelService.channelConfig(wanted.channel);
@@ -240,7 +240,7 @@ void ComparePage::load()
                       if (!message) {
                           side.pane->setNotice(
                               tr("Message %1 could not be read: %2")
-                                  .arg(grouped(wanted.id), message.error().message));
+                                  .arg(QString::number(wanted.id), message.error().message));
                           return;
                       }
                       side.loaded = ComparedMessage{*channel, *message};

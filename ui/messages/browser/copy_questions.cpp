@@ -144,7 +144,7 @@ QString CopyQuestions::missingStep() const
     if (m_waiting) {
         return tr("It is waiting in “%1” as message %2. Correct it there, so that the wrong one is "
                   "not sent as well.")
-            .arg(m_waiting->channelName, grouped(m_waiting->messageId));
+            .arg(m_waiting->channelName, QString::number(m_waiting->messageId));
     }
     if (m_records.isOpen())
         return tr("Choose how the added records are sent.");

@@ -21,7 +21,7 @@ EarlierRunWindow::EarlierRunWindow(MessageService &service, const MessagePanes &
     const Message &message = *current.message();
     setObjectName(u"earlierRun"_s);
     setWindowTitle(tr("Message %1 before it was processed again at %2")
-                       .arg(grouped(message.messageId), shortTime(run.replaced)));
+                       .arg(QString::number(message.messageId), shortTime(run.replaced)));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(parent->window()->size() * 0.85);
 

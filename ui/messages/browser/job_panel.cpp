@@ -488,7 +488,7 @@ QString JobPanel::messagesText() const
 {
     if (worksOnSelection())
         return m_scope.selectedCount() == 1
-            ? tr("message %1").arg(grouped(m_scope.selected.begin()->second.front()))
+            ? tr("message %1").arg(m_scope.selected.begin()->second.front())
             : counted(m_scope.selectedCount());
     if (extent() == JobScope::Extent::SameCause)
         return m_scope.isCauseOfWarning() ? tr("all with this warning")

@@ -28,9 +28,8 @@ QString JobScope::label(Extent extent) const
     if (extent == Extent::SameCause)
         return tr("All that failed this way");
     if (extent == Extent::Selected) {
-        return selectedCount() == 1
-            ? tr("Message %1").arg(grouped(selected.begin()->second.front()))
-            : tr("The %1 selected messages").arg(grouped(selectedCount()));
+        return selectedCount() == 1 ? tr("Message %1").arg(selected.begin()->second.front())
+                                    : tr("The %1 selected messages").arg(grouped(selectedCount()));
     }
 
     if (filter.isEmpty())

@@ -355,7 +355,7 @@ void MessageActions::showOutcome(const QString &doneText, const JobOutcome &outc
     QStringList reasons;
     for (size_t i = 0; i < std::min(shown, outcome.failures.size()); ++i) {
         const auto &[id, reason] = outcome.failures[i];
-        reasons += id > 0 ? tr("Message %1: %2").arg(grouped(id), reason) : reason;
+        reasons += id > 0 ? tr("Message %1: %2").arg(QString::number(id), reason) : reason;
     }
     if (outcome.failed > qint64(shown))
         reasons += tr("and %1 more; see the log.").arg(grouped(outcome.failed - qint64(shown)));
@@ -443,7 +443,7 @@ void MessageActions::showCopy(const ChannelId &channel, MessageId id)
             const auto show = [&](MessageBar::Kind kind, const QString &text) {
                 const QString filter = filterFor(channel, {.count = 1, .ids = {id}}, m_scope());
                 m_bar->show(
-                    kind, tr("The edited copy is message %1.").arg(grouped(id)), text,
+                    kind, tr("The edited copy is message %1.").arg(id), text,
                     {{tr("Show the results"), [this, filter] { Q_EMIT filterRequested(filter); }}});
             };
             switch (copy ? copy->outcome() : MessageOutcome::Unconfirmed) {

@@ -813,7 +813,7 @@ void MessageBrowser::copyReport(MetaDataId connector)
 
     const ConnectorMessage *row = connectorAt(message, connector);
     const QString lead = tr("Copied a report of message %1 at %2.")
-                             .arg(grouped(message.messageId),
+                             .arg(QString::number(message.messageId),
                                   row ? row->connectorName : connectorLabel(sourceMetaDataId, {}));
     whenReady(this, QtConcurrent::run(&m_conversions, write),
               [this, lead, isMasked](const QString &text) {
@@ -1292,7 +1292,7 @@ void MessageBrowser::jobEnded()
 // No other message is selected instead, because the user might take it for the same patient's.
 void MessageBrowser::dropShown()
 {
-    m_loader->clear(tr("Message %1 is no longer in the list.").arg(grouped(m_loader->wanted())));
+    m_loader->clear(tr("Message %1 is no longer in the list.").arg(m_loader->wanted()));
     Q_EMIT shownChanged();
 }
 

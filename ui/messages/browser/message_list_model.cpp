@@ -317,7 +317,7 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
         return child ? child->metaDataId : -1;
     if (!message) {
         if (role == Qt::DisplayRole && index.internalId() == messageRow && kind == Column::Id)
-            return grouped(m_rows[size_t(index.row())].id);
+            return QString::number(m_rows[size_t(index.row())].id);
         return {};
     }
 
@@ -358,7 +358,7 @@ QVariant MessageListModel::messageText(int row, int column) const
 {
     const MessageSummary &message = *m_rows[size_t(row)].summary;
     switch (kindOf(column)) {
-    case Column::Id: return grouped(message.messageId);
+    case Column::Id: return QString::number(message.messageId);
     case Column::Received: return shortTime(message.receivedDate).section(u'.', 0, 0);
     case Column::MetaData: {
         const auto value = message.metaData.constFind(
@@ -490,10 +490,10 @@ QString MessageListModel::noteText(int row) const
     parts += outcomeParts(row);
     parts += deliveryNote(message);
     if (message.importId)
-        parts += tr("Imported, originally %1").arg(grouped(*message.importId));
+        parts += tr("Imported, originally %1").arg(*message.importId);
     if (message.originalId)
         parts += (message.isEdited ? tr("Edited and resent from %1") : tr("Resent from %1"))
-                     .arg(grouped(*message.originalId));
+                     .arg(*message.originalId);
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }

@@ -63,8 +63,8 @@ void MessageLoader::take(MessageId id, const Result<Message> &message)
     const bool isAnother = std::exchange(m_shown, id) != id;
     m_hasFailed = !message;
     if (!message) {
-        m_panes.clear(
-            tr("Message %1 could not be read: %2").arg(grouped(id), message.error().message));
+        m_panes.clear(tr("Message %1 could not be read: %2")
+                          .arg(QString::number(id), message.error().message));
         return;
     }
     m_panes.setMessage(*message);

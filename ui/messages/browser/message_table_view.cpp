@@ -422,7 +422,7 @@ int MessageTableView::preferredWidth(int column) const
 
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
-    case Column::Id: return text(grouped(888888));
+    case Column::Id: return text(QString::number(888888));
     case Column::Received:
         return text(m_messages->hasEarlierYears() ? u"0000-00-00 00:00:00"_s : u"00-00 00:00:00"_s);
     case Column::MetaData: {
@@ -535,7 +535,7 @@ void MessageTableView::applyMetrics()
     MessageId highest = 0;
     for (int row = 0; row < m_messages->rowCount(); ++row)
         highest = std::max(highest, m_messages->idAt(row));
-    const int idWidth = fontMetrics().horizontalAdvance(grouped(highest) + u"0"_s)
+    const int idWidth = fontMetrics().horizontalAdvance(QString::number(highest) + u"0"_s)
         + scaled(18, this);
 
     const std::pair<Column, int> narrowest[] = {

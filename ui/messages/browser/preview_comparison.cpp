@@ -69,7 +69,7 @@ void PreviewComparison::setPlans(const std::vector<ReprocessPlan> &plans, const 
         for (const ReprocessPreview::Example &example : plan.preview->examples) {
             m_examples.push_back({channel, example});
             m_choice->addItem(tr("Message %1 to “%2”")
-                                  .arg(grouped(example.messageId),
+                                  .arg(QString::number(example.messageId),
                                        scope.destinationName(plan.channelId, example.destination)));
         }
     }

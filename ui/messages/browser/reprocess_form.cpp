@@ -651,7 +651,7 @@ QString ReprocessForm::startText() const
     if (isEditing() && m_questions->sendsBatch())
         return tr("Send the batch");
     if (const MessageId id = onlyMessage())
-        return tr("Reprocess message %1").arg(grouped(id));
+        return tr("Reprocess message %1").arg(id);
 
     qint64 failures = 0;
     qint64 copies = 0;

@@ -101,7 +101,7 @@ QString replacementText(MessageId id, const Replacement &replacement)
     case ReplacementReason::RoutedAgain:
         return ReprocessPlanTr::tr(
                    "The sender of message %1 has run again, and has routed other messages.")
-            .arg(grouped(id));
+            .arg(id);
     case ReplacementReason::EarlierTry:
         text = replacement.wasSent
             ? ReprocessPlanTr::tr("Message %1 came again as %2, which was sent.")
@@ -115,7 +115,7 @@ QString replacementText(MessageId id, const Replacement &replacement)
                   "Message %1 has the copy %2, which has not been sent successfully.");
         break;
     }
-    return text.arg(grouped(id), grouped(replacement.by));
+    return text.arg(QString::number(id), QString::number(replacement.by));
 }
 
 // Returns an empty string if the address depends on the message or may be about to change.

@@ -446,7 +446,7 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
         : result == Delivered            ? MessageBar::Kind::Good
                                          : MessageBar::Kind::Info;
     const QString lead = tr("Message %1: %2.")
-                             .arg(grouped(messageId),
+                             .arg(QString::number(messageId),
                                   result ? outcomeLabel(*result)
                                          : messageStatusLabel(outcome.status));
     QString text = tr("No response.");
