@@ -3,6 +3,7 @@
 
 #include "ui/messages/browser/reprocess_groups.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
+#include "ui/theme/fonts.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 

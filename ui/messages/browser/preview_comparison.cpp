@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/earlier_runs.h"
 #include "ui/core/inline_or_async.h"
+#include "ui/theme/fonts.h"
 #include "ui/viewer/content_pane.h"
 #include "ui/viewer/field_differences.h"
 #include "ui/viewer/patient_mask.h"

@@ -9,6 +9,7 @@
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/browser/reprocess_ways.h"
 #include "ui/messages/browser/side_panel.h"
+#include "ui/theme/fonts.h"
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/mask_switch.h"
