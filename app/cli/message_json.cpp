@@ -105,6 +105,13 @@ QJsonObject connectorMessageToJson(const ConnectorMessage &m)
         json.insert(u"sendResult"_s, sendResultName(m.sendResult));
     if (m.revision > 0)
         json.insert(u"revision"_s, m.revision);
+    if (const EarlierAttempt *ended = endedFailureOf(m)) {
+        json.insert(u"endedFailure"_s,
+                    QJsonObject{{u"attempts"_s, ended->count},
+                                {u"first"_s, timestampToJson(ended->first)},
+                                {u"last"_s, timestampToJson(ended->time)},
+                                {u"reason"_s, errorReason(ended->reason)}});
+    }
     if (m.warnings.isEmpty())
         return json;
 
@@ -136,6 +143,8 @@ QJsonArray earlierAttemptsToJson(const Message &message)
                 json.insert(u"sendResult"_s, sendResultName(attempt.sendResult));
             if (attempt.way)
                 json.insert(u"way"_s, reprocessWayName(*attempt.way));
+            if (!attempt.user.isEmpty())
+                json.insert(u"user"_s, attempt.user);
             QJsonArray concerns;
             for (const StoredContentConcern concern : attempt.concerns)
                 concerns.append(concernName(concern));

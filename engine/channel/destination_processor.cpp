@@ -533,6 +533,12 @@ Response DestinationProcessor::send(Properties properties)
         if (!goesOn)
             return response;
 
+        ConnectorMessage failed = m_message;
+        failed.status = response.status;
+        failed.response = response;
+        failed.setError(ErrorKind::Processing, response.error, response.errorLocation);
+        recordRetry(failed);
+
         if (m_unsetCredentials.isEmpty())
             continue;
         if (const auto current = restore(m_destination.properties().toSent(*properties)))
@@ -646,6 +652,16 @@ void DestinationProcessor::recordAdvice()
         std::min<qint64>(m_advice.retryAfter.count(), m_retrySettings.longestIntervalMillis));
     if (pause != runOf(m_message).retryAfterMillis)
         editRun(m_message).retryAfterMillis = pause;
+}
+
+// The next attempt replaces the error. This is stored with each failure, and not with the success,
+// so that the count and the first time outlast a restart.
+void DestinationProcessor::recordRetry(const ConnectorMessage &failed)
+{
+    if (!m_processing.storage.enabled)
+        return;
+    recordRetriedAttempt(m_message, failed);
+    m_hasNewRetry = true;
 }
 
 // A message is given up only if its latest attempt was refused. So it is never given up during an
@@ -840,6 +856,9 @@ DestinationProcessor::Processed DestinationProcessor::endRefused(const QString &
 DestinationProcessor::Processed DestinationProcessor::keepQueued(const QString &reason)
 {
     m_message.setError(ErrorKind::Processing, reason);
+    ConnectorMessage failed = m_message;
+    failed.sendDate = QDateTime::currentMSecsSinceEpoch();
+    recordRetry(failed);
     m_compiled.host->connectionChanged(m_compiled.config.id, m_message.metaDataId,
                                        ConnectionState::Failure, reason);
     publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, reason);
@@ -975,6 +994,8 @@ DestinationProcessor::Processed DestinationProcessor::endTransformed(Response re
         && m_message.doubt == UnconfirmedReason::IgnoredNack)
         m_message.addWarning(diagnostic("ignored-nack"_code));
 
+    if (m_message.status == MessageStatus::Queued)
+        recordRetry(m_message);
     logOutcome(response);
     storeStatus(batch);
     if (m_message.status == MessageStatus::Queued && m_stage == Stage::Chain)
@@ -992,7 +1013,7 @@ bool DestinationProcessor::isLeftToTarget(const Response &response) const
         && m_message.responseError.isEmpty();
 }
 
-// Logs only the first failure of a message that keeps being retried.
+// Of a message that keeps being retried, logs only the first failure and the end.
 void DestinationProcessor::logOutcome(const Response &response) const
 {
     QString error = m_message.responseError;
@@ -1005,6 +1026,9 @@ void DestinationProcessor::logOutcome(const Response &response) const
     else if (m_message.status == MessageStatus::Queued
              && (m_stage == Stage::Chain || m_message.sendAttempts == 1))
         logQueued(m_compiled, m_message, error);
+    else if (m_message.status == MessageStatus::Sent && m_stage == Stage::Queue
+             && m_message.retried)
+        logRecovered(m_compiled, m_message);
 }
 
 FilterTransformer::Verdict DestinationProcessor::transformResponse(Response &response)
@@ -1070,6 +1094,8 @@ void DestinationProcessor::storeStatus(WriteBatch &batch)
         if (m_message.status == MessageStatus::Queued && !endsChain && !runOf(m_message).handedOn)
             editRun(m_message).handedOn = m_message.channelMap;
     }
+    if (std::exchange(m_hasNewRetry, false))
+        batch.storeEarlierAttempts(m_message);
     batch.updateStatus(m_message, m_stored);
 }
 

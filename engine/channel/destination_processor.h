@@ -77,6 +77,7 @@ private:
     Response validate(Response response);
     void storeSendInProgress();
     void recordAdvice();
+    void recordRetry(const ConnectorMessage &failed);
     bool hasUsedUpRefusals() const;
     void applyGiveUpRule(Response &response);
     Processed queueUnsent();
@@ -134,6 +135,7 @@ private:
     Routing m_routing = Routing::None; ///< Of the last attempt.
     /// Set if the connector has discarded the message instead of sending it.
     std::optional<SendResult> m_resultBeforeDiscarding;
+    bool m_hasNewRetry = false; ///< Whether ConnectorMessage::retried is yet to be stored.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };
 

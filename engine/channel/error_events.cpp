@@ -27,12 +27,13 @@ ErrorEvent errorEvent(const CompiledChannel &compiled, ErrorEventType type, cons
 void logLine(LogLevel level, const QString &text, const CompiledChannel &compiled,
              const ConnectorMessage &message, const QString &error)
 {
+    const ParsedError parsed = ParsedError::of(error);
     Log::write(level, "channel", text,
                {{"channel", compiled.config.name},
                 {"message", QString::number(message.messageId)},
                 {"connector", message.connectorName},
-                {"category", errorCategory(errorSummary(error))},
-                Log::confidential("reason", errorSummary(error))});
+                {"category", parsed.category()},
+                Log::confidential("reason", parsed.summary)});
 }
 
 } // namespace
@@ -104,6 +105,15 @@ void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
 {
     logLine(LogLevel::Warning, u"A message could not be sent and remains queued"_s, compiled,
             message, error);
+}
+
+void logRecovered(const CompiledChannel &compiled, const ConnectorMessage &message)
+{
+    Log::write(LogLevel::Info, "channel", u"A queued message was sent after failed attempts"_s,
+               {{"channel", compiled.config.name},
+                {"message", QString::number(message.messageId)},
+                {"connector", message.connectorName},
+                {"failures", QString::number(message.retried->count)}});
 }
 
 void publishWarningEvent(const CompiledChannel &compiled, const QString &name,

@@ -29,6 +29,8 @@ void logFailure(const CompiledChannel &compiled, const ConnectorMessage &message
 /// Logs that a message could not be sent and will be retried from the queue.
 void logQueued(const CompiledChannel &compiled, const ConnectorMessage &message,
                const QString &error);
+/// Logs that a queue has sent a message that has a ConnectorMessage::retried.
+void logRecovered(const CompiledChannel &compiled, const ConnectorMessage &message);
 
 /// Adds a warning to the event log, with the channel and one further attribute.
 void publishWarningEvent(const CompiledChannel &compiled, const QString &name,

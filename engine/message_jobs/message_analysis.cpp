@@ -4,6 +4,7 @@
 #include "engine/message_jobs/field_comparison.h"
 #include "engine/message_jobs/field_counter.h"
 #include "engine/message_jobs/message_audit.h"
+#include "engine/model/error_text.h"
 #include "engine/model/warning_state.h"
 
 #include <QDateTime>
@@ -155,11 +156,15 @@ Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMes
     return unreadable;
 }
 
-using GroupsByCause = std::map<QString, ErrorGroup>;
+struct CountedGroup : ErrorGroup
+{
+    QSet<size_t> reasons = {}; // Their hashes.
+};
+using GroupsByCause = std::map<QString, CountedGroup>;
 
 // The newest message of each cause describes its group.
-ErrorGroup &countInGroup(GroupsByCause &groups, const ChannelId &channel, MessageId message,
-                         const ConnectorSummary &connector)
+CountedGroup &countInGroup(GroupsByCause &groups, const ChannelId &channel, MessageId message,
+                           const ConnectorSummary &connector)
 {
     const Timestamp time = connector.receivedDate;
     const ErrorGroup first{.channelId = channel,
@@ -171,7 +176,7 @@ ErrorGroup &countInGroup(GroupsByCause &groups, const ChannelId &channel, Messag
                            .newestId = message,
                            .first = time};
 
-    ErrorGroup &group = groups.try_emplace(connector.cause, first).first->second;
+    CountedGroup &group = groups.try_emplace(connector.cause, CountedGroup{first}).first->second;
     ++group.count;
     if (message > group.newestId) {
         group.newestId = message;
@@ -182,6 +187,29 @@ ErrorGroup &countInGroup(GroupsByCause &groups, const ChannelId &channel, Messag
     return group;
 }
 
+ErrorGroup &countError(GroupsByCause &groups, const ChannelId &channel, MessageId message,
+                       const ConnectorSummary &connector)
+{
+    CountedGroup &group = countInGroup(groups, channel, message, connector);
+    group.reasons.insert(qHash(errorReason(connector.error)));
+    group.texts = group.reasons.size();
+    return group;
+}
+
+Result<void> addEndedGroups(MessageReader &reader, MessageQuery query,
+                            const std::function<bool()> &proceed, GroupsByCause &groups)
+{
+    query.wasRetried = true;
+    return forEachMatch(reader, query, proceed, [&](const MessageSummary &message) {
+        for (const ConnectorSummary &ended : endedErrorsOf(message, query)) {
+            ErrorGroup &group = countError(groups, query.channelId, message.messageId, ended);
+            group.hasEnded = true;
+            group.last = std::max(group.last, ended.sendDate);
+        }
+        return true;
+    });
+}
+
 Result<void> addErrorGroups(MessageReader &reader, MessageQuery query,
                             const std::function<bool()> &proceed, GroupsByCause &groups)
 {
@@ -189,10 +217,11 @@ Result<void> addErrorGroups(MessageReader &reader, MessageQuery query,
         || (query.asksForWarnings() && !query.asksForErrors());
     if (query.hasError == false || isOnlyAboutWarnings)
         return {};
+    RETURN_IF_ERROR(addEndedGroups(reader, query, proceed, groups));
 
     const auto count = [&](const MessageSummary &message) {
         for (const ConnectorSummary &connector : errorsOf(message, query)) {
-            ErrorGroup &group = countInGroup(groups, query.channelId, message.messageId, connector);
+            ErrorGroup &group = countError(groups, query.channelId, message.messageId, connector);
             group.unresolved += isOpenFailure(connector);
         }
         return true;

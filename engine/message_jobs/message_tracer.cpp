@@ -63,6 +63,9 @@ private:
             summary.metaData.clear();
             summary.note = errorCategory(summary.note);
             summary.resolutionNote.clear();
+            summary.endedErrors.clear();
+            for (ConnectorSummary &earlier : summary.earlierErrors)
+                earlier.error = errorCategory(earlier.error);
             for (ConnectorSummary &connector : summary.connectors)
                 connector.error = errorCategory(connector.error);
             for (Continuation &next : summary.continuations)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/next_run.h"
 
+#include "engine/base/actor.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/message_jobs/possible_replacements.h"
 #include "engine/model/earlier_runs.h"
@@ -274,6 +275,7 @@ std::vector<EarlierAttempt> attemptsAfterReplacing(const Message &message,
 
         EarlierAttempt &attempt = attempts.emplace_back(attemptOf(row));
         attempt.way = sendsStored ? ReprocessWay::StoredContent : ReprocessWay::ProcessAgain;
+        attempt.user = Actor::current().user;
         for (const StoredContentConcern concern : concernsKeptWithRepair) {
             if (sendsStored && decision.concerns.contains(concern))
                 attempt.concerns.insert(concern);

@@ -24,7 +24,9 @@ millrace_add_module(millrace_model
         endpoint.cpp
         endpoint_gate.cpp
         endpoint_table.cpp
+        error_cause.cpp
         error_text.cpp
+        error_wording.cpp
         event.cpp
         import_review.cpp
         java_settings.cpp

@@ -27,7 +27,8 @@ enum class ContentType {
     FilteredBy = 16, ///< Holds ConnectorMessage::filteredBy. Neither searched nor exported.
     Warnings = 17, ///< Holds the open ones of ConnectorMessage::warnings.
     ResolutionNote = 18, ///< Holds MessageSummary::resolutionNote. Not exported.
-    EarlierAttempts = 19, ///< Holds ConnectorMessage::earlierAttempts. Not searched or exported.
+    /// Holds ConnectorMessage::earlierAttempts, or `retried` for a destination. Not exported.
+    EarlierAttempts = 19,
     RunRecord = 20, ///< Holds ConnectorMessage::run. Not searched or exported.
     ResolvedWarnings = 21, ///< Holds ConnectorMessage::resolvedWarnings.
     WarningNote = 22, ///< Holds ConnectorMessage::warningNote. Not exported.

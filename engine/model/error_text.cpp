@@ -8,7 +8,6 @@
 #include "engine/model/retry_settings.h"
 #include "engine/model/run_record.h"
 
-#include <QCryptographicHash>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -18,6 +17,9 @@
 namespace millrace {
 
 namespace {
+
+constexpr auto nackLeadIn = "NACK sent from receiver. ("_L1;
+constexpr qsizetype maxParsedAnswer = 65'536; // Characters of a NACK or a response body.
 
 // Scripts see the error for a NACK, so it keeps OIE's layout: a fixed line, a line each for MSA-3
 // and ERR-1 if they are set, an empty line, and the acknowledgment.
@@ -98,26 +100,47 @@ private:
     QString m_separators = u"|^~"_s; // Of fields, components and repetitions.
 };
 
-// Some receivers put a sentence where the code belongs. Many answer every error with 207,
-// "Application internal error".
-bool isSpecificNackCode(const QString &code)
+// Some receivers put a sentence where the code belongs.
+void addCode(ParsedError &error, const QString &code)
 {
-    return !code.isEmpty() && !code.contains(u' ') && code != u"207" && code != u"0";
+    constexpr qsizetype maxLength = 60;
+    if (!code.isEmpty() && code.size() <= maxLength && !code.contains(u' '))
+        error.codes += code;
 }
 
-// The number of the segment is left out, since OBX-5 is wrong in the same way in any OBX.
-QString codesOfErrSegment(const NackSegments &nack, const QString &segment)
+void readNackCodes(const QString &stored, ParsedError &error)
 {
     static const QRegularExpression segmentName(u"^[A-Z][A-Z0-9]{2}$"_s);
-    QStringList parts{nack.value(segment, 3), nack.value(segment, 5), nack.value(segment, 1, 4)};
-    parts.removeIf(std::not_fn(isSpecificNackCode));
+    const NackSegments nack(stored.left(maxParsedAnswer));
+    for (const QString &segment : nack.named(u"ERR"_s)) {
+        if (const QString severity = nack.value(segment, 4); severity == u"W" || severity == u"I")
+            continue;
+        for (const QString &code :
+             {nack.value(segment, 3), nack.value(segment, 5), nack.value(segment, 1, 4)})
+            addCode(error, code);
 
-    for (const int field : {2, 1}) { // Before HL7 2.5, ERR-1 has both the location and the code.
-        if (const QString name = nack.value(segment, field); name.contains(segmentName))
-            parts += u"%1-%2"_s.arg(name, nack.value(segment, field, 3));
+        // Before HL7 2.5, ERR-1 has both the location and the code. The number of the segment is
+        // left out, since OBX-5 is wrong in the same way in any OBX.
+        for (const int field : {2, 1}) {
+            if (const QString name = nack.value(segment, field); name.contains(segmentName))
+                error.fields += u"%1-%2"_s.arg(name, nack.value(segment, field, 3));
+        }
     }
-    parts.removeDuplicates();
-    return parts.join(u' ');
+
+    const QStringList answers = nack.named(u"MSA"_s);
+    for (const QString &segment : answers)
+        addCode(error, nack.value(segment, 6));
+    // Many receivers answer every error with 207, "Application internal error".
+    error.hasSpecificCode = std::ranges::any_of(
+        error.codes, [](const QString &code) { return code != u"207" && code != u"0"; });
+    for (const QString &segment : answers)
+        addCode(error, nack.value(segment, 1));
+}
+
+// Services write "errorMessage", "ErrorMessage" and "error_message".
+QString plainMemberName(const QString &name)
+{
+    return name.toLower().remove(u'_').remove(u'-');
 }
 
 QString reasonInJson(const QJsonValue &value)
@@ -126,86 +149,254 @@ QString reasonInJson(const QJsonValue &value)
         return reasonInJson(value[0]);
     if (!value.isObject())
         return value.toString();
+
+    const QJsonObject object = value.toObject();
     // "error" often just repeats the status, so the more specific names come first.
-    for (const char *name : {"error_description", "detail", "message", "errorMessage", "reason",
-                             "errors", "error", "title"}) {
-        if (const QString text = reasonInJson(value[QLatin1String(name)]); !text.isEmpty())
-            return text;
+    for (const char *name : {"errordescription", "exceptionmessage", "detail", "message",
+                             "errormessage", "reason", "errors", "error", "title"}) {
+        for (auto member = object.begin(); member != object.end(); ++member) {
+            if (plainMemberName(member.key()) != QLatin1String(name))
+                continue;
+            if (const QString text = reasonInJson(member.value()); !text.isEmpty())
+                return text;
+        }
     }
     return {};
 }
 
-// Returns the start of what the body of an HTTP error says, or nothing for a web page, binary
-// content or a long document.
-QString reasonInBody(const QString &body)
+// Follows only the members that describe errors, because a response may also repeat the request.
+void readJsonCodes(const QJsonValue &value, const QString &name, ParsedError &error)
 {
-    constexpr qsizetype maxBodyLength = 4000;
-    constexpr qsizetype maxReasonLength = 200;
+    static const QStringList ofCodes =
+        u"code errorcode errcode errno errornumber subcode statuscode status error"_s.split(u' ');
+    static const QStringList ofFields = u"field property param expression location"_s.split(u' ');
+    static const QStringList ofErrors =
+        u"error errors modelstate issue details coding fault"_s.split(u' ');
+    if (value.isArray()) {
+        for (const QJsonValue item : value.toArray())
+            readJsonCodes(item, name, error);
+    } else if (value.isObject() && (name.isEmpty() || ofErrors.contains(name))) {
+        const QJsonObject object = value.toObject();
+        for (auto member = object.begin(); member != object.end(); ++member) {
+            // ASP.NET lists the problems by field, as in "errors": {"Ward": ["Required"]}.
+            if (member.value().isArray() && (name == u"errors" || name == u"modelstate"))
+                error.fields += member.key();
+            readJsonCodes(member.value(), plainMemberName(member.key()), error);
+        }
+    } else if (ofCodes.contains(name)) {
+        addCode(error, value.toVariant().toString());
+    } else if (ofFields.contains(name) && value.isString()) {
+        error.fields += value.toString();
+    }
+}
+
+// Returns what the body of an HTTP error says, or nothing for a web page, binary content or a long
+// document. Adds the codes in it to `error`.
+QString readErrorBody(const QString &body, ParsedError &error)
+{
     static const QRegularExpression unreadable(uR"(<html|<!doctype|\A[A-Z\d+/=\r\n]{40,}\z)"_s,
                                                QRegularExpression::CaseInsensitiveOption);
-    if (body.size() > maxBodyLength || body.contains(unreadable))
+    QString text = body.trimmed();
+    if (body.size() > maxParsedAnswer || body.contains(unreadable))
         return {};
 
-    QString text = body.trimmed();
     if (text.startsWith(u'<')) {
         // "Response as XML" wraps the body, and can put the headers in front of it.
         const bool isWrapped = text.contains("<HttpResponse"_L1);
-        QXmlStreamReader xml(text);
-        text.clear();
+        QXmlStreamReader xml(std::exchange(text, {}));
+        bool isInCode = false;
         while (!xml.atEnd()) {
             xml.readNext();
             if (isWrapped && xml.isStartElement() && xml.name() == "Body"_L1)
-                return reasonInBody(xml.readElementText(QXmlStreamReader::SkipChildElements));
-            if (!isWrapped && xml.isCharacters())
+                return readErrorBody(xml.readElementText(QXmlStreamReader::SkipChildElements),
+                                     error);
+            if (isWrapped)
+                continue;
+
+            if (xml.isCharacters())
                 text += xml.text().toString() + u' ';
+            else
+                isInCode = xml.isStartElement()
+                    && xml.name().endsWith(u"code", Qt::CaseInsensitive);
+            if (isInCode) { // FHIR has its values in attributes.
+                const QXmlStreamAttributes attributes = xml.attributes();
+                addCode(error,
+                        (xml.isCharacters() ? xml.text() : attributes.value("value"_L1))
+                            .trimmed()
+                            .toString());
+            }
         }
     } else if (const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8()); !json.isNull()) {
-        const QString named = reasonInJson(json.isArray() ? QJsonValue(json.array())
-                                                          : QJsonValue(json.object()));
+        const QJsonValue root = json.isArray() ? QJsonValue(json.array())
+                                               : QJsonValue(json.object());
+        readJsonCodes(root, {}, error);
+        const QString named = reasonInJson(root);
         text = named.isEmpty() && !json.object().isEmpty() ? text : named;
     }
+    return text.simplified();
+}
 
-    text = text.simplified();
-    // The cut must not divide a word, because Mask does not recognize a part of a name.
-    qsizetype end = std::min(text.size(), maxReasonLength);
+// The cut must not divide a word, because Mask does not recognize a part of a name.
+QString startOfReason(const QString &text)
+{
+    constexpr qsizetype maxLength = 200;
+    qsizetype end = std::min(text.size(), maxLength);
     while (end > 0 && end < text.size() && text[end].isLetterOrNumber())
         --end;
-    return text.left(end);
+    return text.left(end).trimmed();
 }
 
-// The HTTP Sender stores the body below the status line, and adds only a FHIR reason to that line.
-QString withReasonInBody(const QString &line, const QString &error)
+// Sets the summary, and the parts that are not in it.
+void readStoredLayout(const QString &stored, ParsedError &error)
 {
-    static const QRegularExpression bareStatus(
-        uR"(^Received error response from HTTP server: [^:]*$)"_s);
-    if (!line.contains(bareStatus))
-        return line;
-    const QString ofSend = error.section(givenUpLeadIn, 0, 0).section(takenOutNote, 0, 0);
-    const QString reason = reasonInBody(ofSend.section(u'\n', 2));
-    return reason.isEmpty() || line.endsWith(reason) ? line : line + ": "_L1 + reason;
+    constexpr auto httpLeadIn = "Received error response from HTTP server: "_L1;
+    const QString what = stored.section(u'\n', 0, 0).trimmed();
+    QString why;
+    if (what.startsWith(nackLeadIn)) {
+        why = reasonOfNack(stored);
+        readNackCodes(stored, error);
+    } else if (why = oieScriptErrorDetails(stored); why.isEmpty()) {
+        why = errorMessageLine(stored);
+    }
+
+    // The HTTP Sender stores the body below the status line, and adds only a FHIR reason to that
+    // line.
+    if (why.startsWith(httpLeadIn)) {
+        const QString ofSend = stored.section(givenUpLeadIn, 0, 0).section(takenOutNote, 0, 0);
+        const QString body = readErrorBody(ofSend.section(u'\n', 2), error);
+        const QString start = startOfReason(body);
+        if (why.indexOf(u':', httpLeadIn.size()) < 0 && !start.isEmpty() && !why.endsWith(start)) {
+            why += ": "_L1 + start;
+            error.wholeText = body;
+        }
+    }
+    error.summary = why.isEmpty() || what.endsWith(why) ? what : what + ": "_L1 + why;
 }
 
-// Removes what a connector, the protocol's library or Java has put in front of the peer's words.
-QString withoutLeadIns(QString text)
+// If `pattern` matches the start of `text`, removes that part.
+QRegularExpressionMatch takeStart(QString &text, const QRegularExpression &pattern)
 {
-    static const std::pair<QRegularExpression, QString> rules[] = {
-        {QRegularExpression(uR"(^NACK sent from receiver\. \(\w+\): )"_s), {}},
-        {QRegularExpression(uR"(^.*? \(the server replied: (.+)\))"_s), uR"(\1)"_s},
-        {QRegularExpression(uR"(^HTTP/[\d.]+ (\d{3})[^:.]*: )"_s), uR"(\1 )"_s},
-        {QRegularExpression(uR"(^HTTP/[\d.]+ (?=\d{3}))"_s), {}},
-        {QRegularExpression(uR"(^(EBMS:\d{4}) \w+: )"_s), uR"(\1 )"_s},
-        {QRegularExpression(uR"(^(EBMS:\d{4} |)Failed to connect to \S+ port \d+.*: )"_s),
-         uR"(\1)"_s},
-        {QRegularExpression(
-             uR"(^(?:(?:Wrapped )?(?:Error|ERROR|JavaException|(?:[a-z]\w*\.)+\w*SQL\w*): )+)"_s),
-         {}},
+    const QRegularExpressionMatch match = pattern.match(
+        text, 0, QRegularExpression::NormalMatch, QRegularExpression::AnchorAtOffsetMatchOption);
+    if (match.hasMatch())
+        text = text.sliced(match.capturedEnd());
+    return match;
+}
+
+bool isConnectorStage(const QString &stage)
+{
+    return stage.endsWith(u"Sender") || stage.endsWith(u"Writer") || stage.endsWith(u"Publisher");
+}
+
+// Moves the stage, the exception classes and the activity out of `error.text`.
+void readStage(ParsedError &error)
+{
+    static const QRegularExpression stage(
+        uR"(((?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer|Sender|Writer|Publisher)))"
+        uR"( error(?=((?:: [A-Za-z.]*(?:Error|Exception))*)(?::|$))(?:: |$))"_s);
+    static const QRegularExpression activity(
+        uR"(((?:Error routing message to channel id: |Received error |Error ).*?): )"_s);
+    const QRegularExpressionMatch match = takeStart(error.text, stage);
+    error.stage = match.captured(1);
+    error.exception = match.captured(2).mid(2);
+    // A script's own text may begin like an activity.
+    if (isConnectorStage(error.stage) && !error.stage.startsWith(u"JavaScript"))
+        error.activity = takeStart(error.text, activity).captured(1);
+}
+
+// Moves the status out of `error.text`, and removes what a library or Java has put in front of the
+// peer's words.
+void readStatus(ParsedError &error)
+{
+    using enum ParsedError::Protocol;
+    static const std::pair<ParsedError::Protocol, QRegularExpression> layouts[] = {
+        {Hl7,
+         QRegularExpression(
+             uR"(^NACK sent from receiver\. \((?<status>\w+)\)(?:: |$)(?<text>.*))"_s)},
+        {Http,
+         QRegularExpression(
+             uR"(^HTTP/[\d.]+ (?<status>\d{3})\b ?(?|(?<phrase>[^:.]*): |(?<phrase>.*))(?<text>.*))"_s)},
+        {Smtp,
+         QRegularExpression(
+             uR"( \(the server replied: (?:(?<status>\d{3})\b[ -]?)?(?<text>.*)\)(?<more>.*))"_s)},
+        {Ebms, QRegularExpression(uR"(^(?<status>EBMS:\d{4}) (?:\w+: )?(?<text>.*))"_s)},
+        {Dicom, QRegularExpression(uR"(^(?<status>0x[\dA-F]{4})$)"_s)},
     };
-    for (const auto &[pattern, replacement] : rules)
-        text.replace(pattern, replacement);
-    return text;
+    for (const auto &[protocol, layout] : layouts) {
+        if (const QRegularExpressionMatch match = layout.match(error.text); match.hasMatch()) {
+            error.protocol = protocol;
+            error.status = match.captured(u"status");
+            error.phrase = match.captured(u"phrase").trimmed();
+            error.text = match.captured(u"text") + match.captured(u"more");
+            break;
+        }
+    }
+
+    static const QRegularExpression leadIn(
+        uR"(Failed to connect to \S+ port \d+.*: )"
+        uR"(|(?:(?:Wrapped )?(?:Error|ERROR|JavaException|(?:[a-z]\w*\.)+\w*SQL\w*): )+)"_s);
+    takeStart(error.text, leadIn);
 }
 
 } // namespace
+
+ParsedError ParsedError::of(const QString &error)
+{
+    ParsedError parsed;
+    readStoredLayout(error.trimmed(), parsed);
+    parsed.text = parsed.summary;
+    readStage(parsed);
+    readStatus(parsed);
+    if (parsed.wholeText.isEmpty())
+        parsed.wholeText = parsed.text;
+
+    for (QStringList *list : {&parsed.codes, &parsed.fields}) {
+        list->removeDuplicates();
+        list->sort();
+    }
+    return parsed;
+}
+
+QString ParsedError::reason() const
+{
+    // The status of a NACK only repeats that it is one.
+    QStringList parts{protocol == Protocol::Hl7 ? QString() : status,
+                      text.isEmpty() ? phrase : text};
+    parts.removeAll(QString());
+    if (parts.isEmpty())
+        return summary;
+    const bool namesStage = !stage.isEmpty() && !isConnectorStage(stage);
+    return namesStage ? u"%1 (%2)"_s.arg(parts.join(u' '), stage) : parts.join(u' ');
+}
+
+QString ParsedError::category() const
+{
+    if (stage.isEmpty())
+        return {};
+    return stage + " error"_L1 + (exception.isEmpty() ? QString() : ": "_L1 + exception);
+}
+
+bool ParsedError::isOutage() const
+{
+    if (protocol == Protocol::Http)
+        return u"408 429 502 503 504"_s.split(u' ').contains(status);
+    return protocol == Protocol::Smtp && status == u"421";
+}
+
+QString errorSummary(const QString &error)
+{
+    return ParsedError::of(error).summary;
+}
+
+QString errorReason(const QString &error)
+{
+    return ParsedError::of(error).reason();
+}
+
+QString errorCategory(const QString &error)
+{
+    return ParsedError::of(error).category();
+}
 
 QString reasonFromResponse(const ConnectorMessage &connector)
 {
@@ -231,122 +422,6 @@ QString reasonFromResponse(const ConnectorMessage &connector)
             return text.left(4000);
     }
     return u"The status is %1, without an error text."_s.arg(statusName(connector.status));
-}
-
-QString errorSummary(const QString &error)
-{
-    const QString what = error.section(QLatin1Char('\n'), 0, 0).trimmed();
-    QString why = what.startsWith("NACK sent from receiver."_L1) ? reasonOfNack(error)
-                                                                 : oieScriptErrorDetails(error);
-    if (why.isEmpty() && !what.startsWith("NACK sent from receiver."_L1))
-        why = withReasonInBody(errorMessageLine(error), error);
-    return why.isEmpty() || what.endsWith(why) ? what : what + QLatin1String(": ") + why;
-}
-
-QString errorReason(const QString &error)
-{
-    static const QRegularExpression connector(
-        uR"(^(?:[\w/.]+ ){1,2}(?:Sender|Writer|Publisher) error: )"_s);
-    // Such as "Error connecting to host:80: ". A script's own text may begin in the same way.
-    static const QRegularExpression activity(
-        uR"(^(?:Error routing message to channel id: |Received error |Error ).*?: )"_s);
-    static const QRegularExpression stage(
-        uR"(^((?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer)) error: )"_s);
-    const QString summary = errorSummary(error.trimmed());
-    if (const QRegularExpressionMatch match = stage.match(summary); match.hasMatch()) {
-        return u"%1 (%2)"_s.arg(withoutLeadIns(summary.sliced(match.capturedEnd())),
-                                match.captured(1));
-    }
-    QString text = summary;
-    if (text.remove(connector) != summary && !summary.startsWith("JavaScript"_L1))
-        text.remove(activity);
-    return withoutLeadIns(text);
-}
-
-QString errorCategory(const QString &summary)
-{
-    static const QRegularExpression category(
-        uR"(^(?:[\w/.]+ ){0,2}(?:Filter|[Tt]ransformer|\w+processor|[Ss]cript|serializer|Sender|Writer|Publisher))"
-        uR"( error(?:: [A-Za-z.]*(?:Error|Exception))*(?=:|$))"_s);
-    return category.match(summary).captured();
-}
-
-QList<std::pair<qsizetype, qsizetype>> fixedWordingIn(const QString &error)
-{
-    // Errors are stored as text in OIE's layout. A phrase that is missing here is merely masked.
-    static const QRegularExpression fixed(
-        uR"(:(?=\s)|\b(?:ERROR MESSAGE|DETAILS|CHANNEL|CONNECTOR|SCRIPT SOURCE|SOURCE CODE)(?=:))"
-        uR"(|LINE NUMBER:\s+\d+|, line \d{1,4}\b|\tat (?:(?:step|rule) \d{1,3}\b)?)"
-        uR"(|\b(?:Type|Reference|Syntax|Range)Error\b|Cannot (?:read property|call method))"
-        uR"(|Cannot find function|(?:from|of) (?:undefined|null)\b|is not (?:defined|a function))"
-        uR"(|HTTP(?:/\d(?:\.\d)?)? [1-5]\d\d\b|EBMS:\d{4}\b|the server replied: [2-5]\d\d\b)"
-        uR"(|NACK sent from receiver\. \((?:Error|Rejected)\)|Empty or blank response received\.)"
-        uR"(|Invalid HL7 v2\.x acknowledgement received\.|Message control Ids do not match\.)"
-        uR"(|Received error response from HTTP server|Error connecting to(?: HTTP server)?)"
-        uR"(|Error (?:writing (?:file|to database)|sending(?: email)?(?: message)?|evaluating))"
-        uR"(|(?:Error routing message|Message routed successfully) to channel id)"
-        uR"(|Message successfully sent\.?|File successfully written|Email sent successfully\.?)"
-        uR"(|Database write success|(?:DICOM|JMS) message (?:successfully sent|sent successfully))"
-        uR"(|Invoked (?:one|two) way operation successfully\.|Error receiving response)"
-        uR"(|No client is connected|the channel was halted|no data received for \d+ ms)"
-        uR"(|\d+ bytes were received without the (?:start|end) of message bytes 0x[\dA-F]*)"
-        uR"(|only the acknowledgment of an earlier message was received)"
-        uR"(|the peer closed the connection(?: without a response)?|Document successfully written)"
-        uR"(|(?:Failed to|Could not|Couldn't) (?:connect to(?: server)?|resolve host))"
-        uR"(|Connection (?:refused|reset(?: by peer)?|timed out|closed)|Broken pipe|No route to host)"
-        uR"(|Network is unreachable|Name or service not known|TLS handshake failed)"
-        uR"(|Timeout (?:waiting for response|was reached)|(?:Operation|Read) timed out)"
-        uR"(|no (?:connection|TLS handshake|response) within \d+ ms|is already in use)"
-        uR"(|No such file or directory|Permission denied|No space left on device|Not a directory)"
-        uR"(|The status (?:became|is) (?:ERROR|QUEUED)(?: while the response was processed|, without an error text)\.)"
-        uR"(|Read-only file system|is not (?:deployed|started|running))"_s);
-
-    QList<std::pair<qsizetype, qsizetype>> parts{
-        {0, errorCategory(error.section(u'\n', 0, 0)).size()}};
-    for (const QRegularExpressionMatch &match : fixed.globalMatch(error))
-        parts.emplace_back(match.capturedStart(), match.capturedLength());
-    return parts;
-}
-
-QString nackCodes(const QString &error)
-{
-    constexpr qsizetype maxLength = 20'000;
-    if (!error.startsWith("NACK sent from receiver."_L1))
-        return {};
-
-    const NackSegments nack(error.left(maxLength));
-    QStringList codes;
-    for (const QString &segment : nack.named(u"ERR"_s)) {
-        if (const QString severity = nack.value(segment, 4); severity != u"W" && severity != u"I")
-            codes += codesOfErrSegment(nack, segment);
-    }
-    for (const QString &segment : nack.named(u"MSA"_s)) {
-        if (const QString code = nack.value(segment, 6); isSpecificNackCode(code))
-            codes += code;
-    }
-
-    codes.removeAll(QString());
-    codes.removeDuplicates();
-    codes.sort();
-    return codes.join(u", "_s);
-}
-
-QString errorCause(const QString &summary, MetaDataId connector, const SourceLocation &location,
-                   const QString &nack)
-{
-    // A status code is part of the cause, unlike other numbers.
-    static const QRegularExpression variable(
-        uR"((?:HTTP|status|code):? \d{3}\b(*SKIP)(*FAIL)|"[^"]*"|“[^”]*”|(?<!\w)'[^']*'|\S*[\d/]\S*)"_s);
-    constexpr qsizetype maxLength = 500;
-    QString text = nack;
-    if (location.line > 0)
-        text = errorCategory(summary) + location.toStored();
-    else if (nack.isEmpty())
-        text = summary.left(maxLength).replace(variable, u"*"_s);
-
-    const QByteArray identity = QByteArray::number(connector) + ' ' + text.toUtf8();
-    return QString::fromLatin1(
-        QCryptographicHash::hash(identity, QCryptographicHash::Sha256).first(4).toHex());
 }
 
 } // namespace millrace

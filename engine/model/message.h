@@ -71,8 +71,8 @@ enum class StoredContentConcern {
     ChannelWriter, ///< The scripts of its target run now, with today's files and global values.
 };
 
-/// Describes a failed attempt that was overwritten when the message was reprocessed under its own
-/// ID.
+/// Describes a failed attempt that was overwritten, by a retry or when the message was reprocessed
+/// under its own ID.
 struct EarlierAttempt
 {
     MetaDataId metaDataId = sourceMetaDataId;
@@ -80,12 +80,17 @@ struct EarlierAttempt
     Timestamp time = 0;
     SendResult sendResult = SendResult::NotSent; ///< Not used for the source.
     QString reason; ///< The errorSummary() of its error, so it may quote the message.
-    /// How the message was reprocessed after this attempt. Unset before version 1.4.
+    /// How the message was reprocessed after this attempt. Unset for a retry, and before
+    /// version 1.4.
     std::optional<ReprocessWay> way = {};
-    QString nack = {}; ///< The nackCodes() of its error.
+    QString signature = {}; ///< The errorSignature() of its error. Empty before version 1.5.
     /// If the stored content was sent next: the steps that this has skipped, and whether it was
     /// made after an earlier failure. See concernsKeptWithRepair.
     std::set<StoredContentConcern> concerns = {};
+    QString user = {}; ///< Who has reprocessed the message after this attempt, if that is known.
+    /// For a retry: how many attempts have failed up to this one, and when the first did.
+    int count = 1;
+    Timestamp first = 0;
 };
 
 /// Identifies the stored message to reprocess, and whether the result replaces it.
@@ -252,6 +257,9 @@ struct ConnectorMessage
     /// What the replaced runs had made, in its stored form; see earlierRunsOf(). Only set for the
     /// source. Stored, but not exported.
     QByteArray earlierRuns = {};
+    /// The last attempt of a destination that failed and was to be retried; see endedFailureOf().
+    /// Stored, but not exported.
+    std::optional<EarlierAttempt> retried = {};
 
     /// Return `transformed` and `sent`, or produce them if they were deferred.
     std::optional<Content> transformedContent() const

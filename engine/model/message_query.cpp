@@ -23,9 +23,9 @@ bool MessageQuery::isSearch() const
                           });
     return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
         || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
-        || !importId.isEmpty() || hasRepair || !delay.isEmpty() || hasError || hasWarning
-        || hasAttachment || isProcessed.value_or(false) || !contents.empty() || !columns.empty()
-        || !causes.isEmpty() || !withoutCauses.isEmpty() || hasFailure == false
+        || !importId.isEmpty() || hasRepair || wasRetried || !delay.isEmpty() || hasError
+        || hasWarning || hasAttachment || isProcessed.value_or(false) || !contents.empty()
+        || !columns.empty() || !causes.isEmpty() || !withoutCauses.isEmpty() || hasFailure == false
         || hasWaiting == false || hasResolvedWarning || !warningCauses.isEmpty()
         || !withoutWarningCauses.isEmpty()
         || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
@@ -76,6 +76,17 @@ std::vector<ConnectorSummary> errorsOf(const MessageSummary &message, const Mess
     std::ranges::for_each(message.connectors, add);
     if (query.coversEarlierErrors())
         std::ranges::for_each(message.earlierErrors, add);
+    return errors;
+}
+
+std::vector<ConnectorSummary> endedErrorsOf(const MessageSummary &message,
+                                            const MessageQuery &query)
+{
+    std::vector<ConnectorSummary> errors = message.endedErrors;
+    std::erase_if(errors, [&query](const ConnectorSummary &each) {
+        return !query.connectors.empty()
+            && std::ranges::count(query.connectors, each.metaDataId) == 0;
+    });
     return errors;
 }
 

@@ -139,6 +139,7 @@ struct MessageQuery
     std::optional<bool> hasWaiting = {};
     /// Whether a failed attempt has been replaced in place; see MessageSummary::earlierErrors.
     std::optional<bool> hasRepair = {};
+    bool wasRetried = false; ///< Only the messages that have a ConnectorMessage::retried.
     NumberRange delay = {}; ///< In milliseconds; see MessageSummary::delay().
     /// No condition, but the paths whose values MessageService puts into MessageSummary::fields.
     QStringList fields = {};
@@ -184,7 +185,7 @@ struct ConnectorSummary
     int routes = 0; ///< See ConnectorMessage::routes.
     ResolvedWarnings resolvedWarnings = {}; ///< See ConnectorMessage::resolvedWarnings.
     QString warningNote = {}; ///< See ConnectorMessage::warningNote.
-    QString nack = {}; ///< The nackCodes() of `error`.
+    QString signature = {}; ///< The errorSignature() of `error`.
 };
 
 /// A message without its contents: one row of the Message Browser.
@@ -209,6 +210,9 @@ struct MessageSummary
     /// connector, `receivedDate`, `error` and `cause`.
     std::vector<ConnectorSummary> earlierErrors = {};
     QStringList fields = {}; ///< One text for each of MessageQuery::fields.
+    /// The endedFailureOf() each destination. They have the same members as `earlierErrors`, with
+    /// `receivedDate` for the first attempt, `sendDate` for the last, and their number.
+    std::vector<ConnectorSummary> endedErrors = {};
 
     MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
     /// Returns the milliseconds from its receipt until the last of its destinations that are SENT
@@ -218,6 +222,9 @@ struct MessageSummary
 
 /// Returns the errors of `message` that `query` is about, with one for each cause.
 std::vector<ConnectorSummary> errorsOf(const MessageSummary &message, const MessageQuery &query);
+/// Likewise, for MessageSummary::endedErrors.
+std::vector<ConnectorSummary> endedErrorsOf(const MessageSummary &message,
+                                            const MessageQuery &query);
 
 /// One page of search results.
 struct MessagePage

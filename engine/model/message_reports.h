@@ -26,6 +26,8 @@ struct ErrorGroup
     Timestamp last = 0;
     /// Set for a group of warnings, without the confidential arguments. `example` is its text.
     std::optional<Diagnostic> warning = {};
+    qint64 texts = 1; ///< How many different reasons the errors have.
+    bool hasEnded = false; ///< Whether it has MessageSummary::endedErrors, which are no failures.
 };
 
 /// Asks for statistics of the Raw content of the messages that match any of `queries`.

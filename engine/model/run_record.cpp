@@ -2,7 +2,7 @@
 #include "engine/model/run_record.h"
 
 #include "engine/model/diagnostics/stored_warnings.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 
 #include <QCborArray>
 #include <QJsonArray>
@@ -58,6 +58,12 @@ auto storedMembers(ResolvedWarning &resolved)
     return std::tie(resolved.warning, resolved.copy);
 }
 
+auto storedMembers(EarlierAttempt &retried)
+{
+    return std::tie(retried.metaDataId, retried.connectorName, retried.time, retried.sendResult,
+                    retried.reason, retried.signature, retried.count, retried.first);
+}
+
 auto storedMembers(ConnectorMessage &row)
 {
     return std::tie(row.metaDataId, row.connectorName, row.status, row.chainId, row.orderId,
@@ -65,7 +71,7 @@ auto storedMembers(ConnectorMessage &row)
                     row.sent, row.response, row.responseDataType, row.connectorMap, row.channelMap,
                     row.responseMap, row.metaData, row.processingError, row.responseError,
                     row.damage, row.filteredBy, row.warnings, row.resolvedWarnings, row.resolvedBy,
-                    row.sendResult, row.revision, row.doubt, row.routes, row.run);
+                    row.sendResult, row.revision, row.doubt, row.routes, row.run, row.retried);
 }
 
 auto storedMembers(KeptAttachment &kept)
@@ -436,17 +442,43 @@ SendResult resultOfFailures(const Message &message, MetaDataId destination)
 
 EarlierAttempt attemptOf(const ConnectorMessage &failed)
 {
-    QString error = failed.processingError.isEmpty() ? failed.responseError
-                                                     : failed.processingError;
-    if (error.isEmpty() && failed.status == MessageStatus::Error && !failed.isSource())
-        error = reasonFromResponse(failed);
+    const bool isOfResponse = failed.processingError.isEmpty();
+    QString text = isOfResponse ? failed.responseError : failed.processingError;
+    const bool failsOrWaits = failed.status == MessageStatus::Error
+        || failed.status == MessageStatus::Queued;
+    if (text.isEmpty() && failsOrWaits && !failed.isSource())
+        text = reasonFromResponse(failed);
 
+    const ParsedError error = ParsedError::of(text);
+    const SourceLocation location = failed.errorLocations.value(
+        isOfResponse ? ErrorKind::Response : ErrorKind::Processing);
     return {.metaDataId = failed.metaDataId,
             .connectorName = failed.connectorName,
             .time = std::max(failed.receivedDate, failed.sendDate),
             .sendResult = failed.sendResult,
-            .reason = errorSummary(error),
-            .nack = nackCodes(error)};
+            .reason = error.summary,
+            .signature = errorSignature(error, location)};
+}
+
+void recordRetriedAttempt(ConnectorMessage &row, const ConnectorMessage &failed)
+{
+    EarlierAttempt attempt = attemptOf(failed);
+    attempt.count = row.retried ? std::min(row.retried->count, INT_MAX - 1) + 1 : 1;
+    attempt.first = row.retried ? row.retried->first : attempt.time;
+    row.retried = std::move(attempt);
+}
+
+bool hasEnded(const EarlierAttempt &retried, MessageStatus status, const QString &signature)
+{
+    // A message that is given up or taken out of its queue keeps the error of its last attempt.
+    return isCompleted(status)
+        || (status == MessageStatus::Error && signature != retried.signature);
+}
+
+const EarlierAttempt *endedFailureOf(const ConnectorMessage &row)
+{
+    const bool isOver = row.retried && hasEnded(*row.retried, row.status, attemptOf(row).signature);
+    return isOver ? &*row.retried : nullptr;
 }
 
 QString concernName(StoredContentConcern concern)
@@ -476,8 +508,9 @@ QByteArray attemptsToStored(const std::vector<EarlierAttempt> &attempts)
             concerns.append(concernName(concern));
         all.append(QJsonArray{each.metaDataId, each.connectorName, qint64(each.time),
                               int(each.sendResult), each.reason,
-                              each.way ? QJsonValue(int(*each.way)) : QJsonValue(), each.nack,
-                              concerns});
+                              each.way ? QJsonValue(int(*each.way)) : QJsonValue(),
+                              QJsonValue(), // Version 1.4 had the codes of a NACK here.
+                              concerns, each.signature, each.user, each.count, qint64(each.first)});
     }
     return QJsonDocument(all).toJson(QJsonDocument::Compact);
 }
@@ -491,7 +524,10 @@ std::vector<EarlierAttempt> attemptsFromStored(const QByteArray &stored)
             {each[0].toInt(), each[1].toString(), each[2].toInteger(),
              std::clamp(SendResult(each[3].toInt()), SendResult::NotSent, SendResult::Routed),
              each[4].toString()});
-        attempts.back().nack = each[6].toString();
+        attempts.back().signature = each[8].toString();
+        attempts.back().user = each[9].toString();
+        attempts.back().count = each[10].toInt(1);
+        attempts.back().first = each[11].toInteger();
         for (const StoredContentConcern concern : concernsKeptWithRepair) {
             if (each[7].toArray().contains(concernName(concern)))
                 attempts.back().concerns.insert(concern);

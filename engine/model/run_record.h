@@ -213,8 +213,15 @@ bool hasFailureToTakeOver(const Message &message, MetaDataId connector);
 /// Returns the result of all attempts of `message` at a destination that have not ended as SENT.
 SendResult resultOfFailures(const Message &message, MetaDataId destination);
 
-/// Returns what is kept of a connector message with the status ERROR when it is replaced.
+/// Returns what is kept of a connector message with the status ERROR or QUEUED when it is replaced.
 EarlierAttempt attemptOf(const ConnectorMessage &failed);
+/// Makes the attempt that `failed` describes the ConnectorMessage::retried of `row`, and counts it.
+void recordRetriedAttempt(ConnectorMessage &row, const ConnectorMessage &failed);
+/// Returns whether the failure of `retried` is over at a destination that now has `status` and, if
+/// any, an error with `signature`. That is so once the retries have ended in another way.
+bool hasEnded(const EarlierAttempt &retried, MessageStatus status, const QString &signature);
+/// Returns the ConnectorMessage::retried of `row` if it hasEnded(), or null.
+const EarlierAttempt *endedFailureOf(const ConnectorMessage &row);
 /// The concerns that still matter once the stored content has been sent, because a receiver may
 /// then lack something.
 inline constexpr StoredContentConcern concernsKeptWithRepair[] = {

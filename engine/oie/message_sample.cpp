@@ -219,7 +219,7 @@ Result<MessageDocument> deidentified(const MessageDocument &document, quint64 se
                     {},
                     {}};
     const auto category = [](const QString &error) {
-        const QString start = errorCategory(errorSummary(error));
+        const QString start = errorCategory(error);
         return error.isEmpty() || !start.isEmpty() ? start : u"Error"_s;
     };
     for (const ConnectorMessage &row : original.connectorMessages) {

@@ -396,7 +396,8 @@ STRUCT(Response, status, message, statusMessage, error, check, errorLocation, re
        routing);
 STRUCT(SendOutcome, messageId, status, response);
 STRUCT(BatchPosition, firstId, sequenceId, isLast, inputId, bytes);
-STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason, way, nack, concerns);
+STRUCT(EarlierAttempt, metaDataId, connectorName, time, sendResult, reason, way, signature,
+       concerns, user, count, first);
 STRUCT(Reprocessing, messageId, target, copies, earlierAttempts);
 STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
@@ -409,10 +410,10 @@ STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
 STRUCT(ResolvedWarning, warning, copy);
 STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, sendAttempts,
        errorCode, sendDate, responseDate, receivedDate, filteredBy, warnings, resolvedBy, error,
-       cause, errorLocation, sendResult, doubt, routes, resolvedWarnings, warningNote, nack);
+       cause, errorLocation, sendResult, doubt, routes, resolvedWarnings, warningNote, signature);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
        originalId, origin, continuations, resolutionNote, importId, hasAttachments, isEdited,
-       earlierErrors, fields);
+       earlierErrors, fields, endedErrors);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ListedValue, text, pattern);
@@ -422,8 +423,8 @@ STRUCT(ColumnCondition, column, comparison, value, end, letters, wanted, listed)
 STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore, statuses,
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
-       withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, delay, fields,
-       hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds);
+       withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, wasRetried, delay,
+       fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,
@@ -432,7 +433,7 @@ STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connecto
        responseMap, metaData, processingError, postprocessorError, responseError, errorLocations,
        damage, filteredBy, deferredTransformed, deferredSent, warnings, resolvedBy, sendResult,
        revision, doubt, routes, queuePlace, run, earlierAttempts, resolvedWarnings, warningNote,
-       earlierRuns);
+       earlierRuns, retried);
 STRUCT(AttachmentInfo, id, type, size, isStreamed);
 STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, importId,
        connectorMessages, attachments, continuations);
@@ -465,7 +466,7 @@ STRUCT(ResolveRequest, messages, action, note, reach, subject);
 STRUCT(TakeOutRequest, messages, destinations, action);
 STRUCT(TakenOut, metaDataId, destinationName, messages, overtaking);
 STRUCT(ErrorGroup, channelId, cause, metaDataId, connectorName, location, example, newestId, count,
-       unresolved, first, last, warning);
+       unresolved, first, last, warning, texts, hasEnded);
 STRUCT(FieldStatisticsRequest, queries, maxMessages, baseline);
 STRUCT(ValueCount, value, messages);
 STRUCT(FieldStatistic, path, filled, minLength, maxLength, maxRepetitions, distinctValues,

@@ -149,7 +149,8 @@ QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &
         if (!next.place.error.isEmpty())
             errors += errorReason(withoutCredentials(next.place.error));
     }
-    cells += {errors.join(separator), reasonsAt(message.earlierErrors).join(separator),
+    cells += {errors.join(separator),
+              (reasonsAt(message.earlierErrors) + reasonsAt(message.endedErrors)).join(separator),
               withoutCredentials(message.resolutionNote)};
 
     QStringList rules;

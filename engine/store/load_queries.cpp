@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/content_type.h"
 #include "engine/model/earlier_runs.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 #include "engine/model/run_record.h"
 #include "engine/model/warning_state.h"
 #include "engine/store/content_codec.h"
@@ -102,7 +102,15 @@ Result<QString> readReasonFromResponse(const ChannelRows &channel, MessageId id,
         if (const Result<qint64> read = readContent(channel, contents, failed); !read)
             return read.error();
     }
-    return failed.damage.isEmpty() ? errorSummary(reasonFromResponse(failed)) : failed.damage;
+    return failed.damage.isEmpty() ? reasonFromResponse(failed) : failed.damage;
+}
+
+void describeStoredError(ConnectorSummary &connector, const QString &stored)
+{
+    const ParsedError error = ParsedError::of(stored);
+    connector.error = error.summary;
+    connector.signature = errorSignature(error, connector.errorLocation);
+    connector.cause = errorCause(connector.signature, connector.metaDataId);
 }
 
 // Gives a reason to the destinations that a script has failed without an error text.
@@ -115,8 +123,8 @@ Result<void> addReasonsFromResponses(const ChannelRows &channel, Summaries &rows
             if (!lacksError || connector.metaDataId == sourceMetaDataId)
                 continue;
 
-            ASSIGN_OR_RETURN(connector.error, readReasonFromResponse(channel, id, connector));
-            connector.cause = errorCause(connector.error, connector.metaDataId, {});
+            ASSIGN_OR_RETURN(const QString reason, readReasonFromResponse(channel, id, connector));
+            describeStoredError(connector, reason);
             if (message.note.isEmpty())
                 message.note = connector.error;
         }
@@ -179,14 +187,34 @@ Result<void> markEditedCopies(const ChannelRows &channel, Summaries &rows)
 
 ConnectorSummary summaryOfAttempt(const EarlierAttempt &attempt)
 {
+    const QString signature = attempt.signature.isEmpty()
+        ? errorSignature(ParsedError::of(attempt.reason))
+        : attempt.signature;
     return {.metaDataId = attempt.metaDataId,
             .connectorName = attempt.connectorName,
             .receivedDate = attempt.time,
             .error = attempt.reason,
-            .cause = errorCause(attempt.reason, attempt.metaDataId, {}, attempt.nack)};
+            .cause = errorCause(signature, attempt.metaDataId)};
 }
 
-// Adds the filter rules, the warnings, the resolution note and the earlier attempts.
+void addEndedError(MessageSummary &message, const ConnectorSummary &now, const QByteArray &stored)
+{
+    for (const EarlierAttempt &retried : attemptsFromStored(stored)) {
+        if (!hasEnded(retried, now.status, now.signature))
+            continue;
+        message.endedErrors.push_back(
+            {.metaDataId = now.metaDataId,
+             .connectorName = now.connectorName,
+             .sendAttempts = retried.count,
+             .sendDate = retried.time,
+             .receivedDate = retried.first,
+             .error = retried.reason,
+             .cause = errorCause(retried.signature, now.metaDataId, ErrorState::Ended)});
+    }
+}
+
+// Adds the filter rules, the warnings, the resolution note and the earlier attempts. Call it after
+// addErrors().
 Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
     ASSIGN_OR_RETURN(
@@ -206,7 +234,8 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
             row->second.resolutionNote = QString::fromUtf8(*content);
             continue;
         }
-        if (ContentType(found.value(2).toInt()) == ContentType::EarlierAttempts) {
+        if (ContentType(found.value(2).toInt()) == ContentType::EarlierAttempts
+            && found.value(1).toInt() == sourceMetaDataId) {
             std::ranges::transform(attemptsFromStored(*content),
                                    std::back_inserter(row->second.earlierErrors), summaryOfAttempt);
             continue;
@@ -217,6 +246,8 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
             const auto type = ContentType(found.value(2).toInt());
             if (type == ContentType::FilteredBy)
                 connector.filteredBy = rulesFromStored(*content);
+            else if (type == ContentType::EarlierAttempts)
+                addEndedError(row->second, connector, *content);
             else if (type == ContentType::WarningNote)
                 connector.warningNote = QString::fromUtf8(*content);
             else
@@ -501,12 +532,9 @@ Result<void> addErrors(const ChannelRows &channel, Summaries &rows)
         if (owner == message.connectors.end() || !owner->cause.isEmpty())
             continue;
         const Result<QByteArray> content = contentOf(channel, errors);
-        owner->error = content ? errorSummary(QString::fromUtf8(*content))
-                               : damageText(content.error());
         owner->errorLocation = SourceLocation::fromStored(errors.value(3).toString());
-        owner->nack = content ? nackCodes(QString::fromUtf8(*content)) : QString();
-        owner->cause = errorCause(owner->error, owner->metaDataId, owner->errorLocation,
-                                  owner->nack);
+        describeStoredError(*owner,
+                            content ? QString::fromUtf8(*content) : damageText(content.error()));
         if (message.note.isEmpty())
             message.note = owner->error;
     }

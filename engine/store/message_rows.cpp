@@ -155,7 +155,12 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
         break;
     }
     case ContentType::ResolutionNote: break;
-    case ContentType::EarlierAttempts: owner.earlierAttempts = attemptsFromStored(content); break;
+    case ContentType::EarlierAttempts:
+        if (std::vector attempts = attemptsFromStored(content); owner.isSource())
+            owner.earlierAttempts = std::move(attempts);
+        else if (!attempts.empty())
+            owner.retried = attempts.back();
+        break;
     case ContentType::EarlierRuns: owner.earlierRuns = content; break;
     case ContentType::FilteredBy: owner.filteredBy = rulesFromStored(content); break;
     case ContentType::Warnings:

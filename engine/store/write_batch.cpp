@@ -312,11 +312,12 @@ void WriteBatch::storeRun(const ConnectorMessage &owner)
         storeContent(owner, ContentType::RunRecord, owner.run->toStored());
 }
 
-void WriteBatch::storeEarlierAttempts(const ConnectorMessage &source)
+void WriteBatch::storeEarlierAttempts(const ConnectorMessage &owner)
 {
-    if (!source.earlierAttempts.empty())
-        storeContent(source, ContentType::EarlierAttempts,
-                     attemptsToStored(source.earlierAttempts));
+    const std::vector attempts = owner.retried ? std::vector{*owner.retried}
+                                               : owner.earlierAttempts;
+    if (!attempts.empty())
+        storeContent(owner, ContentType::EarlierAttempts, attemptsToStored(attempts));
 }
 
 void WriteBatch::storeMaps(const ConnectorMessage &owner)

@@ -100,8 +100,8 @@ public:
     /// Stores the RunRecord if a repair may need it. insertConnectorMessage() and updateStatus()
     /// include this.
     void storeRun(const ConnectorMessage &owner);
-    /// Stores the earlier attempts, if there are any.
-    void storeEarlierAttempts(const ConnectorMessage &source);
+    /// Stores the earlier attempts of a source or the retried one of a destination, if any.
+    void storeEarlierAttempts(const ConnectorMessage &owner);
     /// Stores the connector, channel and response maps. An empty map deletes its row.
     void storeMaps(const ConnectorMessage &owner);
     void storeSourceMap(const ConnectorMessage &source);

@@ -36,7 +36,7 @@ std::optional<ServerEvent> scriptErrorEvent(const ErrorEvent &error)
 
     // An error about a message may quote it, and events outlive messages.
     event.attributes.insert(u"error"_s,
-                            error.messageId ? errorCategory(errorSummary(error.error))
+                            error.messageId ? errorCategory(error.error)
                                             : Log::withoutPasswords(error.error));
     if (error.messageId)
         event.attributes.insert(u"messageId"_s, QString::number(*error.messageId));

@@ -63,6 +63,7 @@ private Q_SLOTS:
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentenceWithCode()", // About settings.
             "database_reader.cpp: rows", // Only their number.
+            "error_events.cpp: failures", // Only their number.
             "error_events.cpp: text", // The callers pass literals.
             "error_events.cpp: warning", // A warning without its confidential arguments.
             "folder_warning.h: cause", // The text of an errno value.

@@ -384,6 +384,14 @@ QString reprocessWayLabel(ReprocessWay way)
                                               : MessageTextTr::tr("Process again");
 }
 
+QString failedAttemptsText(int count, const QString &first, const QString &last)
+{
+    if (count == 1)
+        return MessageTextTr::tr("1 attempt failed at %1").arg(last);
+    return MessageTextTr::tr("%1 attempts failed from %2 to %3, the last with this error")
+        .arg(grouped(count), first, last);
+}
+
 QString nextAttemptLabel(const EarlierAttempt &attempt)
 {
     if (!attempt.way)

@@ -60,6 +60,8 @@ QString sendResultLabel(SendResult result);
 QString reprocessWayLabel(ReprocessWay way);
 /// Says how a message was sent again after an EarlierAttempt, as in "Then processed again".
 QString nextAttemptLabel(const EarlierAttempt &attempt);
+/// Says how many attempts have failed, between the formatted times `first` and `last`.
+QString failedAttemptsText(int count, const QString &first, const QString &last);
 
 /// Returns the label of a connector's result that a test calls `name`, such as "processedResponse",
 /// or an empty string if there is no such result.

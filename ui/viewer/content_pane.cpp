@@ -6,6 +6,7 @@
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
+#include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
 #include "ui/viewer/content_header.h"
 #include "ui/viewer/content_menu.h"
@@ -14,6 +15,7 @@
 #include "ui/viewer/pane_panels.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/viewer/save_content.h"
+#include "ui/widgets/color_label.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
@@ -42,6 +44,28 @@ QString emptyNoticeOf(ContentType type)
     }
 }
 
+// Returns a label that shows the note of `text` while it has one.
+QLabel *createNoteLine(const ContentText &text, QWidget *parent)
+{
+    constexpr int maxLines = 3;
+    auto *line = new ColorLabel(Token::Error, parent);
+    line->setObjectName(u"paneNote"_s);
+    line->setTextFormat(Qt::PlainText);
+    line->setWordWrap(true);
+    line->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    line->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    line->hide();
+    QObject::connect(&text, &ContentText::noteChanged, line, [line, &text] {
+        const int margin = scaled(2, line);
+        line->setContentsMargins(scaled(10, line), margin, margin, margin);
+        line->setMaximumHeight(maxLines * line->fontMetrics().lineSpacing() + 2 * margin);
+        line->setText(text.note());
+        line->setToolTip(Qt::convertFromPlainText(text.note(), Qt::WhiteSpaceNormal));
+        line->setHidden(text.note().isEmpty());
+    });
+    return line;
+}
+
 } // namespace
 
 ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new ContentHeader(this))
@@ -54,7 +78,9 @@ ContentPane::ContentPane(QWidget *parent) : QFrame(parent), m_header(new Content
     layout->addWidget(m_header);
     layout->addWidget(m_settings);
     layout->addWidget(m_views, 1);
-    layout->addWidget(m_bar); // Above, it would shift the lines against those of the next pane.
+    // Above, these would shift the lines against those of the next pane.
+    layout->addWidget(createNoteLine(*text(), this));
+    layout->addWidget(m_bar);
     setNotice({});
 }
 

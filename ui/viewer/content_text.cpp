@@ -250,7 +250,7 @@ void ContentText::setContent(PreparedText text)
         m_numbers.back() = 0; // The empty block after the last line ending has no number.
     m_marks.clear();
     m_lineChanges.clear();
-    m_note.clear();
+    setNote({}, {});
     m_differences.clear();
     m_hits.clear();
     m_toBeSeen.reset();
@@ -416,9 +416,11 @@ void ContentText::setLineChanges(std::vector<LineChange> changes)
 void ContentText::setNote(TextRange range, const QString &note)
 {
     m_noted = range;
-    m_note = note;
-    setAccessibleDescription(note);
     viewport()->update();
+    if (std::exchange(m_note, note) == note)
+        return;
+    setAccessibleDescription(note);
+    Q_EMIT noteChanged();
 }
 
 int ContentText::lineNumberAt(int position) const
@@ -927,19 +929,6 @@ void ContentText::paintNote(QPainter &painter)
     painter.setBrush(Qt::NoBrush);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.drawRoundedRect(frame, 3, 3);
-
-    const QTextBlock block = document()->findBlock(m_noted.start);
-    const int lineEnd = block.position() + block.length() - 1;
-    painter.setFont(secondaryFont(QApplication::font()));
-    for (QRectF rest : visibleRects({{lineEnd, lineEnd}})) {
-        rest.setLeft(std::max(rest.left(), rects.size() > 1 ? frame.right() : 0)
-                     + scaled(24, this));
-        rest.setRight(viewport()->width());
-        if (rest.width() > scaled(48, this))
-            painter.drawText(
-                rest, Qt::AlignVCenter,
-                painter.fontMetrics().elidedText(m_note, Qt::ElideRight, int(rest.width())));
-    }
 }
 
 void ContentText::applyFont()

@@ -83,8 +83,7 @@ public:
     /// get room unless `changes` is empty.
     void setLineChanges(std::vector<LineChange> changes);
     const std::vector<LineChange> &lineChanges() const { return m_lineChanges; }
-    /// Frames `range` as the place of a problem, with `note` behind its line. An empty one clears
-    /// it.
+    /// Frames `range` as the place of a problem, which `note` describes. An empty one clears it.
     void setNote(TextRange range, const QString &note);
     const QString &note() const { return m_note; }
     /// Returns the number of the line at `position`, from 1. Fillers do not count.
@@ -114,6 +113,7 @@ public:
     void paintGutter(QPaintEvent *event);
 
 Q_SIGNALS:
+    void noteChanged();
     /// The user activated a Base64 placeholder. `fold` is an index of content().folds.
     void foldChosen(int fold);
     /// The caret moved for a reason other than setContent().

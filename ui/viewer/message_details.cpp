@@ -386,7 +386,32 @@ void MessageDetails::fillErrors()
 
     QTextCharFormat quiet;
     quiet.setForeground(tokens[Token::Text2]);
-    if (m_errorCount == 0 && m_message)
+    const auto insertHeading = [&](const QString &text) {
+        if (!m_errors->document()->isEmpty())
+            cursor.insertBlock();
+        cursor.setBlockFormat(gap);
+        cursor.insertText(text, heading);
+    };
+    const auto insertAttempt = [&](const EarlierAttempt &attempt, QStringList facts) {
+        facts.prepend(connectorLabel(attempt.metaDataId, attempt.connectorName));
+        insertHeading(facts.join(u" · "_s));
+        cursor.insertBlock(QTextBlockFormat());
+        cursor.insertText(shownError(m_mask ? maskedError(attempt.reason) : attempt.reason), quiet);
+    };
+
+    for (const ConnectorMessage &connector :
+         m_message ? m_message->connectorMessages : std::vector<ConnectorMessage>()) {
+        if (const EarlierAttempt *ended = endedFailureOf(connector))
+            insertAttempt(*ended,
+                          {tr("Ended"),
+                           failedAttemptsText(ended->count, shortTime(ended->first),
+                                              shortTime(ended->time))});
+    }
+
+    const ConnectorMessage *source = m_message ? findConnector(*m_message, sourceMetaDataId)
+                                               : nullptr;
+    const std::vector attempts = source ? source->earlierAttempts : std::vector<EarlierAttempt>();
+    if (m_message && m_errors->document()->isEmpty() && attempts.empty())
         cursor.insertText(tr("No errors."), quiet);
 
     const bool canShowRuns = isSignalConnected(
@@ -394,27 +419,20 @@ void MessageDetails::fillErrors()
     m_earlierRuns = m_message && canShowRuns ? runsWithContentOf(*m_message)
                                              : std::vector<EarlierRun>();
     for (size_t at = 0; at < m_earlierRuns.size(); ++at) {
-        cursor.insertBlock(gap);
-        cursor.insertText(tr("Earlier run, replaced %1").arg(shortTime(m_earlierRuns[at].replaced))
-                              + u" · "_s,
-                          heading);
+        insertHeading(tr("Earlier run, replaced %1").arg(shortTime(m_earlierRuns[at].replaced))
+                      + u" · "_s);
         cursor.insertText(tr("Show its content"), linkFormat(u"run:%1"_s.arg(at)));
     }
 
-    const ConnectorMessage *source = m_message ? findConnector(*m_message, sourceMetaDataId)
-                                               : nullptr;
-    for (const EarlierAttempt &attempt :
-         source ? source->earlierAttempts : std::vector<EarlierAttempt>()) {
-        QStringList parts{connectorLabel(attempt.metaDataId, attempt.connectorName),
-                          tr("Earlier attempt"), shortTime(attempt.time)};
+    for (const EarlierAttempt &attempt : attempts) {
+        QStringList facts{tr("Earlier attempt"), shortTime(attempt.time)};
         if (attempt.metaDataId != sourceMetaDataId)
-            parts += sendResultLabel(attempt.sendResult);
+            facts += sendResultLabel(attempt.sendResult);
         if (attempt.way)
-            parts += nextAttemptLabel(attempt);
-        cursor.insertBlock(gap);
-        cursor.insertText(parts.join(u" · "_s), heading);
-        cursor.insertBlock(QTextBlockFormat());
-        cursor.insertText(shownError(m_mask ? maskedError(attempt.reason) : attempt.reason), quiet);
+            facts += nextAttemptLabel(attempt);
+        if (!attempt.user.isEmpty())
+            facts += tr("Reprocessed by %1").arg(attempt.user);
+        insertAttempt(attempt, facts);
     }
 
     // Wrapping would move the caret away from the place that it marks in the line above.

@@ -533,7 +533,9 @@ QString PaneLinks::statusText() const
         : hl7;
 
     int position = shown->textCursor().position();
-    QStringList parts{fieldText(), shown->oddCharacterAt(position), originText()};
+    // The selection outlasts the message, and the next one may lack that field.
+    QStringList parts{place ? fieldText() : QString(), shown->oddCharacterAt(position),
+                      originText()};
     if (hl7) {
         const qsizetype size = originalText(shown->content(), hl7->start, hl7->end).size();
         QString value = shown->content().text.mid(hl7->start, std::min(hl7->end - hl7->start, 60));
@@ -541,8 +543,6 @@ QString PaneLinks::statusText() const
         parts += size == 1
             ? tr("“%1”, 1 character").arg(value)
             : tr("“%1”, %2 characters").arg(value.remove(u'\n'), QString::number(size));
-    } else if (!place && !parts.first().isEmpty()) {
-        parts += tr("not in this pane");
     }
     if (!place && m_selection && m_selection->cause == Selection::Cause::Change
         && shown->content().isCut)

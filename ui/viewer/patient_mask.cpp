@@ -5,6 +5,7 @@
 #include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"
 #include "engine/model/error_text.h"
+#include "engine/model/error_wording.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 #include "ui/viewer/sent_properties.h"

@@ -30,8 +30,12 @@ QJsonObject errorGroupJson(const ErrorGroup &group, const QString &channelName)
                      {u"unresolved"_s, group.unresolved},
                      {u"first"_s, timestampToJson(group.first)},
                      {u"last"_s, timestampToJson(group.last)}};
-    if (group.warning)
+    if (group.warning) {
         json.insert(u"code"_s, QString::fromUtf8(group.warning->code));
+    } else {
+        json.insert(u"texts"_s, group.texts);
+        json.insert(u"ended"_s, group.hasEnded);
+    }
     return json;
 }
 

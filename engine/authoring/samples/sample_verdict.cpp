@@ -4,7 +4,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/hl7_problems.h"
 #include "engine/datatype/output_check.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 #include "engine/model/hidden_steps.h"
 
 #include <QCoreApplication>
@@ -132,7 +132,7 @@ void judgeConnector(SampleVerdict &verdict, const PreviewResult &result,
             verdict.push_back({Kind::Error,
                                {id, location},
                                errorReason(text),
-                               errorCause(errorSummary(text), id, location, nackCodes(text))});
+                               errorCause(errorSignature(ParsedError::of(text), location), id)});
     }
     if (message.status == MessageStatus::Error && message.errorCode() == 0)
         verdict.push_back({Kind::Error, {id}, SampleVerdicts::tr("The status is ERROR")});
@@ -211,8 +211,10 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
     const Diagnostic noMessage = diagnostic("sample-without-message"_code);
     for (const PreviewOutput &output : result.outputs) {
         if (!output.error.isEmpty())
-            verdict.push_back(
-                {Kind::Error, {}, errorReason(output.error), errorCause(output.error, 0, {})});
+            verdict.push_back({Kind::Error,
+                               {},
+                               errorReason(output.error),
+                               errorSignature(ParsedError::of(output.error))});
         else if (output.messages.empty()
                  && result.levels.levelOf(noMessage) != DiagnosticLevel::Off)
             verdict.push_back(problemOfDiagnostic(Kind::Warning, sourceMetaDataId, noMessage));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/queue_correction.h"
 
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/queue/queued_rows.h"
@@ -111,9 +112,11 @@ Result<void> QueueCorrection::replace(MessageReader &reader, ConnectorMessage ro
         && reprocessing.messageId == row.messageId;
     if (isOverwritten) {
         run.keptPlaces.push_back({row.metaDataId, row.messageId, row.placeInQueue()});
-        if (row.errorCode() != 0)
-            reprocessing.earlierAttempts.emplace_back(attemptOf(row)).way =
-                ReprocessWay::ProcessAgain;
+        if (row.errorCode() != 0) {
+            EarlierAttempt &attempt = reprocessing.earlierAttempts.emplace_back(attemptOf(row));
+            attempt.way = ReprocessWay::ProcessAgain;
+            attempt.user = Actor::current().user;
+        }
         return {};
     }
 

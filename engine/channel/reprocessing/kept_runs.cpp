@@ -129,6 +129,7 @@ void storeRestoredDestination(const ConnectorMessage &row, WriteBatch &batch)
     if (!row.filteredBy.empty())
         batch.storeContent(row, ContentType::FilteredBy, rulesToStored(row.filteredBy));
     batch.storeErrors(row);
+    batch.storeEarlierAttempts(row);
     batch.storeWarnings(row);
     if (row.resolvedBy)
         batch.resolveFailures({*row.resolvedBy, {row.messageId}, {row.metaDataId}, false});

@@ -2,6 +2,7 @@
 #include "engine/model/rules/attention_rules.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/error_cause.h"
 #include "engine/model/rules/condition_alerts.h"
 #include "engine/model/volume.h"
 
@@ -20,6 +21,11 @@ constexpr qint64 transitionPatience = 60'000;
 // Fewer may be the fault of the messages rather than of the connector.
 constexpr qint64 errorsThatMeanFailing = 3;
 
+bool isOfOutage(const SampledFailure &failure)
+{
+    return failure.isUnreachable || ParsedError::of(failure.error).isOutage();
+}
+
 // Gives `item` the reason of the most frequent cause among the newest `candidates` of `sample`.
 void describeCauses(AttentionItem &item, const FailureSample &sample, qint64 candidates)
 {
@@ -34,11 +40,16 @@ void describeCauses(AttentionItem &item, const FailureSample &sample, qint64 can
         sample.begin(), end, {},
         [&counts](const SampledFailure &each) { return counts.at(each.cause); });
 
-    item.reason = shown.error;
-    if (!shown.isUnreachable) { // That the receiver is back does not help these messages.
-        item.isUnreachable = false;
-        item.recovered = 0;
+    // What one error says about its patient is not the reason of the others.
+    QStringList ofSameCause;
+    for (const SampledFailure &each : sample) {
+        if (each.cause == shown.cause)
+            ofSameCause += each.error;
     }
+    item.reason = commonSummary(shown.error, ofSameCause);
+    item.isUnreachable &= shown.isUnreachable;
+    if (!isOfOutage(shown)) // That the receiver is back does not help these messages.
+        item.recovered = 0;
     if (counts.size() > 1 || std::ssize(sample) < item.failed + item.affected) {
         item.examined = std::ssize(sample);
         item.withReason = counts.at(shown.cause);
@@ -360,7 +371,9 @@ private:
             } else {
                 item->since = failures.first;
                 item->until = failures.last;
-                item->recovered = failures.isUnreachable ? failures.recovered : 0;
+                const bool wasOutage = failures.isUnreachable
+                    || (!failures.sample.empty() && isOfOutage(failures.sample.front()));
+                item->recovered = wasOutage ? failures.recovered : 0;
                 describeCauses(*item, failures.sample, failures.count);
             }
             m_items.push_back(*item);

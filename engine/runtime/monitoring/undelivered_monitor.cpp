@@ -7,7 +7,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/broker/administration.h"
 #include "engine/db/sql_connection.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 #include "engine/publisher/document_store.h"
 #include "engine/publisher/publisher.h"
 #include "engine/runtime/messaging/embedded_broker.h"
@@ -214,7 +214,8 @@ private:
         for (const as4::TransferId id : ids) {
             ASSIGN_OR_RETURN(const QString error,
                              readTransferError(*m_connection, m_store.codec(), id));
-            sample.push_back({.id = id, .error = error, .cause = errorCause(error, 0, {})});
+            sample.push_back(
+                {.id = id, .error = error, .cause = errorSignature(ParsedError::of(error))});
         }
         return sample;
     }

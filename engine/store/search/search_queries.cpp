@@ -118,8 +118,17 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
             *query.hasRepair);
     }
 
-    if (!query.causes.isEmpty() && !query.coversEarlierErrors())
+    const QString isRetried = u" AND x.metadata_id <> 0 AND x.content_type = %1"_s.arg(
+                                  int(ContentType::EarlierAttempts))
+        + connectorClause(u"x.metadata_id"_s, query.connectors);
+    if (query.wasRetried)
+        add("d_mc", isRetried, true);
+    if (!query.causes.isEmpty() && !query.coversEarlierErrors()) {
         add("d_mm", u" AND (x.error_code <> 0 OR x.status = 'E')"_s + atConnectors, true);
+        const QString hasCurrentError = clauses.takeLast();
+        add("d_mc", isRetried, true);
+        clauses.last() = u"(%1 OR %2)"_s.arg(hasCurrentError, clauses.last());
+    }
     if (query.hasFailure) {
         const QString isOpenEntry = u"outcome = %1 AND resolved_by IS NULL"_s.arg(
             storedOutcome(MessageOutcome::Failed));
@@ -474,9 +483,11 @@ Result<void> keepMatchingCauses(const ChannelRows &channel, const MessageQuery &
 {
     ASSIGN_OR_RETURN(const auto messages, LoadQueries::summaries(channel, ids));
     const auto hasAny = [&query](const MessageSummary &message, const QStringList &causes) {
-        return std::ranges::any_of(errorsOf(message, query), [&](const ConnectorSummary &error) {
+        const auto isOne = [&](const ConnectorSummary &error) {
             return causes.contains(error.cause);
-        });
+        };
+        return std::ranges::any_of(errorsOf(message, query), isOne)
+            || std::ranges::any_of(endedErrorsOf(message, query), isOne);
     };
     const auto hasAnyWarning = [&query](const MessageSummary &message, const QStringList &causes) {
         for (const ConnectorSummary &connector : message.connectors) {
@@ -552,14 +563,15 @@ QStringList problemRowsOf(LocalChannelId local, const MessageQuery &query)
             || type == EarlierAttempts;
     };
 
-    if (query.hasRepair == true)
+    if (query.hasRepair == true || query.wasRetried)
         return contentRows({EarlierAttempts});
     const QString withError = u"d_mm%1 WHERE error_code <> 0"_s.arg(local);
     if (query.hasError == true)
         return {withError};
     if (!query.causes.isEmpty() && !query.coversEarlierErrors()) {
         return {withError,
-                u"d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q') AND status = 'E'"_s.arg(local)};
+                u"d_mm%1 WHERE status IN ('E', 'F', 'P', 'Q') AND status = 'E'"_s.arg(local),
+                contentRows({EarlierAttempts}).first()};
     }
     for (const ContentCondition &condition : query.contents) {
         if (condition.wanted == Wanted::Present && !condition.types.empty()

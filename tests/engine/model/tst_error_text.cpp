@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -96,7 +96,7 @@ void TestErrorText::theReasonComesFirst()
 void TestErrorText::otherBodiesAreOtherCauses()
 {
     const auto cause = [](const char *body) {
-        return errorCause(errorSummary(httpError("400 Bad Request", body)), 1, {});
+        return errorSignature(ParsedError::of(httpError("400 Bad Request", body)));
     };
     QVERIFY(cause("{\"error\": \"No ward\"}") != cause("{\"error\": \"No name\"}"));
     QCOMPARE(cause("{\"error\": \"No patient 1\"}"), cause("{\"error\": \"No patient 2\"}"));

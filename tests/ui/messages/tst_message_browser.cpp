@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Message Browser with messages sent through a running channel.
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
@@ -178,11 +178,11 @@ void tst_MessageBrowser::findsTheSameFailureInOtherChannels()
                                channel(u"c"_s, 1, u"Billing"_s)};
     ConnectorSummary failed;
     failed.metaDataId = 1;
-    failed.error = u"Connection refused"_s;
+    failed.signature = errorSignature(ParsedError::of(u"Connection refused"_s));
     const std::vector<MessageQuery> found = sameFailuresIn(channels, channels[0], failed);
     QCOMPARE(found.size(), 1u);
     QCOMPARE(found[0].channelId, u"b"_s);
-    QCOMPARE(found[0].causes, QStringList{errorCause(failed.error, 2, {})});
+    QCOMPARE(found[0].causes, QStringList{errorCause(failed.signature, 2)});
     failed.errorLocation.line = 3;
     QVERIFY(sameFailuresIn(channels, channels[0], failed).empty());
 }

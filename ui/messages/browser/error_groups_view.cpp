@@ -22,6 +22,17 @@ static QString toTheSecond(Timestamp time)
     return text;
 }
 
+// The remarks come first, since a long reason is cut off.
+static QString errorTextOf(const ErrorGroup &group)
+{
+    QStringList parts;
+    if (group.hasEnded)
+        parts += ErrorGroupsView::tr("Ended");
+    if (group.texts > 1)
+        parts += ErrorGroupsView::tr("1 of %1 texts").arg(grouped(group.texts));
+    return (parts << shownReason(group.example)).join(u" · "_s);
+}
+
 ErrorGroupsView::ErrorGroupsView(QWidget *parent) : QTreeWidget(parent)
 {
     setObjectName(u"errorGroups"_s);
@@ -102,7 +113,7 @@ void ErrorGroupsView::showErrorTexts()
         const QString example = isMaskOn() ? masked(group.example) : group.example;
         const QString text = group.warning
             ? tr("Warning [%1]: %2").arg(QString::fromUtf8(group.warning->code), example)
-            : shownReason(group.example);
+            : errorTextOf(group);
         topLevelItem(row)->setText(Error, text);
         topLevelItem(row)->setToolTip(Error, text.toHtmlEscaped());
     }

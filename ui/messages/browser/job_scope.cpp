@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/widgets/text.h"
 
-#include "engine/model/error_text.h"
+#include "engine/model/error_cause.h"
 
 namespace millrace::ui {
 
@@ -107,8 +107,7 @@ std::vector<MessageQuery> sameFailuresIn(const std::vector<ChannelConfig> &chann
         query.outcomes = {MessageOutcome::Failed};
         for (const ConnectorConfig &other : channel.destinations) {
             if (other.name == sender->name && other.transportName == sender->transportName)
-                query.causes += errorCause(failed.error, other.metaDataId, failed.errorLocation,
-                                           failed.nack);
+                query.causes += errorCause(failed.signature, other.metaDataId);
         }
         if (channel.id != own.id && !query.causes.isEmpty())
             queries.push_back(std::move(query));

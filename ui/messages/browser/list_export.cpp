@@ -30,7 +30,7 @@ MessageSummary maskedForExport(MessageSummary message, const MessageCsv &csv)
         for (QString &argument : warning.arguments)
             argument = masked(argument);
     };
-    for (auto *connectors : {&message.connectors, &message.earlierErrors}) {
+    for (auto *connectors : {&message.connectors, &message.earlierErrors, &message.endedErrors}) {
         for (ConnectorSummary &connector : *connectors) {
             connector.error = maskedError(connector.error);
             for (Diagnostic &warning : connector.warnings)

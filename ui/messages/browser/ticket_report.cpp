@@ -47,6 +47,12 @@ public:
             addContent(tr("Response"),
                        row.response ? std::optional(row.response->message) : std::nullopt);
         addEarlierAttempts(message, row.metaDataId);
+        if (const EarlierAttempt *ended = endedFailureOf(row)) {
+            addTitle(tr("Ended failure"));
+            m_lines += failedAttemptsText(ended->count, timeWithOffset(ended->first),
+                                          timeWithOffset(ended->time))
+                + u": "_s + reason(ended->reason);
+        }
         return m_lines.join(u'\n') + u'\n';
     }
 
