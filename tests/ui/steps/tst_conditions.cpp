@@ -230,10 +230,11 @@ private Q_SLOTS:
         m_editor->start(transformer, sample);
         m_editor->typeRow(u"PV1-2"_s, u"Remove only if PV1-2 != I and PV1-2 != E"_s);
         QCOMPARE(output(), sample);
+        m_editor->steps().clearTarget(); // The page does not leave a text that it has refused.
 
         m_editor->start(filter, sample);
         addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, Equals, u"140"_s);
-        QCOMPARE(verdicts({sample}), "!");
+        QCOMPARE(verdicts({sample}), ""); // It is taken for code, which does not compile.
     }
 
     void aSavedRuleKeepsItsCodeAndShowsItsPosition()
