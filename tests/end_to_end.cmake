@@ -108,12 +108,14 @@ add_e2e_test(operations/signals)
 add_e2e_test(operations/time_zone)
 add_e2e_test(operations/undelivered)
 add_e2e_test(queues/blocked_queues)
+add_e2e_test(queues/ended_failures)
 add_e2e_test(queues/journaled_queues)
 add_e2e_test(queues/large_backlog --fill-store $<TARGET_FILE:fill_store>)
 add_e2e_test(recovery/durability --shim $<TARGET_FILE:disk_shim>)
 add_e2e_test(recovery/failover --failovers 2)
 add_e2e_test(recovery/interrupted_writes)
 add_e2e_test(recovery/queue_order --keys 40 --messages 20)
+add_e2e_test(repairs/connector_errors)
 add_e2e_test(repairs/corrections)
 add_e2e_test(repairs/earlier_runs)
 add_e2e_test(repairs/error_causes)
@@ -182,6 +184,8 @@ add_postgres_test(durability e2e/recovery e2e/recovery/durability.py --suite pos
 add_postgres_test(blocked_queues e2e/queues e2e/queues/blocked_queues.py --sample
     a_message_that_is_taken_out_is_an_ordinary_failure
     a_copy_passes_its_place_on)
+add_postgres_test(ended_failures e2e/queues e2e/queues/ended_failures.py --sample
+    a_recovered_queue_keeps_its_last_failure_across_a_restart)
 add_postgres_test(incidents e2e/repairs e2e/repairs/incidents.py --sample
     simultaneous_repairs_send_once
     a_user_resolves_a_failure_with_a_note

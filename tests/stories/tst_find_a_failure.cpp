@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows one failed message out of 50,000 from the dashboard to the script line, then fixes the
 // script, redeploys and reprocesses the message.
+#include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/stories/simulated_user.h"
@@ -244,7 +245,8 @@ void tst_FindAFailure::reprocess()
     QCOMPARE(browser->shownMessage(), m_failed);
     QVERIFY(m_person->clickTab("detailTabs", u"Errors"_s));
     const auto *errors = m_person->see<QTextBrowser>("errors");
-    QVERIFY(errors && errors->toPlainText().contains(u"No errors."_s));
+    QVERIFY(errors && !errors->toPlainText().contains(u"No errors."_s));
+    QVERIFY(errors->toPlainText().contains(u"Reprocessed by "_s + Actor::current().user));
     m_person->keepScreen("failure-8-sent");
 }
 

@@ -71,7 +71,7 @@ def nacks_are_grouped_by_code_and_location(box):
     rows = box.json("errors", "--channel", "out")
     expect({row["newestId"]: row["count"] for row in rows}, expected)
     item = attention(box)
-    assert item["reason"].endswith("No Kim"), item
+    assert item["reason"].endswith("No …"), item
     expect((item["failed"], item["withReason"], item["otherCauses"]), (newest, 5, 6))
 
     peer.answer = (HEADER + "MSA|AA|1").encode()

@@ -132,6 +132,25 @@ private Q_SLOTS:
         QCOMPARE(m_items[0].since, again);
     }
 
+    void aReasonHasOnlyWhatItsFailuresShare()
+    {
+        const Timestamp start = m_seen.now;
+        m_seen.stored.failures = {{lab().id, 1, 2, start, start, 2, {}, false, 0, 0, start + 1}};
+        const auto describe = [&](const QString &newest, const QString &other) {
+            const QString lead =
+                u"HTTP Sender error: Received error response from HTTP server: HTTP/1.1 "_s;
+            m_seen.stored.failures[0].sample = {{2, start, lead + newest, u"a"_s},
+                                                {1, start, lead + other, u"a"_s}};
+            after(1);
+            return m_items.at(0).reason.sliced(lead.size());
+        };
+        QCOMPARE(describe(u"400: No Ann Lee here"_s, u"400 Bad Request: No Bob Kim here"_s),
+                 u"400: No … here"_s);
+        QCOMPARE(m_items[0].recovered, 0); // The receiver would still refuse them.
+        QCOMPARE(describe(u"503"_s, u"503"_s), u"503"_s);
+        QCOMPARE(m_items[0].recovered, start + 1);
+    }
+
     void onlyAChannelThatShouldRunIsMissed()
     {
         lab().state = m_seen.channels[0].wanted = ChannelState::Stopped;

@@ -23,6 +23,8 @@ private Q_SLOTS:
     void theReasonComesFirst_data();
     void theReasonComesFirst();
     void otherBodiesAreOtherCauses();
+    void onlyAnInstanceIsIgnored_data();
+    void onlyAnInstanceIsIgnored();
 };
 
 void TestErrorText::theReasonComesFirst_data()
@@ -49,6 +51,10 @@ void TestErrorText::theReasonComesFirst_data()
         "Connection refused");
     row("no detail", of("HTTP Sender", "Error connecting to HTTP server"),
         "Error connecting to HTTP server");
+    row("no phrase", httpError("503 ", ""), "503");
+    row("capitals", httpError("400 ", "{\"Message\": \"No ward\"}"), "400 No ward");
+    row("DICOM", of("DICOM Sender", "Error status code received from DICOM server: 0xA700"),
+        "0xA700");
     row("FHIR", httpError("422 Unprocessable: Unknown code U", "{\"a\": 1}"), "422 Unknown code U");
     row("JSON", httpError("400 Bad", "{\"error\": \"Bad\", \"message\": \"No ward\"}"),
         "400 No ward");
@@ -100,6 +106,45 @@ void TestErrorText::otherBodiesAreOtherCauses()
     };
     QVERIFY(cause("{\"error\": \"No ward\"}") != cause("{\"error\": \"No name\"}"));
     QCOMPARE(cause("{\"error\": \"No patient 1\"}"), cause("{\"error\": \"No patient 2\"}"));
+}
+
+void TestErrorText::onlyAnInstanceIsIgnored_data()
+{
+    QTest::addColumn<QString>("one");
+    QTest::addColumn<QString>("other");
+    QTest::addColumn<bool>("isSame");
+    const auto row = [](const char *one, const char *other, bool isSame) {
+        QTest::newRow(one) << QString::fromUtf8(one) << QString::fromUtf8(other) << isSame;
+    };
+    row("Patient Not Found in the index", "Patient Is Locked in the index", false);
+    row("Patient Account Number is missing", "Patient Birth Date is missing", false);
+    row("Segment PV1 is missing", "Segment IN1 is missing", false);
+    row("OBX[2]-5 is empty", "OBX[2]-6 is empty", false);
+    row("'PID-3' is empty", "'PID-5' is empty", false);
+    row("Said \"Duplicate order\"", "Said \"Unknown patient\"", false);
+    row("violates constraint \"UQ_1\"", "violates constraint \"UQ_2\"", false);
+    row("Cannot read text/csv", "Cannot read application/json", false);
+    row("Failed with error 1062", "Failed with error 1452", false);
+    row("[1001] Refused", "[1002] Refused", false);
+    row("EBMS:0004 Other: Refused", "EBMS:0010 Other: Refused", false);
+    row("DICOM Sender error: Error status code received from DICOM server: 0xA700",
+        "DICOM Sender error: Error status code received from DICOM server: 0xC000", false);
+
+    row("OBX[3]-5 is empty", "OBX[14]-5 is empty", true);
+    row("Key (name)=(Lee) exists", "Key (name)=(van der Berg) exists", true);
+    row("Unknown ward 'ICU'", "Unknown ward 'West 2'", true);
+    row("Cannot open /in/lee.txt", "Cannot open /in/kim/a.txt", true);
+    row("Closed since Mon Jan 4 08:00:01 2027", "Closed since Tue Feb 16 9:10:11 2027", true);
+    row("Bad XML at line 1, column 17", "Bad XML at line 20, column 3", true);
+    row("Error: 4001234 is unknown", "Error: 4001235 is unknown", true);
+    row("No patient LEE^ANN", "No patient KIM^BOB^J", true);
+}
+
+void TestErrorText::onlyAnInstanceIsIgnored()
+{
+    QFETCH(QString, one);
+    QFETCH(QString, other);
+    QTEST(errorSignature(ParsedError::of(one)) == errorSignature(ParsedError::of(other)), "isSame");
 }
 
 MILLRACE_TEST(TestErrorText)

@@ -12,6 +12,7 @@
 #include <QLabel>
 #include <QScrollBar>
 #include <QTextBlock>
+#include <QTextBrowser>
 
 namespace tst_linked_panes {
 
@@ -343,11 +344,46 @@ private Q_SLOTS:
         for (const int pane : {1, 3, 4})
             QVERIFY(marked(pane) == u"u81u" && shows(pane, u"u81u"_s));
         QCOMPARE(text(4)->note(), u"Refused: Unknown patient"_s);
+        const auto *line = m_panes->pane(4)->findChild<QLabel *>(u"paneNote"_s);
+        QVERIFY(line->isVisible() && line->height() >= line->heightForWidth(line->width()));
+        QCOMPARE(line->text(), u"Refused: Unknown patient"_s);
+        keepScreen(*m_panes, u"panes-refused"_s);
 
         toggleMask();
         QCOMPARE(text(4)->note(), u"Refused"_s);
         m_panes->setMessage(sent(longResult(), longResult()));
-        QVERIFY(marked(1).isEmpty() && text(4)->note().isEmpty());
+        QVERIFY(marked(1).isEmpty() && text(4)->note().isEmpty() && line->isHidden());
+    }
+
+    void theStatusNamesNoFieldOfAnotherMessage()
+    {
+        m_panes->setMessage(sent(results, results));
+        click(1, u"Potassium"_s);
+        QVERIFY(m_panes->statusText().contains(u"OBX"_s));
+        m_panes->setMessage(sent(raw, raw));
+        QVERIFY(waitForIdle());
+        QVERIFY2(!m_panes->statusText().contains(u"OBX"_s), qPrintable(m_panes->statusText()));
+    }
+
+    void anEndedFailureIsShown()
+    {
+        Message delivered = sent(raw, raw);
+        ConnectorMessage &row = delivered.connectorMessages[2];
+        row.status = MessageStatus::Sent;
+        row.processingError.clear();
+        row.retried = {.metaDataId = row.metaDataId,
+                       .connectorName = u"EHR"_s,
+                       .time = 90'000,
+                       .reason = u"TCP Sender error: Error connecting to Lee: Connection refused"_s,
+                       .count = 212,
+                       .first = 1000};
+        m_panes->setMessage(delivered);
+        toggleMask();
+        const QString shown = m_panes->details()->errors()->toPlainText();
+        QVERIFY2(shown.contains(u"EHR · Ended · 212 attempts failed from "_s)
+                     && shown.endsWith(u"to •••: Connection refused"_s)
+                     && !shown.contains(u"No errors"_s),
+                 qPrintable(shown));
     }
 
     void opensAtTheTestedField()

@@ -119,6 +119,7 @@ private Q_SLOTS:
     void saysWhyNothingWouldBeSent();
     void reprocessFollowsTheSelectedErrorGroup();
     void resolvesAWarningWithoutTheFailure();
+    void aGroupSaysThatItHasEndedOrHasSeveralTexts();
     void setsTheLevelOfAWarning();
     void responseFollowsTheSource();
     void saysWhatWasNotSearched();
@@ -838,6 +839,20 @@ void tst_MessageActions::resolvesAWarningWithoutTheFailure()
     m_browser->messageActions()->action(MessageActions::Command::Resolve)->trigger();
     QVERIFY(find<QRadioButton>("appliesTo1")->isChecked());
     ui::test::keepScreen(*m_browser, u"messages-warning-resolved"_s);
+}
+
+void tst_MessageActions::aGroupSaysThatItHasEndedOrHasSeveralTexts()
+{
+    ErrorGroup group;
+    group.example = u"Connection refused"_s;
+    ErrorGroup ended = group;
+    ended.hasEnded = true;
+    ended.texts = 3;
+    ErrorGroupsView view;
+    view.setGroups({group, ended}, {});
+    QCOMPARE(view.topLevelItem(0)->text(ErrorGroupsView::Error), u"Connection refused"_s);
+    QCOMPARE(view.topLevelItem(1)->text(ErrorGroupsView::Error),
+             u"Ended · 1 of 3 texts · Connection refused"_s);
 }
 
 void tst_MessageActions::setsTheLevelOfAWarning()

@@ -41,6 +41,8 @@ private Q_SLOTS:
     void hidesWhatItCannotMask_data();
     void hidesWhatItCannotMask();
     void keepsTheCategoryOfAnError();
+    void keepsTheStandardTextsOfCodes();
+    void hidesAnErrorThatCannotBeParsed();
     void hidesEachPersonalFieldAndFreeText();
     void hidesTheWordsOfAPeer();
     void showsCredentialsOnRequest();
@@ -249,6 +251,29 @@ void tst_PatientMask::keepsTheCategoryOfAnError()
     QCOMPARE(maskedError(u"Transformer error: TypeError: Doe"_s),
              u"Transformer error: TypeError: •••"_s);
     QCOMPARE(maskedError(u"Doe error"_s), u"••• •••••"_s);
+}
+
+void tst_PatientMask::keepsTheStandardTextsOfCodes()
+{
+    toggleMask();
+    const QString http =
+        u"HTTP Sender error\nERROR MESSAGE: Received error response from HTTP server: HTTP/1.1 "_s;
+    QCOMPARE(shownReason(http + u"503 Service Unavailable\n"_s), u"503 Service Unavailable"_s);
+    QCOMPARE(shownReason(http + u"503 \nService Unavailable"_s), u"503 Service Unavailable"_s);
+    QCOMPARE(shownReason(http + u"404 Ann Gone\n"_s), u"404 ••• ••••"_s);
+    const QString nack = u"NACK sent from receiver. (Error)\n"_s;
+    QCOMPARE(shownReason(nack + u"Required field missing for Ann"_s),
+             u"Required field missing ••• •••"_s);
+    QCOMPARE(
+        shownReason(nack + u"\nMSH|^~\\&\rMSA|AE|1\rERR|||101^Required field missing^HL70357"_s),
+        u"101^Required field missing^HL70357"_s);
+}
+
+void tst_PatientMask::hidesAnErrorThatCannotBeParsed()
+{
+    for (const QString &error : {u"Ann Lee script error: no ward"_s,
+                                 u"Bed of Ann, line 1944: is not running"_s, u"123 Main Street"_s})
+        QCOMPARE(maskedError(error), masked(error));
 }
 
 void tst_PatientMask::hidesEachPersonalFieldAndFreeText()
