@@ -225,6 +225,37 @@ static QJsonObject placeToJson(const Continuation::Place &place)
     return json;
 }
 
+template<typename Connector>
+static void setOutcomeInJson(MessageOutcome outcome, const std::vector<Connector> &connectors,
+                             const std::vector<Continuation> &continuations, QJsonObject &json)
+{
+    json.insert(u"outcome"_s, outcomeName(outcome));
+    json.remove(u"doubt"_s);
+    json.remove(u"decidedBy"_s);
+    if (outcome == MessageOutcome::Unconfirmed)
+        json.insert(u"doubt"_s,
+                    unconfirmedReasonName(unconfirmedReasonOf(connectors, continuations)));
+
+    const auto next = std::ranges::find(continuations, outcome, &Continuation::outcome);
+    if (outcome >= MessageOutcome::Unconfirmed && next != continuations.end())
+        json.insert(u"decidedBy"_s, placeToJson(next->place));
+}
+
+void applySearchedOutcome(const MessageSummary &match, QJsonObject &json)
+{
+    if (match.searchedDestinations.empty())
+        return;
+
+    const auto toArray = [](const std::vector<MetaDataId> &ids) {
+        return QJsonArray::fromVariantList(QVariantList(ids.begin(), ids.end()));
+    };
+    const MessageSummary part = match.searchedPart();
+    setOutcomeInJson(part.outcome(), part.connectors, part.continuations, json);
+    json.insert(u"outcomeAt"_s, toArray(match.searchedDestinations));
+    if (!match.blockers.empty())
+        json.insert(u"blockedBy"_s, toArray(match.blockers));
+}
+
 QJsonObject messageToJson(const Message &message)
 {
     QJsonArray connectorMessages;
@@ -237,7 +268,6 @@ QJsonObject messageToJson(const Message &message)
     QJsonObject json{
         {u"messageId"_s, message.messageId},
         {u"processed"_s, message.processed},
-        {u"outcome"_s, outcomeName(message.outcome())},
         {u"receivedDate"_s, timestampToJson(message.receivedDate)},
         {u"originalId"_s, optionalId(message.originalId)},
         {u"importId"_s, optionalId(message.importId)},
@@ -245,10 +275,7 @@ QJsonObject messageToJson(const Message &message)
         {u"attachments"_s, attachments},
     };
 
-    if (message.outcome() == MessageOutcome::Unconfirmed)
-        json.insert(u"doubt"_s,
-                    unconfirmedReasonName(
-                        unconfirmedReasonOf(message.connectorMessages, message.continuations)));
+    setOutcomeInJson(message.outcome(), message.connectorMessages, message.continuations, json);
     if (const QJsonArray attempts = earlierAttemptsToJson(message); !attempts.isEmpty())
         json.insert(u"earlierAttempts"_s, attempts);
     if (const QJsonArray runs = earlierRunsToJson(message); !runs.isEmpty())
@@ -258,9 +285,6 @@ QJsonObject messageToJson(const Message &message)
         if (next.kind == Continuation::Kind::Transfer && next.id > 0
             && next.outcome != MessageOutcome::Waiting)
             transfers.append(next.id);
-        if (next.outcome >= MessageOutcome::Unconfirmed && next.outcome == message.outcome()
-            && !json.contains(u"decidedBy"_s))
-            json.insert(u"decidedBy"_s, placeToJson(next.place));
     }
 
     if (!transfers.isEmpty())

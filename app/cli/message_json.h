@@ -6,6 +6,7 @@
 /// reading and cannot be imported. The functions are reentrant and cannot fail.
 
 #include "engine/model/message.h"
+#include "engine/model/message_query.h"
 
 #include <QJsonObject>
 
@@ -13,6 +14,9 @@ namespace millrace {
 
 /// Returns the message with its connector messages, contents and maps.
 QJsonObject messageToJson(const Message &message);
+/// If `match` was found by a search for some destinations, makes the outcome in `json`, which is
+/// from messageToJson(), theirs.
+void applySearchedOutcome(const MessageSummary &match, QJsonObject &json);
 /// Returns an object with "status", "message", "statusMessage" and "error".
 QJsonObject responseToJson(const Response &response);
 /// Returns an ISO 8601 time in UTC, such as "2026-01-02T03:04:05.678Z", or null for zero.

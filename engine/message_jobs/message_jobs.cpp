@@ -103,13 +103,8 @@ Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution
     const MessageSelection &selection = request.messages;
     const MessageQuery &wanted = selection.query;
     std::map<std::vector<MetaDataId>, std::vector<MessageId>> plan;
-    if (!request.includesFailures()) {
+    if (!request.includesFailures() || selection.ids || wanted.causes.isEmpty()) {
         plan[wanted.connectors] = ids;
-        return plan;
-    }
-    if (selection.ids || wanted.causes.isEmpty()) {
-        const bool ignoresQuery = selection.ids && request.reach == ResolveRequest::Reach::Path;
-        plan[ignoresQuery ? std::vector<MetaDataId>() : wanted.connectors] = ids;
         return plan;
     }
 

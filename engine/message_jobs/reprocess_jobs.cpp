@@ -802,7 +802,9 @@ private:
         case ReprocessResult::Filtered:
             m_outcome.filtered += sent.item.destinations.empty() ? 0 : 1;
             break;
-        case ReprocessResult::Accepted: break;
+        case ReprocessResult::Accepted:
+            m_outcome.delivered += message->outcome() == MessageOutcome::Delivered;
+            break;
         case ReprocessResult::Waiting: ++m_outcome.waiting; break;
         default: m_outcome.endedInError += message->outcome() != MessageOutcome::Unconfirmed;
         }

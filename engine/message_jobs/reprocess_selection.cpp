@@ -218,6 +218,10 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         --selection.leftOut; // The job includes the message that has failed.
 
     addToPlan(plan, *step);
+    for (const MetaDataId unreached : step->decision.leftUnreached) {
+        if (request.destinations && std::ranges::count(*request.destinations, unreached) == 0)
+            ++plan.leftUnreached[unreached];
+    }
     if (request.recipients == ReprocessRequest::Recipients::Edited)
         plan.skippedWithValues = step->skippedWithValues;
     if (request.isRepair() && step->decision.isChosen() && !step->decision.fromRaw.empty())

@@ -268,6 +268,9 @@ struct ReprocessPlan
     /// Those that are repaired only in a later channel, although a filtered destination or a
     /// postprocessor follows the route here. Neither way runs these.
     qint64 skippedBehindRoute = 0;
+    /// The destinations outside ReprocessRequest::destinations that a failure has kept `messages`
+    /// from, and that do not run. Each stays open, as a failure of its own.
+    std::map<MetaDataId, qint64> leftUnreached = {};
 
     // The groups, whether or not they are chosen. A message with several destinations can be in
     // several groups.
@@ -397,7 +400,7 @@ struct ResolveRequest
     Action action = Action::Resolve;
     QString note = {}; ///< Required for Resolve.
     /// Path includes the failures of the messages' copies, and of what they have routed.
-    /// Message does not, and applies the connectors of the query even to a list of IDs.
+    /// Message does not. Both apply the connectors of the query even to a list of IDs.
     enum class Reach { Path, Message };
     Reach reach = Reach::Path;
     /// AsSearched means the warnings if the query asks for any, or else the failures if it asks for
@@ -541,6 +544,7 @@ struct JobOutcome
     /// For reprocessing: the messages with a failure whose stored content could not be sent.
     qint64 leftOpen = 0;
     qint64 remaining = 0; ///< For reprocessing: the messages that resuming the job would handle.
+    qint64 delivered = 0; ///< For reprocessing: how many of the `done` messages have arrived.
 
     void addFailure(MessageId messageId, const QString &reason)
     {

@@ -10,6 +10,12 @@ static bool requiresTextIn(const MessageQuery &query, ContentType type)
     });
 }
 
+std::vector<MetaDataId> MessageQuery::destinations() const
+{
+    const bool namesSource = std::ranges::count(connectors, sourceMetaDataId) > 0;
+    return namesSource ? std::vector<MetaDataId>() : connectors;
+}
+
 bool MessageQuery::isSearch() const
 {
     using enum MessageStatus;
@@ -50,6 +56,56 @@ bool MessageQuery::asksForErrors() const
     return hasError == true || hasFailure == true || !causes.isEmpty() || coversEarlierErrors()
         || statuses == std::vector{MessageStatus::Error}
     || (!outcomes.empty() && std::ranges::all_of(outcomes, isOfFailure));
+}
+
+MessageSummary MessageSummary::searchedPart() const
+{
+    if (searchedDestinations.empty())
+        return *this;
+
+    const auto isSearched = [this](MetaDataId id) {
+        return std::ranges::count(searchedDestinations, id) > 0;
+    };
+    const auto isOfAnother = [&](const ConnectorSummary &row) {
+        return !isSearched(row.metaDataId) && std::ranges::count(blockers, row.metaDataId) == 0;
+    };
+    MessageSummary part = *this;
+    part.searchedDestinations.clear();
+    std::erase_if(part.connectors, isOfAnother);
+    std::erase_if(part.earlierErrors, isOfAnother);
+    std::erase_if(part.endedErrors, isOfAnother);
+
+    // What follows an unknown connector may follow any destination that has taken the message.
+    const bool isFiltered = std::ranges::all_of(part.connectors, [](const ConnectorSummary &row) {
+        return row.status == MessageStatus::Filtered;
+    });
+    std::erase_if(part.continuations, [&](const Continuation &next) {
+        return next.connector ? !isSearched(*next.connector) : isFiltered;
+    });
+
+    // A destination that has finished does not wait for a slower one.
+    const auto hasFinished = [&](const ConnectorSummary &row) {
+        return isSearched(row.metaDataId) && row.status != MessageStatus::Received
+            && row.status != MessageStatus::Transformed;
+    };
+    part.processed = processed
+        || std::ranges::count_if(connectors, hasFinished) == std::ssize(searchedDestinations);
+
+    const auto failed = std::ranges::find_if_not(part.connectors, &QString::isEmpty,
+                                                 &ConnectorSummary::error);
+    part.note = failed == part.connectors.end() ? QString() : failed->error;
+
+    const auto isResolved = [](const auto &each) { return each.resolvedBy == resolvedByUser; };
+    if (std::ranges::none_of(part.connectors, isResolved)
+        && std::ranges::none_of(part.continuations, isResolved))
+        part.resolutionNote.clear();
+    return part;
+}
+
+MessageOutcome MessageSummary::outcome() const
+{
+    return searchedDestinations.empty() ? outcomeOf(connectors, processed, continuations)
+                                        : searchedPart().outcome();
 }
 
 std::optional<qint64> MessageSummary::delay() const

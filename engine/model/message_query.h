@@ -112,7 +112,8 @@ struct MessageQuery
     std::vector<MessageStatus> statuses; ///< Some connector message has one of these.
     std::vector<MessageStatus> withoutStatuses; ///< No connector message has one of these.
     /// Restricts the conditions on status, attempts, errors, content and columns to these
-    /// connectors. The message must have reached one of them.
+    /// connectors. The message must have reached one of them, or an open failure must have kept it
+    /// from one of the destinations().
     std::vector<MetaDataId> connectors;
     NumberRange attempts; ///< Applies to the connector message that matches `statuses`.
     NumberRange originalId;
@@ -149,6 +150,9 @@ struct MessageQuery
     QStringList withoutWarningCauses = {};
     std::vector<MessageId> withoutIds = {}; ///< Such as the matches that the caller has already.
 
+    /// Returns the destinations that outcomes are about, and that reprocessing goes to by default.
+    /// Empty means all. That includes a query that names the source, whose path is the whole one.
+    std::vector<MetaDataId> destinations() const;
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
     /// Returns whether it asks for repairs or for the text of an error. Then `causes` and the
@@ -213,8 +217,16 @@ struct MessageSummary
     /// The endedFailureOf() each destination. They have the same members as `earlierErrors`, with
     /// `receivedDate` for the first attempt, `sendDate` for the last, and their number.
     std::vector<ConnectorSummary> endedErrors = {};
+    /// The MessageQuery::destinations() of the search that has found it.
+    std::vector<MetaDataId> searchedDestinations = {};
+    /// The connectors whose open failures have kept the message from one of those.
+    std::vector<MetaDataId> blockers = {};
 
-    MessageOutcome outcome() const { return outcomeOf(connectors, processed, continuations); }
+    /// Returns the message as far as it concerns `searchedDestinations`: their connectors, their
+    /// `blockers`, and what follows them. If there are none, that is all of it.
+    MessageSummary searchedPart() const;
+    /// Returns the outcome of searchedPart().
+    MessageOutcome outcome() const;
     /// Returns the milliseconds from its receipt until the last of its destinations that are SENT
     /// began its successful attempt, or nothing if none is.
     std::optional<qint64> delay() const;

@@ -413,7 +413,7 @@ STRUCT(ConnectorSummary, metaDataId, connectorName, status, chainId, orderId, se
        cause, errorLocation, sendResult, doubt, routes, resolvedWarnings, warningNote, signature);
 STRUCT(MessageSummary, messageId, processed, receivedDate, rawSize, metaData, note, connectors,
        originalId, origin, continuations, resolutionNote, importId, hasAttachments, isEdited,
-       earlierErrors, fields, endedErrors);
+       earlierErrors, fields, endedErrors, searchedDestinations, blockers);
 STRUCT(MessagePage, messages, more, newestId, lowestId, stoppedAt, stoppedAtDate);
 STRUCT(NumberRange, from, to);
 STRUCT(ListedValue, text, pattern);
@@ -439,7 +439,8 @@ STRUCT(Message, messageId, channelId, processed, receivedDate, originalId, impor
        connectorMessages, attachments, continuations);
 STRUCT(MessageFailure, messageId, reason);
 STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessageId, skipped,
-       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen, remaining);
+       filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen, remaining,
+       delivered);
 STRUCT(MessageSelection, query, ids);
 STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
        keyColumn, outdated, ignored, alreadyResent, possiblyReplaced, waiting, way, followers,
@@ -455,10 +456,10 @@ STRUCT(Replacement, reason, by, wasSent);
 STRUCT(ReprocessPlan, channelId, isRepair, messages, sends, repeats, keptPlaces, scriptsRunAgain,
        filteredBefore, behindFilter, preview, skippedWithValues, addedRecords, waitingElsewhere,
        storedContent, followers, skippedEarlier, lackingMaps, routedAgain, skippedBehindRoute,
-       groups, waiting, copyable, corrected, keyColumn, outdated, unchecked, delivered, filtered,
-       copies, notChosen, routed, resolved, imported, inProgress, unreadable, possiblyReplaced,
-       replacementReasons, replacements, replacedFailures, alreadyResent, unchanged, dropped,
-       uncompared, differences, isDeployScriptBlocked);
+       leftUnreached, groups, waiting, copyable, corrected, keyColumn, outdated, unchecked,
+       delivered, filtered, copies, notChosen, routed, resolved, imported, inProgress, unreadable,
+       possiblyReplaced, replacementReasons, replacements, replacedFailures, alreadyResent,
+       unchanged, dropped, uncompared, differences, isDeployScriptBlocked);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages, way);
 STRUCT(SearchGap, kind, channelId, example);

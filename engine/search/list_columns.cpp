@@ -79,6 +79,22 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
     return fields;
 }
 
+QStringList searchedDestinationNames(const std::vector<ChannelConfig> &channels,
+                                     const std::vector<MessageQuery> &queries)
+{
+    QStringList names;
+    for (const MessageQuery &query : queries) {
+        const auto channel = std::ranges::find(channels, query.channelId, &ChannelConfig::id);
+        for (const MetaDataId id : query.destinations()) {
+            const ConnectorConfig *config = channel == channels.end() ? nullptr
+                                                                      : channel->connector(id);
+            names += config ? config->name : u"D%1"_s.arg(id);
+        }
+    }
+    names.removeDuplicates();
+    return names;
+}
+
 bool wasRepaired(const MessageSummary &message)
 {
     const auto hasRecovered = [&message](const ConnectorSummary &earlier) {
@@ -120,8 +136,9 @@ QByteArray MessageCsv::header() const
     return csvRecord(titles);
 }
 
-QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &message) const
+QByteArray MessageCsv::record(const QString &channelName, const MessageSummary &match) const
 {
+    const MessageSummary message = match.searchedPart();
     QStringList cells{timeWithOffset(message.receivedDate), channelName,
                       QString::number(message.messageId)};
     for (const MetaDataColumn &column : metaData)

@@ -18,6 +18,11 @@ bool isPatientColumn(const MetaDataColumn &column);
 QStringList automaticFields(const std::vector<ChannelConfig> &channels,
                             const std::vector<MetaDataColumn> &shown, const MessageQuery &query);
 
+/// Returns the distinct names that the MessageQuery::destinations() of `queries` have in
+/// `channels`. One that has been removed is called by its ID, as in "D3".
+QStringList searchedDestinationNames(const std::vector<ChannelConfig> &channels,
+                                     const std::vector<MessageQuery> &queries);
+
 /// Returns whether `message` had failed, and has since passed each connector at which it did.
 bool wasRepaired(const MessageSummary &message);
 
@@ -32,7 +37,8 @@ struct MessageCsv
     QStringList fields; ///< See MessageQuery::fields.
 
     QByteArray header() const;
-    QByteArray record(const QString &channelName, const MessageSummary &message) const;
+    /// Describes the MessageSummary::searchedPart() of `match`.
+    QByteArray record(const QString &channelName, const MessageSummary &match) const;
 };
 
 /// Returns a text such as "2026-03-02T09:41:07.120+01:00", or an empty one for 0.

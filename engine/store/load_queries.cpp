@@ -258,9 +258,10 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
 }
 
 // A damaged page on a path must affect only the messages that lead to it. They count as failed.
-Result<void> addContinuations(const ChannelRows &channel, std::vector<MessageSummary> &messages)
+Result<void> addContinuations(const ChannelRows &channel, std::vector<MessageSummary> &messages,
+                              const std::vector<MetaDataId> &destinations = {})
 {
-    const Result<MessagePaths> paths = MessagePaths::follow(channel, messages);
+    const Result<MessagePaths> paths = MessagePaths::follow(channel, messages, destinations);
     const Result<void> added = paths ? paths->describe(messages) : paths.error();
     if (added || added.error().code != ErrorCode::Corrupt)
         return added;
@@ -271,7 +272,7 @@ Result<void> addContinuations(const ChannelRows &channel, std::vector<MessageSum
     }
     for (MessageSummary &message : messages) {
         std::vector<MessageSummary> single{message};
-        RETURN_IF_ERROR(addContinuations(channel, single));
+        RETURN_IF_ERROR(addContinuations(channel, single, destinations));
         message = std::move(single.front());
     }
     return {};
@@ -541,8 +542,21 @@ Result<void> addErrors(const ChannelRows &channel, Summaries &rows)
     return addReasonsFromResponses(channel, rows);
 }
 
+Result<Messages> withoutStages(const ChannelRows &channel, const QString &ids)
+{
+    using enum ContentType;
+    static constexpr std::array stages{
+        Raw,      ProcessedRaw,        Transformed,       Encoded,    Sent,
+        Response, ResponseTransformed, ProcessedResponse, EarlierRuns};
+    ASSIGN_OR_RETURN(Messages messages, loadMessageRows(channel, ids));
+    RETURN_IF_ERROR(loadConnectorMessages(channel, ids, messages));
+    RETURN_IF_ERROR(loadContents(channel, ids, stages, messages));
+    return messages;
+}
+
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
-                                              const std::vector<MessageId> &messageIds)
+                                              const std::vector<MessageId> &messageIds,
+                                              const std::vector<MetaDataId> &destinations)
 {
     if (messageIds.empty())
         return std::vector<MessageSummary>();
@@ -551,7 +565,7 @@ Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
     const QString ids = sqlList(messageIds);
 
     ASSIGN_OR_RETURN(std::vector<MessageSummary> messages, outlines(channel, ids));
-    RETURN_IF_ERROR(addContinuations(channel, messages));
+    RETURN_IF_ERROR(addContinuations(channel, messages, destinations));
     Summaries rows;
     for (MessageSummary &message : messages)
         rows[message.messageId] = std::move(message);

@@ -21,8 +21,13 @@ Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
                                                std::span<const ContentType> omitted,
                                                qint64 maxBytes);
 /// Returns the Message Browser's rows for the given messages, newest first. Skips unknown IDs.
+/// `destinations` becomes their MessageSummary::searchedDestinations.
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,
-                                              const std::vector<MessageId> &messageIds);
+                                              const std::vector<MessageId> &messageIds,
+                                              const std::vector<MetaDataId> &destinations = {});
+/// Returns the messages in `ids` with their connectors and maps, but without their stages or
+/// continuations. Call it in a transaction.
+Result<std::map<MessageId, Message>> withoutStages(const ChannelRows &channel, const QString &ids);
 /// Returns the messages in `ids`, a non-empty list such as "7,5,4", by ascending ID. They have only
 /// what their own rows say: no sizes, errors, metadata or continuations. Call it in a transaction.
 Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const QString &ids);

@@ -2,6 +2,7 @@
 #include "engine/store/message_paths.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/run_record.h"
 #include "engine/store/content_codec.h"
 #include "engine/store/failures.h"
 #include "engine/store/load_queries.h"
@@ -113,6 +114,56 @@ bool hasCountedFailure(const MessageSummary &message)
         || std::ranges::any_of(message.continuations, [](const Continuation &next) {
                return !next.isStoredMessage() && next.outcome == MessageOutcome::Failed;
            });
+}
+
+// Returns where `message` has got its `outcome`.
+Continuation::Place decidingPlace(const ChannelId &channel, const MessageSummary &message,
+                                  MessageOutcome outcome)
+{
+    Continuation::Place place{.channelId = channel, .messageId = message.messageId};
+    if (outcome < MessageOutcome::Unconfirmed)
+        return place;
+
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (connectorOutcome(connector, message.continuations) == outcome) {
+            place.connector = connector.metaDataId;
+            place.connectorName = connector.connectorName;
+            place.sendResult = connector.sendResult;
+            if (outcome == MessageOutcome::Unconfirmed)
+                place.doubt = connector.doubt;
+            return place;
+        }
+    }
+
+    const auto next = std::ranges::find(message.continuations, outcome, &Continuation::outcome);
+    if (next == message.continuations.end())
+        return place;
+    if (next->isStoredMessage() || next->kind == StepKind::Removed)
+        return next->place;
+    place.kind = next->kind;
+    return place;
+}
+
+// Returns the connector whose open failure has kept `message` from `destination`, if one has.
+std::optional<MetaDataId> blockerOf(const Message &message, MetaDataId destination)
+{
+    if (!isBlockedByFailure(message, destination))
+        return std::nullopt;
+
+    const auto &rows = message.connectorMessages;
+    const auto first = std::ranges::find_if(rows, isOpenFailure<ConnectorMessage>);
+    if (first->isSource())
+        return sourceMetaDataId;
+
+    // Other chains may have failed too. The last failure before the destination has ended its own.
+    MetaDataId blocker = first->metaDataId;
+    for (const MetaDataId id : destinationSetOf(rows.front().sourceMap)) {
+        if (id == destination)
+            break;
+        if (const ConnectorMessage *row = connectorAt(message, id); row && isOpenFailure(*row))
+            blocker = id;
+    }
+    return blocker;
 }
 
 // Returns the queries for the messages of one channel that can give `outcome` to their paths.
@@ -484,7 +535,8 @@ private:
 };
 
 Result<MessagePaths> MessagePaths::follow(const ChannelRows &channel,
-                                          const std::vector<MessageSummary> &messages)
+                                          const std::vector<MessageSummary> &messages,
+                                          const std::vector<MetaDataId> &destinations)
 {
     MessagePaths paths(channel);
     for (const MessageSummary &message : messages) {
@@ -494,10 +546,13 @@ Result<MessagePaths> MessagePaths::follow(const ChannelRows &channel,
     if (!messages.empty())
         RETURN_IF_ERROR(Loader(paths).run());
     paths.evaluate();
+    if (!destinations.empty())
+        RETURN_IF_ERROR(paths.narrowTo(destinations));
     return paths;
 }
 
-Result<MessagePaths> MessagePaths::load(const ChannelRows &channel, std::span<const MessageId> ids)
+Result<MessagePaths> MessagePaths::load(const ChannelRows &channel, std::span<const MessageId> ids,
+                                        const std::vector<MetaDataId> &destinations)
 {
     std::vector<MessageSummary> messages;
     RETURN_IF_ERROR(forEachIdList(ids, [&](const QString &list) -> Result<void> {
@@ -505,7 +560,7 @@ Result<MessagePaths> MessagePaths::load(const ChannelRows &channel, std::span<co
         std::ranges::move(found, std::back_inserter(messages));
         return {};
     }));
-    return follow(channel, messages);
+    return follow(channel, messages, destinations);
 }
 
 // Later messages go first. A path is then evaluated from its end, without deep recursion.
@@ -579,36 +634,84 @@ bool MessagePaths::evaluate(Node &node, int pass)
 Continuation::Place MessagePaths::placeIn(const Address &address) const
 {
     const Node &node = m_nodes.at(address);
-    const MessageSummary &message = node.message;
-    Continuation::Place place{.channelId = address.first, .messageId = address.second};
-    if (node.outcome < MessageOutcome::Unconfirmed)
-        return place;
+    return decidingPlace(address.first, node.message, node.outcome);
+}
 
-    for (const ConnectorSummary &connector : message.connectors) {
-        if (connectorOutcome(connector, message.continuations) == node.outcome) {
-            place.connector = connector.metaDataId;
-            place.connectorName = connector.connectorName;
-            place.sendResult = connector.sendResult;
-            if (node.outcome == MessageOutcome::Unconfirmed)
-                place.doubt = connector.doubt;
-            return place;
-        }
+Result<void> MessagePaths::narrowTo(const std::vector<MetaDataId> &destinations)
+{
+    for (const MessageId id : m_first) {
+        std::set<MessageId> seen;
+        m_narrowed[id] = narrowed(id, destinations, seen);
+    }
+    return addBlockers(destinations);
+}
+
+// A copy that has taken over a failure may have gone to other destinations too, which do not count.
+MessageSummary MessagePaths::narrowed(MessageId id, const std::vector<MetaDataId> &destinations,
+                                      std::set<MessageId> &seen) const
+{
+    MessageSummary message = m_nodes.at({m_channel.id, id}).message;
+    message.searchedDestinations = destinations;
+    seen.insert(id);
+    for (Continuation &next : message.continuations) {
+        if (next.kind != StepKind::Repair || std::ranges::count(destinations, next.connector) == 0
+            || seen.contains(next.id))
+            continue;
+
+        const MessageSummary copy = narrowed(next.id, {*next.connector}, seen).searchedPart();
+        if (copy.connectors.empty()) // It has not got that far, so all of it counts.
+            continue;
+        next.outcome = copy.outcome();
+        next.place = decidingPlace(m_channel.id, copy, next.outcome);
+    }
+    seen.erase(id);
+    return message;
+}
+
+Result<void> MessagePaths::addBlockers(const std::vector<MetaDataId> &destinations)
+{
+    std::vector<MessageId> ids;
+    for (const auto &[id, message] : m_narrowed) {
+        const auto lacksRow = [&rows = message.connectors](MetaDataId destination) {
+            return std::ranges::count(rows, destination, &ConnectorSummary::metaDataId) == 0;
+        };
+        if (std::ranges::any_of(message.connectors, isOpenFailure<ConnectorSummary>)
+            && std::ranges::any_of(destinations, lacksRow))
+            ids.push_back(id);
     }
 
-    const auto next = std::ranges::find(message.continuations, node.outcome,
-                                        &Continuation::outcome);
-    if (next == message.continuations.end())
-        return place;
-    if (next->isStoredMessage() || next->kind == StepKind::Removed)
-        return next->place;
-    place.kind = next->kind;
-    return place;
+    return forEachIdList(ids, [&](const QString &list) -> Result<void> {
+        ASSIGN_OR_RETURN(auto messages, LoadQueries::withoutStages(m_channel, list));
+        for (auto &[id, message] : messages) {
+            MessageSummary &summary = m_narrowed.at(id);
+            message.continuations = summary.continuations;
+            for (const MetaDataId destination : destinations) {
+                if (const auto blocker = blockerOf(message, destination))
+                    summary.blockers.push_back(*blocker);
+            }
+        }
+        return {};
+    });
+}
+
+const MessageSummary *MessagePaths::firstMessage(MessageId id) const
+{
+    if (const auto narrow = m_narrowed.find(id); narrow != m_narrowed.end())
+        return &narrow->second;
+    const auto node = m_nodes.find({m_channel.id, id});
+    return node == m_nodes.end() ? nullptr : &node->second.message;
 }
 
 std::optional<MessageOutcome> MessagePaths::outcome(MessageId id) const
 {
-    const auto node = m_nodes.find({m_channel.id, id});
-    return node == m_nodes.end() ? std::nullopt : std::optional(node->second.outcome);
+    const MessageSummary *message = firstMessage(id);
+    return message ? std::optional(message->outcome()) : std::nullopt;
+}
+
+bool MessagePaths::isBlocked(MessageId id) const
+{
+    const MessageSummary *message = firstMessage(id);
+    return message && !message->blockers.empty();
 }
 
 // Returns the transfer or document whose failure has decided `next`, or null. It can be that of the
@@ -641,7 +744,10 @@ Result<void> MessagePaths::describe(std::vector<MessageSummary> &messages) const
     std::map<ChannelId, std::map<MessageId, MessageSummary>> failed;
     std::map<QString, std::vector<Continuation::Place *>> documents;
     for (MessageSummary &message : messages) {
-        message.continuations = m_nodes.at({m_channel.id, message.messageId}).message.continuations;
+        const MessageSummary &followed = *firstMessage(message.messageId);
+        message.continuations = followed.continuations;
+        message.searchedDestinations = followed.searchedDestinations;
+        message.blockers = followed.blockers;
         for (Continuation &next : message.continuations) {
             Continuation::Place &place = next.place;
             if (!place.channelId.isEmpty())

@@ -30,15 +30,22 @@ class MessagePaths
 {
 public:
     /// Reads the paths of `messages`, which need only their ID, date, state and connectors. Call it
-    /// in a transaction. The connection and codec of `channel` must outlive the result.
+    /// in a transaction. The connection and codec of `channel` must outlive the result. If
+    /// `destinations` is not empty, outcome() and describe() are about the paths of these alone.
     static Result<MessagePaths> follow(const ChannelRows &channel,
-                                       const std::vector<MessageSummary> &messages);
+                                       const std::vector<MessageSummary> &messages,
+                                       const std::vector<MetaDataId> &destinations = {});
     /// Like follow(), but reads the messages too. Skips unknown IDs.
-    static Result<MessagePaths> load(const ChannelRows &channel, std::span<const MessageId> ids);
+    static Result<MessagePaths> load(const ChannelRows &channel, std::span<const MessageId> ids,
+                                     const std::vector<MetaDataId> &destinations = {});
 
     /// Returns the outcome of one of the first messages, or nothing if it is not stored.
     std::optional<MessageOutcome> outcome(MessageId id) const;
-    /// Sets the continuations of `messages`, which are among the first ones.
+    /// Returns whether an open failure has kept one of the first messages from a destination that
+    /// follow() was given.
+    bool isBlocked(MessageId id) const;
+    /// Sets the continuations, searched destinations and blockers of `messages`, which are among
+    /// the first ones.
     Result<void> describe(std::vector<MessageSummary> &messages) const;
 
     /// Returns the messages that the first ones were routed to, and all that those have led to. If
@@ -87,10 +94,16 @@ private:
     bool evaluate(Node &node, int pass);
     const Step *failedHandoverOf(MessageId id, const Continuation &next) const;
     Continuation::Place placeIn(const Address &address) const;
+    Result<void> narrowTo(const std::vector<MetaDataId> &destinations);
+    MessageSummary narrowed(MessageId id, const std::vector<MetaDataId> &destinations,
+                            std::set<MessageId> &seen) const;
+    Result<void> addBlockers(const std::vector<MetaDataId> &destinations);
+    const MessageSummary *firstMessage(MessageId id) const;
 
     const ChannelRows m_channel;
     std::vector<MessageId> m_first;
     std::map<Address, Node> m_nodes;
+    std::map<MessageId, MessageSummary> m_narrowed; // The first messages, after narrowTo().
 };
 
 /// Returns, in ascending order, IDs that include those of all messages with one of `outcomes`. It

@@ -45,6 +45,7 @@ QJsonObject jobJson(const JobOutcome &outcome)
             {u"failed"_s, outcome.failed},
             {u"skipped"_s, outcome.skipped},
             {u"endedInError"_s, outcome.endedInError},
+            {u"delivered"_s, outcome.delivered},
             {u"filtered"_s, outcome.filtered},
             {u"waiting"_s, outcome.waiting},
             {u"scriptsRanAgain"_s, outcome.scriptsRanAgain},
@@ -448,8 +449,11 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
                      engine.open(onlyPlans ? Need::Inspect : Need::RunningEngine,
                                  subscriptionForSelection(line)));
     ASSIGN_OR_RETURN(const MessageSelection messages, inNamedChannel(line, services, *selection));
-    for (ReprocessRequest &each : *requests)
+    for (ReprocessRequest &each : *requests) {
         each.messages = messages;
+        if (!each.destinations)
+            each.destinations = unlessEmpty(messages.query.destinations());
+    }
     ASSIGN_OR_RETURN(const auto plans,
                      resultWithProgress("Planning", services.messages.planReprocess(*requests)));
 

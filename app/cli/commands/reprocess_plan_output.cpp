@@ -201,6 +201,7 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<Reprocess
         {u"outdated"_s, plan.keyColumn.isEmpty() ? QJsonValue() : QJsonValue(plan.outdated.count)},
         {u"destinations"_s, plannedDestinationsJson(plan, way)},
         {u"filteredBefore"_s, planCountsJson(plan.filteredBefore)},
+        {u"leftUnreached"_s, planCountsJson(plan.leftUnreached)},
         {u"unchecked"_s, plan.unchecked},
         {u"way"_s, way ? QJsonValue(reprocessWayName(*way)) : QJsonValue()},
         {u"storedContent"_s, storedContentJson(plan.storedContent)},
@@ -368,6 +369,12 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
     const ReprocessWay way = plan.isRepair ? *request.way : ReprocessWay::ProcessAgain;
     for (const QString &fact : factsAgainst(way, plan, channels))
         printError(u"warning: "_s + fact, LogLevel::Warning);
+    for (const auto &[id, count] : plan.leftUnreached) {
+        const QString fact = destinationText(plan, id, channels)
+            + u" was not reached, and stays open; --query 'connector:%1 outcome:failed' "
+              "--process-again sends there"_s.arg(id);
+        printError(u"warning: "_s + forMessages(count, fact), LogLevel::Warning);
+    }
     warnOfCount(
         plan.skippedBehindRoute,
         u"%1 {message is|messages are} repaired in a later channel, which does not run the filtered destinations or the postprocessor of this one; --resend would"_s);

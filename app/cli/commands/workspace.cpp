@@ -54,13 +54,23 @@ void describeRequests(const Message &message, QJsonObject &json)
     json[u"connectorMessages"] = rows;
 }
 
+MessageSummary summaryWithId(MessageId id)
+{
+    MessageSummary summary;
+    summary.messageId = id;
+    return summary;
+}
+
+// Needs only the ID of `match`, unless the search names destinations.
 Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
-                          const ChannelId &channel, MessageId id, Listing &listing,
+                          const ChannelId &channel, const MessageSummary &match, Listing &listing,
                           const QString &channelName = {})
 {
+    const MessageId id = match.messageId;
     ASSIGN_OR_RETURN(const auto message, services.messages.loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     QJsonObject json = messageToJson(message);
+    applySearchedOutcome(match, json);
     if (!channelName.isEmpty()) {
         json.insert(u"channel"_s, channelName);
         json.insert(u"channelId"_s, channel);
@@ -71,6 +81,27 @@ Result<void> printMessage(const EngineAccess &engine, const EngineServices &serv
     if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
     return {};
+}
+
+// Returns what printMessage() needs of the matches `ids`, in their ascending order.
+Result<std::vector<MessageSummary>> summariesToPrint(const EngineServices &services,
+                                                     const MessageQuery &search,
+                                                     std::span<const MessageId> ids)
+{
+    std::vector<MessageSummary> summaries;
+    if (search.destinations().empty()) {
+        std::ranges::transform(ids, std::back_inserter(summaries), summaryWithId);
+        return summaries;
+    }
+
+    MessageQuery query;
+    query.channelId = search.channelId;
+    query.connectors = search.connectors;
+    query.ids.assign(ids.begin(), ids.end());
+    query.limit = int(ids.size());
+    ASSIGN_OR_RETURN(const MessagePage page, services.messages.findMessages(query).result());
+    summaries.assign(page.messages.rbegin(), page.messages.rend());
+    return summaries;
 }
 
 // Returns the IDs of all matches in ascending order.
@@ -220,9 +251,14 @@ Result<void> printMessages(const EngineAccess &engine, const EngineServices &ser
             : services.messages.messageIds(channel, *query.since, 1000).result();
         if (!ids)
             return ids.error();
-        for (const MessageId id : *ids)
-            RETURN_IF_ERROR(
-                countIfDamaged(printMessage(engine, services, channel, id, listing), damaged));
+        for (std::span<const MessageId> rest(*ids); !rest.empty();) {
+            const auto some = rest.first(std::min(rest.size(), size_t(query.limit)));
+            rest = rest.subspan(some.size());
+            ASSIGN_OR_RETURN(const auto matches, summariesToPrint(services, query, some));
+            for (const MessageSummary &match : matches)
+                RETURN_IF_ERROR(countIfDamaged(
+                    printMessage(engine, services, channel, match, listing), damaged));
+        }
 
         if (listed == Listed::Matches || ids->empty() || ids->back() >= start.newestId)
             return failIfDamaged(damaged);
@@ -270,11 +306,11 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         printed = printMessageCsv(engine, services, queries, line.values(u"--column"_s));
     } else if (!hasOneChannel || queries.empty()) {
         printed = printNewestFirst(services, queries, [&](const auto &match, const QString &name) {
-            return printMessage(engine, services, match.channelId, match.message.messageId,
-                                *listing, name);
+            return printMessage(engine, services, match.channelId, match.message, *listing, name);
         });
     } else if (line.has(u"--id"_s)) {
-        printed = printMessage(engine, services, queries.front().channelId, *id, *listing);
+        printed = printMessage(engine, services, queries.front().channelId, summaryWithId(*id),
+                               *listing);
     } else {
         const bool filters = line.has(u"--query"_s) || queries.front().isSearch();
         printed = printMessages(engine, services, queries.front(),

@@ -157,7 +157,8 @@ QStringList messageClauses(LocalChannelId local, const MessageQuery &query, QVar
     if (query.outcomes == std::vector{MessageOutcome::Filtered}) {
         add("d_mm",
             u" AND x.status = 'S' AND coalesce(x.send_result, 0) <> %1"_s.arg(
-                int(SendResult::Routed)),
+                int(SendResult::Routed))
+                + connectorClause(u"x.id"_s, query.destinations()),
             false);
     }
 
@@ -199,6 +200,15 @@ QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &val
     if (!query.connectors.empty())
         clauses += connectorClause(u"c.id"_s, query.connectors).sliced(5);
     return clauses;
+}
+
+// A destination that a failure has kept the message from has no row. It can match only if the query
+// requires nothing of that row.
+bool includesUnreached(const MessageQuery &query)
+{
+    return !query.destinations().empty() && query.statuses.empty() && query.attempts.isEmpty()
+        && query.revision.isEmpty() && query.hasError != true && query.hasFailure != true
+        && query.hasWaiting != true;
 }
 
 QVariant sqlValue(const Value &value)
@@ -333,6 +343,10 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
               "'F', 'P', 'Q') AND %2"_s.arg(QString::number(channel.local), atConnector);
     else if (atConnector.isEmpty())
         sql = u"SELECT m.id FROM d_m%1 m WHERE TRUE"_s.arg(channel.local);
+    else if (includesUnreached(query)) // keepReachedOrBlocked() judges the failures.
+        sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
+              "c.message_id = m.id AND (%2 OR (c.status = 'E' AND c.resolved_by IS NULL)))"_s.arg(
+                  QString::number(channel.local), atConnector);
     else
         sql = u"SELECT m.id FROM d_m%1 m WHERE EXISTS (SELECT 1 FROM d_mm%1 c WHERE "
               "c.message_id = m.id AND %2)"_s.arg(QString::number(channel.local), atConnector);
@@ -516,9 +530,29 @@ Result<void> keepMatchingOutcomes(const ChannelRows &channel, const MessageQuery
 {
     SqlTransaction snapshot(channel.connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
-    ASSIGN_OR_RETURN(const MessagePaths paths, MessagePaths::load(channel, ids));
+    ASSIGN_OR_RETURN(const MessagePaths paths,
+                     MessagePaths::load(channel, ids, query.destinations()));
     std::erase_if(ids, [&](MessageId id) {
         return std::ranges::count(query.outcomes, paths.outcome(id)) == 0;
+    });
+    return {};
+}
+
+Result<void> keepReachedOrBlocked(const ChannelRows &channel, const MessageQuery &query,
+                                  std::vector<MessageId> &ids)
+{
+    SqlTransaction snapshot(channel.connection);
+    RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
+    ASSIGN_OR_RETURN(const std::vector<MessageId> unreached,
+                     channel.idList(u"SELECT m.id FROM d_m%1 m WHERE m.id IN (%2) AND NOT EXISTS"
+                                    " (SELECT 1 FROM d_mm%1 x WHERE x.message_id = m.id%3)"_s.arg(
+                                        QString::number(channel.local), sqlList(ids),
+                                        connectorClause(u"x.id"_s, query.connectors)),
+                                    {}));
+    ASSIGN_OR_RETURN(const MessagePaths paths,
+                     MessagePaths::load(channel, unreached, query.destinations()));
+    std::erase_if(ids, [&](MessageId id) {
+        return std::ranges::count(unreached, id) > 0 && !paths.isBlocked(id);
     });
     return {};
 }
@@ -631,7 +665,7 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
     const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty()
         || !query.warningCauses.isEmpty() || !query.withoutWarningCauses.isEmpty();
     const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses
-        || !query.outcomes.empty();
+        || !query.outcomes.empty() || includesUnreached(query);
     const QStringList problemRows = query.ids.empty() ? problemRowsOf(channel.local, query)
                                                       : QStringList();
     const bool isPreselected = found.possible || !problemRows.isEmpty();
@@ -657,6 +691,8 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
         if (!query.outcomes.empty() && !ids.empty())
             RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
         RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
+        if (includesUnreached(query) && !ids.empty())
+            RETURN_IF_ERROR(keepReachedOrBlocked(channel, query, ids));
         if (readsCauses)
             RETURN_IF_ERROR(keepMatchingCauses(channel, query, ids));
         ids.resize(std::min(ids.size(), found.limit - found.ids.size()));
@@ -883,7 +919,8 @@ Result<MessagePage> find(const ChannelRows &channel, const MessageQuery &wanted)
             query.before = found.ids.back();
         }
 
-        ASSIGN_OR_RETURN(auto rows, LoadQueries::summaries(channel, found.ids));
+        ASSIGN_OR_RETURN(auto rows,
+                         LoadQueries::summaries(channel, found.ids, query.destinations()));
         std::ranges::move(rows, std::back_inserter(page.messages));
     } while (page.more && page.messages.size() < limit);
 
