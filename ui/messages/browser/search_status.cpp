@@ -17,6 +17,7 @@ namespace millrace::ui {
 namespace {
 
 constexpr int slowSearchMillis = 300;
+constexpr int maxCountedMatches = 1000;
 
 QString gapLabel(SearchGap::Kind kind)
 {
@@ -64,6 +65,7 @@ SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, Sea
         m_isSlow = true;
         update();
     });
+    connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::countOn);
     connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::findGaps);
     connect(&model, &MessageListModel::pageLoaded, this, &SearchStatus::findUnmatched);
     connect(&model, &MessageListModel::loadFailed, this, [this] { m_hasFailed = true; });
@@ -143,6 +145,13 @@ void SearchStatus::update()
     if (!m_unmatched.isEmpty())
         warnings.prepend(tr("Values without a match: %1").arg(grouped(m_unmatched.size())));
     m_bar.showResult(isSilent ? QString() : result, warnings);
+}
+
+// The count must not depend on how many pages the view happens to ask for.
+void SearchStatus::countOn()
+{
+    if (m_mode == Mode::Count && m_model.rowCount() < maxCountedMatches)
+        m_model.fetchMore({});
 }
 
 // Only a search that has reached the oldest message can be taken for complete, or has met all

@@ -48,6 +48,7 @@ Q_SIGNALS:
 
 private:
     void update();
+    void countOn();
     void findGaps();
     void findUnmatched();
     void setUnmatched(const QStringList &values);
