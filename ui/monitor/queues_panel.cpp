@@ -91,10 +91,13 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
       m_startOrStop(addCommand(u"queue.startOrStop"_s, tr("Stop destination"), u"stop"_s,
                                &QueuesPanel::startOrStop)),
       m_show(addButton(u"queue.show"_s, tr("Show messages"), u"search"_s)),
+      m_takeOut(addCommand(u"queue.takeOut"_s, tr("Take out of queue…"), u"minus"_s,
+                           &QueuesPanel::confirmTakeOut)),
       m_remove(addCommand(u"queue.remove"_s, tr("Remove messages…"), u"trash"_s,
                           &QueuesPanel::confirmRemoval))
 {
     m_continue->setToolTip(tr("Lets the queue give up refused messages again"));
+    m_takeOut->setToolTip(tr("Stop retrying the oldest message, so that those behind it are sent"));
     m_outlook->setObjectName(u"queueOutlook"_s);
     m_outlook->setRole(MessageBar::Role::Content);
     m_outlook->setDismissable(false);
@@ -292,6 +295,7 @@ void QueuesPanel::updateActions()
         m_startOrStop->setIcon(icon(isStopped ? u"start"_s : u"stop"_s));
     }
     m_show->setEnabled(isVisible() && current());
+    m_takeOut->setEnabled(isDestination && queue->oldest > 0);
     m_remove->setEnabled(isDestination);
 }
 
@@ -335,6 +339,41 @@ void QueuesPanel::startOrStop(const QueueState &queue)
     using enum ChannelCommands::ConnectorCommand;
     m_commands.run(connectorOf(queue)->state == ChannelState::Started ? Stop : Start,
                    queue.channelId, queue.metaDataId);
+}
+
+void QueuesPanel::confirmTakeOut(const QueueState &queue)
+{
+    TakeOutRequest request{{{}, std::vector{queue.oldest}}, std::vector{queue.metaDataId}};
+    request.messages.query.channelId = queue.channelId;
+    m_bar->show(MessageBar::Kind::Warning,
+                tr("Take message %1 out of the queue of %2 in %3?")
+                    .arg(grouped(queue.oldest),
+                         connectorLabel(queue.metaDataId, connectorOf(queue)->name),
+                         m_channels.name(queue.channelId)),
+                tr("It becomes a failure, which you can reprocess or resolve later. The messages "
+                   "behind it will overtake it."),
+                {{tr("Take out"), [this, request] { takeOut(request); }}});
+    m_bar->focusCloseButton();
+}
+
+void QueuesPanel::takeOut(const TakeOutRequest &request)
+{
+    m_bar->show(MessageBar::Kind::Info, tr("Taking out of the queue…"));
+    whenReady(this, m_messageService.takeOutOfQueue(request),
+              [this, id = grouped(request.messages.ids->front())](
+                  const Result<std::vector<TakenOut>> &queues) {
+                  if (!queues) {
+                      m_bar->show(MessageBar::Kind::Error, tr("The message was not taken out."),
+                                  queues.error().message);
+                  } else if (queues->empty()) {
+                      m_bar->show(MessageBar::Kind::Warning,
+                                  tr("Message %1 is not queued anymore.").arg(id));
+                  } else {
+                      m_bar->show(MessageBar::Kind::Good,
+                                  tr("Message %1 was taken out of the queue.").arg(id));
+                  }
+                  read();
+              });
 }
 
 void QueuesPanel::confirmRemoval(const QueueState &queue)

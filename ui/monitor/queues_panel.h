@@ -48,6 +48,8 @@ private:
     void awaitRetry(const QFuture<Result<void>> &retry);
     void showOutlook(const QueueState *queue);
     void startOrStop(const QueueState &queue);
+    void confirmTakeOut(const QueueState &queue);
+    void takeOut(const TakeOutRequest &request);
     void confirmRemoval(const QueueState &queue);
     void remove(const QueueState &queue, Timestamp receivedBefore);
 
@@ -63,6 +65,7 @@ private:
     QAction *m_retry;
     QAction *m_startOrStop;
     QAction *m_show;
+    QAction *m_takeOut;
     QAction *m_remove;
     std::vector<QueueState> m_queues;
     bool m_isMasked = false;

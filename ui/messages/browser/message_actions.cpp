@@ -197,6 +197,9 @@ void MessageActions::openForm()
     connect(m_form, &ReprocessForm::resolveRequested, this, &MessageActions::resolve);
     connect(m_form, &ReprocessForm::filterRequested, this, &MessageActions::filterRequested);
     connect(m_form, &ReprocessForm::earlierJobsRequested, action(Command::Jobs), &QAction::trigger);
+    connect(m_form, &ReprocessForm::takeOutRequested, this, [this](const JobScope &scope) {
+        m_panel->open(JobPanel::Job::TakeOut, scope, m_channel);
+    });
     connect(this, &MessageActions::done, m_form, [this] {
         if (form())
             m_form->plan();

@@ -12,6 +12,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/viewer/stage_content.h"
 #include "ui/widgets/drop_down_button.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
@@ -52,9 +53,9 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
           scope,
           {JobScope::Extent::Selected, JobScope::Extent::Matching, JobScope::Extent::SameCause})),
       m_to(new ComboMenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
-      m_groups(new ReprocessGroups(scope)), m_ways(new ReprocessWays(scope)),
-      m_questions(new CopyQuestions(scope)), m_deploysFirst(new QCheckBox),
-      m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
+      m_takeOut(new LinkButton(tr("Take out of queue…"))), m_groups(new ReprocessGroups(scope)),
+      m_ways(new ReprocessWays(scope)), m_questions(new CopyQuestions(scope)),
+      m_deploysFirst(new QCheckBox), m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
       m_warning(createPlanLabel(u"jobWarning"_s, Token::Error)),
       m_start(new QPushButton(tr("Reprocess"))), m_startFirst(new QPushButton(tr("Only the first")))
 {
@@ -115,6 +116,18 @@ QLayout *ReprocessForm::createScopeRows()
     m_to->setMenu(new CheckListMenu(m_to));
     m_edits->setObjectName(u"editFirst"_s);
     m_edits->setToolTip(tr("Sends an edited copy. The original keeps its content."));
+    m_takeOut->setObjectName(u"takeOutInstead"_s);
+    m_takeOut->setToolTip(tr("Stop retrying a message, so that those behind it are sent"));
+    connect(m_takeOut, &QAbstractButton::clicked, this, [this] {
+        JobScope scope = m_scope; // The list may show another message by now.
+        scope.isSelectionAutomatic = false;
+        Q_EMIT takeOutRequested(scope);
+    });
+    auto *forOneMessage = new QHBoxLayout;
+    forOneMessage->setSpacing(scaled(12, this));
+    forOneMessage->addWidget(m_edits);
+    forOneMessage->addWidget(m_takeOut);
+    forOneMessage->addStretch();
 
     auto *rows = new QFormLayout;
     rows->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
@@ -122,7 +135,7 @@ QLayout *ReprocessForm::createScopeRows()
     rows->setVerticalSpacing(scaled(6, this));
     rows->addRow(tr("Messages"), m_extent);
     rows->addRow(tr("To"), m_to);
-    rows->setWidget(rows->rowCount(), QFormLayout::FieldRole, m_edits);
+    rows->setLayout(rows->rowCount(), QFormLayout::FieldRole, forOneMessage);
     rows->labelForField(m_extent)->setForegroundRole(QPalette::PlaceholderText);
     rows->labelForField(m_to)->setForegroundRole(QPalette::PlaceholderText);
     return rows;
@@ -230,6 +243,7 @@ void ReprocessForm::scopeChanged()
 
     const bool isOne = onlyMessage() > 0;
     m_edits->setVisible(isOne);
+    m_takeOut->setVisible(isOne && m_scope.isSelectionOnlyWaiting);
     m_overwrites->setChecked(false);
     m_groups->resetChoices(isOne && m_scope.isSelectionOnlyWaiting
                                ? ReprocessRequest::Waiting::Include
@@ -305,6 +319,7 @@ bool ReprocessForm::isEditing() const
 void ReprocessForm::editingToggled()
 {
     m_extent->setEnabled(!isEditing());
+    m_takeOut->setEnabled(!isEditing());
     m_questions->setVisible(isEditing());
     if (m_editor)
         m_editorCover->setVisible(isEditing());

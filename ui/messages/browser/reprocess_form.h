@@ -9,6 +9,7 @@
 #include <QFrame>
 #include <QFuture>
 
+class QAbstractButton;
 class QCheckBox;
 class QLabel;
 class QPushButton;
@@ -71,6 +72,8 @@ Q_SIGNALS:
     /// The preview that comparisonRequested() was about no longer applies.
     void previewDiscarded();
     void earlierJobsRequested();
+    /// The user wants to take the message out of its queue instead.
+    void takeOutRequested(const millrace::ui::JobScope &scope);
     void dismissed();
 
 protected:
@@ -131,6 +134,7 @@ private:
     ScopeBox *m_extent;
     QPushButton *m_to;
     QCheckBox *m_edits;
+    QAbstractButton *m_takeOut;
     ReprocessGroups *m_groups;
     ReprocessWays *m_ways;
     CopyQuestions *m_questions;
