@@ -326,6 +326,12 @@ QString pastedFilterText(const QString &before, const QString &pasted)
     return QStringView(u"=:, ").contains(before.back()) ? list : QString(u',' + list);
 }
 
+bool isConnectorTerm(const FilterTerm &term)
+{
+    const FilterKeyword *keyword = filterKeyword(term.key);
+    return keyword && keyword->key == FilterKey::Connector && term.op == FilterOperator::Colon;
+}
+
 QString quotedFilterValue(const QString &value)
 {
     // After a stage, a text such as /a=1 would be taken for a field.

@@ -96,6 +96,9 @@ std::vector<FilterTerm> splitFilter(const QString &line);
 /// text is returned as it is.
 QString pastedFilterText(const QString &before, const QString &pasted);
 
+/// Returns whether `term` has the keyword `connector:`.
+bool isConnectorTerm(const FilterTerm &term);
+
 /// Returns `value`, quoted if it contains spaces, commas or quotes.
 QString quotedFilterValue(const QString &value);
 /// Returns `line` with `terms` added. Each replaces an existing term with the same key and

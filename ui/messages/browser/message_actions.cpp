@@ -549,7 +549,11 @@ void MessageActions::showResultsOf(qint64 jobId)
 
 void MessageActions::showReprocessed(const JobOutcome &outcome)
 {
-    QString text = tr("%1 reprocessed.").arg(counted(outcome.done));
+    const bool areAllDelivered = outcome.done > 0 && outcome.delivered == outcome.done;
+    QString text = (areAllDelivered ? tr("%1 reprocessed and delivered.") : tr("%1 reprocessed."))
+                       .arg(counted(outcome.done));
+    if (outcome.delivered > 0 && !areAllDelivered)
+        text += u' ' + tr("Delivered: %1.").arg(grouped(outcome.delivered));
     if (outcome.endedInError > 0)
         text += u' '
             + (outcome.done == 1

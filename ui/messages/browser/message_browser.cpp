@@ -71,6 +71,32 @@ QString idTerm(MessageId id)
     return u"id:%1"_s.arg(id);
 }
 
+// A search for what waits or has failed finds nothing once all is well, which is no fault of the
+// filter. Returns an empty string for any other search.
+QString textForNothingOpen(const QString &line)
+{
+    QStringList conditions;
+    bool namesConnector = false;
+    for (const FilterTerm &term : splitFilter(line)) {
+        if (isConnectorTerm(term))
+            namesConnector = true;
+        else
+            conditions += line.mid(term.start, term.length).toLower();
+    }
+
+    const QString condition = conditions.join(u' ');
+    if (condition == waitingTerm || condition == "status:q"_L1) {
+        return namesConnector ? MessageBrowser::tr("No messages are waiting at this connector.")
+            : condition == waitingTerm ? MessageBrowser::tr("No messages are waiting here.")
+                                       : MessageBrowser::tr("No messages are queued.");
+    }
+    if (condition == failedTerm) {
+        return namesConnector ? MessageBrowser::tr("This connector has no open failures.")
+                              : MessageBrowser::tr("There are no open failures here.");
+    }
+    return {};
+}
+
 JobChannel jobChannelOf(ChannelService &service, const ChannelId &id)
 {
     JobChannel channel;
@@ -987,7 +1013,9 @@ void MessageBrowser::showEmpty()
             ? m_filterLine->displayText().trimmed()
             : isMaskOn() ? masked(m_ranLine)
                          : m_ranLine;
-        QString text = tr("No messages match: all are hidden by %1.").arg(filter);
+        QString text = textForNothingOpen(m_ranLine);
+        if (text.isEmpty())
+            text = tr("No messages match: all are hidden by %1.").arg(filter);
         const auto looksLikeList = [](const FilterTerm &term) {
             return term.key.isEmpty() && term.choices.size() > 1;
         };
