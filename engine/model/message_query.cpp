@@ -58,6 +58,12 @@ bool MessageQuery::asksForErrors() const
     || (!outcomes.empty() && std::ranges::all_of(outcomes, isOfFailure));
 }
 
+bool MessageSummary::isInSearchedPart(MetaDataId connector) const
+{
+    return searchedDestinations.empty() || std::ranges::count(searchedDestinations, connector) > 0
+        || std::ranges::count(blockers, connector) > 0;
+}
+
 MessageSummary MessageSummary::searchedPart() const
 {
     if (searchedDestinations.empty())
@@ -67,7 +73,7 @@ MessageSummary MessageSummary::searchedPart() const
         return std::ranges::count(searchedDestinations, id) > 0;
     };
     const auto isOfAnother = [&](const ConnectorSummary &row) {
-        return !isSearched(row.metaDataId) && std::ranges::count(blockers, row.metaDataId) == 0;
+        return !isInSearchedPart(row.metaDataId);
     };
     MessageSummary part = *this;
     part.searchedDestinations.clear();

@@ -225,6 +225,7 @@ struct MessageSummary
     /// Returns the message as far as it concerns `searchedDestinations`: their connectors, their
     /// `blockers`, and what follows them. If there are none, that is all of it.
     MessageSummary searchedPart() const;
+    bool isInSearchedPart(MetaDataId connector) const;
     /// Returns the outcome of searchedPart().
     MessageOutcome outcome() const;
     /// Returns the milliseconds from its receipt until the last of its destinations that are SENT

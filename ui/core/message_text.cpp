@@ -348,7 +348,8 @@ QString messageNote(const MessageSummary &message)
     if (message.connectors.empty())
         return {};
     const ConnectorSummary &source = message.connectors.front();
-    if (source.status == MessageStatus::Filtered)
+    const bool hasSource = source.metaDataId == sourceMetaDataId;
+    if (hasSource && source.status == MessageStatus::Filtered)
         return source.filteredBy.empty()
             ? MessageTextTr::tr("Rejected by the source filter")
             : MessageTextTr::tr("Filtered by %1").arg(rulesText(source.filteredBy));

@@ -245,18 +245,77 @@ void MessagePanes::keyPressEvent(QKeyEvent *event)
         QWidget::keyPressEvent(event);
 }
 
-void MessagePanes::revealErrors()
+static bool hasErrorToReveal(const ConnectorMessage &connector)
 {
-    using Page = MessageDetails::Page;
-    const auto hasFailed = [](const ConnectorMessage &connector) {
-        return connector.status == MessageStatus::Error
-            || (connector.errorCode() != 0 && connector.status != MessageStatus::Queued);
-    };
+    return connector.status == MessageStatus::Error
+        || (connector.errorCode() != 0 && connector.status != MessageStatus::Queued);
+}
+
+void MessagePanes::setSearchedDestinations(const std::vector<MetaDataId> &destinations)
+{
+    m_searchedDestinations = destinations;
+    if (destinations.empty())
+        return;
+    m_isDestinationChosen = false;
     if (!m_message)
+        followOutcome();
+}
+
+// If several destinations matter equally, the one that is shown stays.
+void MessagePanes::followOutcome()
+{
+    using enum MessageOutcome;
+    std::vector<MetaDataId> candidates = m_searchedDestinations;
+    std::erase_if(candidates, [this](MetaDataId id) { return !hasConnector(id); });
+    if (m_searchedDestinations.empty() && m_message) {
+        candidates = {destination()};
+        for (const ConnectorMessage &row : m_message->connectorMessages)
+            candidates.push_back(row.metaDataId);
+    }
+    std::erase(candidates, sourceMetaDataId);
+    if (candidates.empty())
         return;
 
+    const auto importance = [this](MetaDataId id) {
+        const ConnectorMessage *row = m_message ? findConnector(*m_message, id) : nullptr;
+        const bool isShown = id == destination();
+        if (!row)
+            return std::tuple(Filtered, false, false, isShown);
+
+        MessageOutcome outcome = connectorOutcome(*row, m_message->continuations);
+        for (const Continuation &next : m_message->continuations) {
+            if (next.connector == id)
+                outcome = std::max(outcome, next.outcome);
+        }
+        const bool isSearchedReceiver = !m_searchedDestinations.empty() && outcome != Filtered;
+        return std::tuple(outcome >= Unconfirmed ? outcome : Filtered, hasErrorToReveal(*row),
+                          isSearchedReceiver, isShown);
+    };
+    const MetaDataId best = std::ranges::max(candidates, {}, importance);
+    if (best == destination())
+        return;
+
+    // A stage that was chosen for another destination would put its content beside this one's.
+    std::erase_if(m_chosenStages,
+                  [](const auto &chosen) { return chosen.second.connector != sourceMetaDataId; });
+    follow(best);
+}
+
+void MessagePanes::revealOutcome()
+{
+    using Page = MessageDetails::Page;
+    if (!m_message)
+        return;
+    if (!m_isDestinationChosen)
+        followOutcome();
+
+    // The failure of another connector matters only if it may have kept the message from this one.
+    const bool isAboutShown = !m_searchedDestinations.empty()
+        && findConnector(*m_message, destination());
     const std::vector<ConnectorMessage> &connectors = m_message->connectorMessages;
-    const auto failed = std::ranges::find_if(connectors, hasFailed);
+    const auto failed = std::ranges::find_if(connectors, [&](const ConnectorMessage &row) {
+        return hasErrorToReveal(row) && (!isAboutShown || row.metaDataId == destination());
+    });
     // The Response pane has the reason of a refusal, so Changes is of more use then.
     const bool needsErrors = failed != connectors.end()
         && !(failed->sendResult == SendResult::Refused && failed->response
@@ -270,12 +329,6 @@ void MessagePanes::revealErrors()
         m_pageBeforeErrors = int(m_details->page());
         m_details->setPage(Page::Errors);
     }
-
-    if (failed == connectors.end())
-        return;
-    const ConnectorMessage *shown = findConnector(*m_message, destination());
-    if (!m_isDestinationChosen && !failed->isSource() && !(shown && hasFailed(*shown)))
-        follow(failed->metaDataId);
 }
 
 void MessagePanes::connectTools()

@@ -66,8 +66,10 @@ public:
     /// Shows `stage` in the pane that has its place, in place of what follows from destination().
     void showStage(StageKey stage);
     /// Selects the destination to follow; see stagesFollowing().
-    /// revealErrors() respects this.
+    /// revealOutcome() respects this.
     void setDestination(MetaDataId destination);
+    /// Makes revealOutcome() choose among `destinations`, or among all if there are none.
+    void setSearchedDestinations(const std::vector<MetaDataId> &destinations);
     /// Returns sourceMetaDataId if the channel has no destinations.
     MetaDataId destination() const { return pane(paneOf(ContentType::Sent))->stage().connector; }
 
@@ -85,9 +87,9 @@ public:
     PaneFindBar *findBar() const { return m_findBar; }
     MessageDetails *details() const { return m_details; }
     MessagePath *path() const { return m_path; }
-    /// If the message has errors, shows them and the first destination that failed. Otherwise,
-    /// returns to the details that were shown before.
-    void revealErrors();
+    /// Follows the destination at which the message has failed or waits, and shows its errors. If
+    /// it has none, returns to the details that were shown before.
+    void revealOutcome();
     /// Returns the name of the selected field, such as "PID-5.1" or "name[0]/family".
     QString fieldText() const;
     /// Describes that field, its origin and the caret position. Empty if the pane has no text.
@@ -125,6 +127,7 @@ private:
     bool hasConnector(MetaDataId connector) const;
     std::vector<StageKey> stagesFor(MetaDataId destination) const;
     void follow(MetaDataId destination);
+    void followOutcome();
     void showConnector(MetaDataId connector);
     void applyOptions(ContentPane *pane) const;
     void focusDetails();
@@ -152,9 +155,10 @@ private:
     int m_active = 1;
     bool m_areDetailsActive = false; ///< Maximizing applies to them instead of the active pane.
     bool m_isDestinationChosen = false;
+    std::vector<MetaDataId> m_searchedDestinations;
     std::map<int, StageKey> m_chosenStages; ///< By pane; see showStage().
     Conversions m_conversions;
-    /// The page of the details that revealErrors() has left, while messages have errors.
+    /// The page of the details that revealOutcome() has left, while messages have errors.
     std::optional<int> m_pageBeforeErrors;
 
     ContentSearch m_filterSearch;

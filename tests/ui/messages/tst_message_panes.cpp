@@ -410,7 +410,7 @@ void tst_MessagePanes::revealsErrors()
     fine.connectorMessages.pop_back();
     const auto show = [this](const Message &shown) {
         m_panes->setMessage(shown);
-        m_panes->revealErrors();
+        m_panes->revealOutcome();
         return m_panes->details()->page();
     };
     using Page = MessageDetails::Page;

@@ -599,6 +599,8 @@ std::vector<ResolveRequest> JobPanel::resolveRequests() const
             messages.query.warningCauses = listed->warningCauses;
             messages.query.contents = listed->contents;
             messages.query.connectors = listed->connectors;
+        } else if (messages.ids) { // The list does not show the failures of other destinations.
+            messages.query.connectors = m_scope.searchedDestinations(messages.query.channelId);
         }
 
         requests.push_back({.messages = std::move(messages),

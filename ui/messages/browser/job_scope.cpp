@@ -8,6 +8,12 @@
 
 namespace millrace::ui {
 
+std::vector<MetaDataId> JobScope::searchedDestinations(const ChannelId &id) const
+{
+    const auto query = std::ranges::find(matching, id, &MessageQuery::channelId);
+    return query == matching.end() ? std::vector<MetaDataId>() : query->destinations();
+}
+
 bool JobScope::isCauseOfWarning() const
 {
     return sameCause && !sameCause->warningCauses.isEmpty();

@@ -67,6 +67,8 @@ public:
     {
         return std::ranges::count(matching, id, &MessageQuery::channelId) > 0;
     }
+    /// Returns the MessageQuery::destinations() of the search in a channel.
+    std::vector<MetaDataId> searchedDestinations(const ChannelId &id) const;
     /// Returns whether `sameCause` stands for a warning, and not for a failure.
     bool isCauseOfWarning() const;
     int selectedCount() const;

@@ -8,6 +8,7 @@
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
+#include "engine/search/list_columns.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_run_window.h"
 #include "ui/messages/browser/error_groups_view.h"
@@ -1110,7 +1111,7 @@ void MessageBrowser::addOutcomesTo(JobScope &scope) const
     };
     const auto addRow = [&](const QModelIndex &row) {
         if (const MessageSummary *message = m_model->summary(row))
-            add(message->connectors, message->outcome());
+            add(message->searchedPart().connectors, message->outcome());
         else
             scope.mayHaveQueued = scope.mayHaveFailures = scope.mayHaveWarnings = true;
     };
@@ -1252,6 +1253,7 @@ void MessageBrowser::runFilter()
     m_ranLine = m_filterLine->text().trimmed();
     m_status->start(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
+    m_model->setSearchedDestinations(searchedDestinations());
     m_model->setQueries(m_queries);
     // The name of a connector depends on the channel, which only a query has.
     const MessageQuery &searched = m_queries.empty() ? filter.conditions : m_queries.front();
@@ -1260,6 +1262,12 @@ void MessageBrowser::runFilter()
         showView();
     updateState();
     highlightMatches();
+    Q_EMIT searchStarted();
+}
+
+QStringList MessageBrowser::searchedDestinations() const
+{
+    return searchedDestinationNames(m_searched, m_queries);
 }
 
 // Each channel has its own query, with its connectors and data types.
@@ -1269,6 +1277,8 @@ void MessageBrowser::highlightMatches()
     m_panes->setSearch(query == m_queries.end()
                            ? ContentSearch()
                            : ContentSearch(query->contents, query->connectors));
+    m_panes->setSearchedDestinations(query == m_queries.end() ? std::vector<MetaDataId>()
+                                                              : query->destinations());
 }
 
 int MessageBrowser::rowsInView() const
@@ -1411,9 +1421,6 @@ void MessageBrowser::setFilterText(const QString &line)
     m_filterLine->setText(line);
     if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
         runFilter();
-    if (const std::vector<MetaDataId> connectors = m_filterLine->filter().conditions.connectors;
-        connectors.size() == 1)
-        m_panes->setDestination(connectors.front());
 }
 
 void MessageBrowser::reprocessMatches()

@@ -85,6 +85,8 @@ public:
     /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
+    /// Returns the names of the destinations that the shown search is about, if it names any.
+    QStringList searchedDestinations() const;
     /// Opens Reprocess for all matches, once the filter has found some.
     void reprocessMatches();
 
@@ -98,6 +100,8 @@ public:
     MessageActions *messageActions() const { return m_actions; }
 
 Q_SIGNALS:
+    /// A filter has been run, so searchedDestinations() may have changed.
+    void searchStarted();
     /// shownMessage() changed.
     void shownChanged();
     /// statusText() may have changed.

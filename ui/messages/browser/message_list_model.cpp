@@ -349,7 +349,8 @@ QVariant MessageListModel::data(const QModelIndex &index, int role) const
     }
     case IsErrorRole:
         return child ? hasErrorOrFailed(*child)
-                     : !message->note.isEmpty() || message->outcome() == MessageOutcome::Failed;
+                     : !message->searchedPart().note.isEmpty()
+                || message->outcome() == MessageOutcome::Failed;
     default: return {};
     }
 }
@@ -426,19 +427,21 @@ const ConnectorSummary *MessageListModel::notedConnector(const QModelIndex &inde
 
     const MessageQuery query = m_searched.value(channelAt(messageRowOf(index)));
 
+    const auto hasNote = [message](const ConnectorSummary &each) {
+        return hasErrorOrFailed(each) && message->isInSearchedPart(each.metaDataId);
+    };
     const auto best = std::ranges::max_element(
         message->connectors, {}, [&](const ConnectorSummary &each) {
-            return std::tuple(hasErrorOrFailed(each),
+            return std::tuple(hasNote(each),
                               std::ranges::count(query.connectors, each.metaDataId) > 0,
                               query.causes.contains(each.cause), isOpenFailure(each));
         });
-    return hasErrorOrFailed(*best) ? &*best : nullptr;
+    return hasNote(*best) ? &*best : nullptr;
 }
 
 // Returns what has become of the message, with the reason as far in front as possible.
-QStringList MessageListModel::outcomeParts(int row) const
+QStringList MessageListModel::outcomeParts(int row, const MessageSummary &message) const
 {
-    const MessageSummary &message = *m_rows[size_t(row)].summary;
     const bool isShown = m_texts == Texts::Shown;
     QStringList parts;
 
@@ -480,14 +483,14 @@ QStringList MessageListModel::outcomeParts(int row) const
 
 QString MessageListModel::noteText(int row) const
 {
+    const MessageSummary message = m_rows[size_t(row)].summary->searchedPart();
     if (searchedQueue(row))
-        return outcomeParts(row).join(u" · "_s);
+        return outcomeParts(row, message).join(u" · "_s);
 
-    const MessageSummary &message = *m_rows[size_t(row)].summary;
-    QStringList parts{resolutionText(message),
-                      m_texts == Texts::Shown ? message.resolutionNote
-                                              : masked(message.resolutionNote)};
-    parts += outcomeParts(row);
+    QStringList parts{
+        message.blockers.empty() ? QString() : tr("Not reached"), resolutionText(message),
+        m_texts == Texts::Shown ? message.resolutionNote : masked(message.resolutionNote)};
+    parts += outcomeParts(row, message);
     parts += deliveryNote(message);
     if (message.importId)
         parts += tr("Imported, originally %1").arg(*message.importId);
@@ -524,6 +527,23 @@ QVariant MessageListModel::connectorText(const MessageSummary &message,
     case Column::Size: break;
     }
     return {};
+}
+
+void MessageListModel::setSearchedDestinations(const QStringList &names)
+{
+    if (std::exchange(m_searchedDestinations, names) != names)
+        Q_EMIT headerDataChanged(Qt::Horizontal, columnOf(Column::Outcome),
+                                 columnOf(Column::Outcome));
+}
+
+QString MessageListModel::outcomeTitle() const
+{
+    constexpr qsizetype maxNames = 2;
+    if (m_searchedDestinations.isEmpty())
+        return tr("Outcome");
+    if (m_searchedDestinations.size() > maxNames)
+        return tr("Outcome at %1 destinations").arg(m_searchedDestinations.size());
+    return tr("Outcome at %1").arg(nameInNote(m_searchedDestinations.join(u", "_s)));
 }
 
 // A custom column can have the name of a built-in one.
@@ -564,7 +584,7 @@ QVariant MessageListModel::headerData(int section, Qt::Orientation orientation, 
     case Column::Time: return tr("Time");
     case Column::Size: return tr("Size");
     case Column::Channel: return tr("Channel");
-    case Column::Outcome: return tr("Outcome");
+    case Column::Outcome: return outcomeTitle();
     case Column::Note: return tr("Note");
     case Column::Field: return fieldAt(section) == patientField ? tr("Patient") : fieldAt(section);
     }

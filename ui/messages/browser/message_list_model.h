@@ -80,6 +80,8 @@ public:
     /// Sets the texts of the Channel column.
     void setChannelNames(const QHash<ChannelId, QString> &names) { m_channelNames = names; }
     const QHash<ChannelId, QString> &channelNames() const { return m_channelNames; }
+    /// Sets the destinations that the title of the Outcome column names.
+    void setSearchedDestinations(const QStringList &names);
 
     /// Replaces the last columns, which show fields; see MessageQuery::fields. A change of the
     /// metadata columns removes them.
@@ -99,7 +101,8 @@ public:
     /// Returns the connector of a child row, or null for other rows.
     const ConnectorSummary *connector(const QModelIndex &index) const;
     /// Returns the connector whose error a message's note shows: preferably one that the search
-    /// names, and then one whose failure is open. Returns null if none has an error.
+    /// names, and then one whose failure is open. Returns null if none in its
+    /// MessageSummary::searchedPart() has an error.
     const ConnectorSummary *notedConnector(const QModelIndex &index) const;
     /// Returns the row of a message, or an invalid index if it has none. A model of one channel
     /// ignores `channel`.
@@ -167,7 +170,8 @@ private:
     int firstFieldColumn() const { return int(std::ssize(m_columns) - m_fields.size()); }
     QString fieldText(int row, int column) const;
     QVariant messageText(int row, int column) const;
-    QStringList outcomeParts(int row) const;
+    QStringList outcomeParts(int row, const MessageSummary &message) const;
+    QString outcomeTitle() const;
     const ConnectorSummary *searchedQueue(int row) const;
     QString noteText(int row) const;
     QString metaDataTitle(int column) const;
@@ -181,6 +185,7 @@ private:
     QStringList m_fields;
     QHash<ChannelId, QString> m_channelNames;
     QHash<ChannelId, MessageQuery> m_searched;
+    QStringList m_searchedDestinations;
     Texts m_texts = Texts::Shown;
 };
 

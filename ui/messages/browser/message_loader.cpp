@@ -69,7 +69,7 @@ void MessageLoader::take(MessageId id, const Result<Message> &message)
     }
     m_panes.setMessage(*message);
     if (isAnother)
-        m_panes.revealErrors();
+        m_panes.revealOutcome();
     Q_EMIT loaded();
 }
 

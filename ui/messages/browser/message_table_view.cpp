@@ -391,6 +391,14 @@ void MessageTableView::setModel(QAbstractItemModel *model)
                 endChange();
             });
 
+    connect(m_messages, &QAbstractItemModel::headerDataChanged, this, [this] {
+        const int outcome = m_messages->columnOf(Column::Outcome);
+        if (!m_hasUserWidths)
+            applyMetrics();
+        else if (!isColumnHidden(outcome))
+            setColumnWidth(outcome,
+                           std::max(columnWidth(outcome), header()->sectionSizeHint(outcome)));
+    });
     connect(m_messages, &QAbstractItemModel::modelReset, this,
             [this, columns = m_messages->metaDataColumns().size()]() mutable {
                 const size_t now = m_messages->metaDataColumns().size();

@@ -3,6 +3,7 @@
 
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
+#include "engine/search/list_columns.h"
 #include "ui/messages/browser/copy_editor.h"
 #include "ui/messages/browser/copy_questions.h"
 #include "ui/messages/browser/reprocess_groups.h"
@@ -256,7 +257,9 @@ void ReprocessForm::fillDestinations()
 {
     QMenu *menu = m_to->menu();
     menu->clear();
-    m_destinations.reset();
+    m_destinations = m_selections.size() == 1
+        ? searchedDestinationsIn(m_selections.front().query.channelId)
+        : std::nullopt;
     const auto takeChoice = [this, menu] {
         m_destinations.emplace();
         for (const QAction *action : menu->actions()) {
@@ -284,6 +287,37 @@ void ReprocessForm::fillDestinations()
     showDestinations();
 }
 
+std::optional<std::vector<MetaDataId>> ReprocessForm::searchedDestinationsIn(
+    const ChannelId &id) const
+{
+    const std::vector<MetaDataId> searched = m_scope.searchedDestinations(id);
+    const auto isSearched = [&searched](const auto &destination) {
+        return std::ranges::count(searched, destination.first) > 0;
+    };
+    if (searched.empty() || std::ranges::all_of(m_scope.channel(id).destinations, isSearched))
+        return std::nullopt;
+    return searched;
+}
+
+std::optional<std::vector<MetaDataId>> ReprocessForm::destinationsIn(const ChannelId &id) const
+{
+    if (std::ranges::none_of(m_selections, [&id](const MessageSelection &each) {
+            return each.query.channelId == id;
+        }))
+        return std::nullopt;
+    return m_selections.size() == 1 ? m_destinations : searchedDestinationsIn(id);
+}
+
+QStringList ReprocessForm::searchedDestinationNames() const
+{
+    std::vector<ChannelConfig> channels;
+    for (const MessageQuery &query : m_scope.matching) {
+        if (!query.destinations().empty())
+            channels.push_back(m_scope.channel(query.channelId).config);
+    }
+    return millrace::searchedDestinationNames(channels, m_scope.matching);
+}
+
 void ReprocessForm::showDestinations()
 {
     const auto isIncluded = [this](MetaDataId id) {
@@ -304,7 +338,10 @@ void ReprocessForm::showDestinations()
             names += action->text();
     }
 
-    if (names.size() == actions.size())
+    if (const QStringList searched = searchedDestinationNames();
+        actions.isEmpty() && !searched.isEmpty())
+        names = {searched.join(u", "_s).replace(u'&', u"&&"_s)};
+    else if (names.size() == actions.size())
         names = {tr("All destinations")};
     else if (names.isEmpty())
         names = {tr("No destination")};
@@ -370,13 +407,13 @@ MessageId ReprocessForm::onlyMessage() const
 
 ReprocessRequest ReprocessForm::requestFor(const MessageSelection &messages) const
 {
-    ReprocessRequest request{messages, m_destinations};
+    ReprocessRequest request{messages, destinationsIn(messages.query.channelId)};
     request.recipients = ReprocessRequest::Recipients::Undelivered;
     if (m_deploysFirst->isChecked())
         request.plannedVersion = ReprocessRequest::Version::Saved;
     request.way = m_ways->chosen();
     request.confirmedServers = m_ways->confirmedServers();
-    if (m_destinations || m_ways->restrictedChannels().contains(messages.query.channelId))
+    if (request.destinations || m_ways->restrictedChannels().contains(messages.query.channelId))
         request.followers = m_ways->followersIn(messages.query.channelId);
     m_groups->applyTo(request);
     return request;
@@ -407,7 +444,7 @@ std::vector<ReprocessRequest> ReprocessForm::requests() const
     for (const ChannelId &id : laterChannels) {
         MessageSelection none{{}, std::vector<MessageId>()};
         none.query.channelId = id;
-        all.emplace_back(requestFor(none)).destinations.reset();
+        all.push_back(requestFor(none));
     }
     if (!m_groups->includesCopies())
         return all;
@@ -469,6 +506,11 @@ void ReprocessForm::cancelPlanning()
 void ReprocessForm::plan()
 {
     cancelPlanning();
+    // A search for one receiver sends nothing to another unless the user asks for that.
+    for (const MessageQuery &query : m_scope.matching) {
+        if (!query.destinations().empty())
+            m_ways->setDefaultFollowers(query.channelId, destinationsIn(query.channelId));
+    }
     m_previews.reset();
     m_ways->setPreviewNotice(tr("Previewing…"));
     Q_EMIT previewDiscarded();
@@ -622,6 +664,7 @@ QString ReprocessForm::summary() const
         lines += tr("No copies are made. The new results take the place of the previous ones.");
     }
 
+    lines += otherDestinationNotes();
     lines += laterChannelNotes();
     for (const ChannelId &id : affectedChannels()) {
         const JobChannel channel = m_scope.channel(id);
@@ -636,6 +679,36 @@ QString ReprocessForm::summary() const
         lines += text.arg(m_scope.channel(id).config.name);
     }
     return lines.join(u'\n');
+}
+
+QStringList ReprocessForm::otherDestinationNotes() const
+{
+    QStringList notes;
+    for (const ReprocessPlan &each : m_plans) {
+        if (!each.isRepair && !isEditing())
+            continue;
+        for (const auto &[id, count] : each.leftUnreached) {
+            notes += tr("“%1” was not reached either, and stays open (%2).")
+                         .arg(m_scope.destinationName(each.channelId, id), grouped(count));
+        }
+
+        // Its filter may have waited for this delivery, and nothing will show that it has not run.
+        const auto destinations = destinationsIn(each.channelId);
+        for (const auto &[id, count] : each.followers) {
+            const auto unreached = each.leftUnreached.find(id);
+            const qint64 filtered = count
+                - (unreached == each.leftUnreached.end() ? 0 : unreached->second);
+            const bool isLeftOut = destinations && std::ranges::count(*destinations, id) == 0
+                && !each.sends.contains(id) && !each.filteredBefore.contains(id);
+            if (isLeftOut && filtered > 0 && m_ways->way() != ReprocessWay::StoredContent) {
+                notes += tr("“%1” was filtered after the failure, and does not run again (%2).")
+                             .arg(m_scope.destinationName(each.channelId, id), grouped(filtered));
+            }
+        }
+    }
+    if (!notes.isEmpty() && m_to->isEnabled())
+        notes.last() += u' ' + tr("To include such a destination, check it under To.");
+    return notes;
 }
 
 QStringList ReprocessForm::laterChannelNotes() const

@@ -87,6 +87,10 @@ private:
     void scopeChanged();
     void fillDestinations();
     void showDestinations();
+    /// Returns where the messages of a channel go. Unset means to all destinations.
+    std::optional<std::vector<MetaDataId>> destinationsIn(const ChannelId &id) const;
+    std::optional<std::vector<MetaDataId>> searchedDestinationsIn(const ChannelId &id) const;
+    QStringList searchedDestinationNames() const;
     void editingToggled();
     void loadOriginal();
 
@@ -110,6 +114,7 @@ private:
     QString missingStep() const;
     QString summary() const;
     QStringList laterChannelNotes() const;
+    QStringList otherDestinationNotes() const;
     QString startText() const;
     void submit(ReprocessRequest::Extent extent);
     /// Plans again, and calls `proceed` unless the result differs from what the user has submitted.
@@ -119,7 +124,8 @@ private:
     MessageService &m_service;
     JobScope m_scope;
     std::vector<MessageSelection> m_selections; ///< One for each channel.
-    std::optional<std::vector<MetaDataId>> m_destinations; ///< Unset until the user chooses some.
+    /// For messages of one channel. Unset until the search or the user chooses some.
+    std::optional<std::vector<MetaDataId>> m_destinations;
     QFuture<Result<std::vector<ReprocessPlan>>> m_planning;
     LatestRequest m_latestPlan;
     std::vector<ReprocessPlan> m_plans;

@@ -229,10 +229,15 @@ void ReprocessWays::showFollowers(const std::vector<ReprocessPlan> &plans)
                 box->setObjectName(u"follower%1"_s.arg(id));
                 box->setToolTip(tr("This destination comes after a failure, and was filtered or "
                                    "not reached. Its filter decides again."));
-                box->setChecked(true);
-                connect(box, &QCheckBox::toggled, this, &ReprocessWays::followersChanged);
+                connect(box, &QCheckBox::toggled, this,
+                        [this, follower = std::pair(plan.channelId, id)](bool runs) {
+                            m_followerChoices[follower] = runs;
+                            Q_EMIT followersChanged();
+                        });
                 m_followerLayout->addWidget(box);
             }
+            const QSignalBlocker blocker(box);
+            box->setChecked(runsFollower(plan.channelId, id));
 
             QString name = fontMetrics().elidedText(m_scope.destinationName(plan.channelId, id),
                                                     Qt::ElideMiddle, scaled(200, this));
@@ -246,14 +251,29 @@ void ReprocessWays::showFollowers(const std::vector<ReprocessPlan> &plans)
         box->setVisible(offered.contains(box));
 }
 
+void ReprocessWays::setDefaultFollowers(const ChannelId &channel,
+                                        const std::optional<std::vector<MetaDataId>> &destinations)
+{
+    m_defaultFollowers[channel] = destinations;
+}
+
+bool ReprocessWays::runsFollower(const ChannelId &channel, MetaDataId id) const
+{
+    if (const auto choice = m_followerChoices.find({channel, id});
+        choice != m_followerChoices.end())
+        return choice->second;
+    const auto defaults = m_defaultFollowers.find(channel);
+    return defaults == m_defaultFollowers.end() || !defaults->second
+        || std::ranges::count(*defaults->second, id) > 0;
+}
+
 // Before the first plan, any destination may turn out to be a follower.
 std::vector<MetaDataId> ReprocessWays::followersIn(const ChannelId &channel) const
 {
     std::vector<MetaDataId> ids;
     const JobChannel state = m_scope.channel(channel);
     for (const auto &[id, destination] : state.destinations) {
-        const auto box = m_followers.find({channel, id});
-        if (box == m_followers.end() || box->second->isChecked())
+        if (runsFollower(channel, id))
             ids.push_back(id);
     }
     return ids;
@@ -262,8 +282,8 @@ std::vector<MetaDataId> ReprocessWays::followersIn(const ChannelId &channel) con
 std::set<ChannelId> ReprocessWays::restrictedChannels() const
 {
     std::set<ChannelId> channels;
-    for (const auto &[destination, box] : m_followers) {
-        if (!box->isChecked())
+    for (const auto &[destination, runs] : m_followerChoices) {
+        if (!runs)
             channels.insert(destination.first);
     }
     return channels;

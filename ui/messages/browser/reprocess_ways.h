@@ -43,6 +43,9 @@ public:
     QStringList confirmedServers() const;
     /// Returns whether the chosen way needs a confirmation that the user has not given.
     bool lacksConfirmation() const;
+    /// Until the user decides, only the followers among `destinations` run. Unset means all.
+    void setDefaultFollowers(const ChannelId &channel,
+                             const std::optional<std::vector<MetaDataId>> &destinations);
     /// Returns the value of ReprocessRequest::followers for `channel`.
     std::vector<MetaDataId> followersIn(const ChannelId &channel) const;
     /// Returns the channels in which the user has unchecked a follower.
@@ -71,6 +74,7 @@ private:
     void showServers(const std::vector<ReprocessPlan> &plans);
     void showPreview(const std::vector<ReprocessPlan> &plans);
     void showFollowers(const std::vector<ReprocessPlan> &plans);
+    bool runsFollower(const ChannelId &channel, MetaDataId id) const;
 
     const JobScope m_scope;
     std::optional<ReprocessWay> m_chosen;
@@ -86,6 +90,8 @@ private:
     LinkButton *m_compare;
     QVBoxLayout *m_followerLayout = nullptr;
     std::map<std::pair<ChannelId, MetaDataId>, QCheckBox *> m_followers;
+    std::map<std::pair<ChannelId, MetaDataId>, bool> m_followerChoices; ///< The user's.
+    std::map<ChannelId, std::optional<std::vector<MetaDataId>>> m_defaultFollowers;
 };
 
 } // namespace millrace::ui
