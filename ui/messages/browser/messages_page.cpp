@@ -2,6 +2,7 @@
 #include "ui/messages/browser/messages_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/diagnostic_menu.h"
@@ -102,16 +103,44 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
             [this](const QString &filter) { Q_EMIT navigationRequested(targetForSearch(filter)); });
     connect(m_browser, &MessageBrowser::statusTextChanged, this, &Page::statusTextChanged);
     addActions(m_browser->actions());
+    SearchScopeButton *scope = addScopeButton(channel);
     if (!channel.isEmpty()) {
         connect(&channels, &ChannelList::listChanged, this, &MessagesPage::listChanged);
         return;
     }
 
-    m_scope = new SearchScopeButton(channels);
-    m_browser->addScopeWidget(m_scope);
+    m_scope = scope;
     m_browser->setChannels(m_scope->channelIds());
     connect(m_scope, &SearchScopeButton::channelsChanged, this,
             [this] { m_browser->setChannels(m_scope->channelIds()); });
+}
+
+SearchScopeButton *MessagesPage::addScopeButton(const ChannelId &channel)
+{
+    auto *button = new SearchScopeButton(m_channels, channel);
+    m_browser->addScopeWidget(button);
+    const auto showDestinations = [this, button] {
+        button->setDestinations(m_browser->searchedDestinations());
+    };
+    showDestinations();
+    connect(m_browser, &MessageBrowser::searchStarted, button, showDestinations);
+
+    connect(button, &SearchScopeButton::connectorTermChosen, this, [this](const QString &chosen) {
+        const QString line = m_browser->filterText();
+        const std::vector<FilterTerm> terms = splitFilter(line);
+        if (chosen.isEmpty() && std::ranges::none_of(terms, isConnectorTerm))
+            return;
+
+        QStringList kept{chosen};
+        for (const FilterTerm &term : terms) {
+            if (!isConnectorTerm(term))
+                kept += line.mid(term.start, term.length);
+        }
+        const MessageBrowser::View view = m_browser->view();
+        m_browser->setFilterText(kept.join(u' ').trimmed());
+        m_browser->setView(view);
+    });
+    return button;
 }
 
 void MessagesPage::connectEditors(ChannelService &channelService,

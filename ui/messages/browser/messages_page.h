@@ -66,6 +66,7 @@ Q_SIGNALS:
 private:
     void connectEditors(ChannelService &channelService, ConfigurationService &configurationService,
                         ChannelDocuments &documents);
+    SearchScopeButton *addScopeButton(const ChannelId &channel);
     void listChanged();
 
     const ChannelList &m_channels;
