@@ -16,7 +16,8 @@ namespace {
 // group is closed or repaired with it, whereas two groups for one cause only take longer.
 enum class TellingWords {
     AllButValues,
-    LowerCase, // A script line or a code tells much, so any capitalized word is taken for a value.
+    Sentence, // A script line tells much, so capitalized words after the first are values.
+    LowerCase, // After a NACK's code, even the first can be a name, as in "Lee exists".
     FieldsAndCodes, // A NACK has stated both the problem and its place.
 };
 
@@ -60,29 +61,58 @@ bool announcesName(const QString &word)
     return word.contains(noun);
 }
 
-// Removes the values that only their surroundings reveal.
-QString withoutQuotedValues(QString text)
+// `before` and `after` are the rest of the text.
+bool isQuotedValue(const QString &quoted, const QString &before, const QString &after)
 {
-    // A quotation is a value unless it has an ordinary word or is said to be a name or a code. Some
-    // JSON members hold the reason, so only those that identify something are removed.
-    static const QRegularExpression value(
-        uR"re("(?i:\w*(?:name|patient\w*|date|time\w*|id|mrn|path|instance))"\s*:\s*"[^"]*")re"
-        uR"(|"[^"]*"\s*:\s*(?:"[^"]*")?(*SKIP)(*FAIL))"
-        uR"(|(?i:field|segment|element|column|property|attribute|parameter|table|relation|constraint|type|event|code|status))"
-        uR"(:? (?:"[^"]*"|'[^']*')(*SKIP)(*FAIL))"
-        uR"(|(?:"[^"]*"|“[^”]*”|(?<!\w)'[^']*')(?= (?:field|is (?:required|missing|not defined)))(*SKIP)(*FAIL))"
-        uR"(|(?:"(?=[^"]*\b\p{Ll})[^"]*"|“(?=[^”]*\b\p{Ll})[^”]*”|(?<!\w)'(?=[^']*\b\p{Ll})[^']*')(*SKIP)(*FAIL))"
-        uR"(|["'][A-Z][A-Z\d]{2}[-.][\d.]+["'](*SKIP)(*FAIL))"
-        uR"(|"[^"]*"|“[^”]*”|(?<!\w)'[^']*'|=\([^)]*\))"
-        uR"(|\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(?:\d\d? )?(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) \d+)"_s,
+    static const QRegularExpression member(uR"re("(\w*)"\s*:\s*$)re"_s);
+    static const QRegularExpression ofInstance(
+        uR"((?:name|patient\w*|date|time\w*|id|mrn|path|instance)$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression lastWord(uR"((\w+):? $)"_s);
+    static const QRegularExpression ofName(
+        uR"(^(?:\s*:| field| is (?:required|missing|not defined)))"_s);
+    static const QRegularExpression ordinaryWord(uR"(\b\p{Ll})"_s,
+                                                 QRegularExpression::UseUnicodePropertiesOption);
+
+    // Any member of a JSON object may hold the reason.
+    if (const QRegularExpressionMatch match = member.match(before); match.hasMatch())
+        return match.captured(1).contains(ofInstance);
+    const QString label = lastWord.match(before).captured(1);
+    const bool isName = announcesName(label) || after.contains(ofName) || isNameInStandard(quoted);
+    return !isName && !isErrorCodeWord(quoted, label) && !quoted.contains(ordinaryWord);
+}
+
+QString withoutQuotedValues(const QString &text)
+{
+    constexpr qsizetype context = 40;
+    static const QRegularExpression quotation(
+        uR"re("[^"]*"|“[^”]*”|(?<!\w)'(?:[^']|(?<=\w)'(?=\w))*+')re"_s,
         QRegularExpression::UseUnicodePropertiesOption);
+    QString rest = text;
+    for (const QRegularExpressionMatch &match : quotation.globalMatch(text)) {
+        const qsizetype start = match.capturedStart();
+        const qsizetype size = match.capturedLength();
+        if (isQuotedValue(text.mid(start + 1, size - 2), text.first(start).right(context),
+                          text.mid(start + size, context)))
+            rest.replace(start, size, QString(size, u' '));
+    }
+    return rest;
+}
+
+// Removes the values that consist of ordinary words, so that only their surroundings reveal them.
+QString withoutKnownValues(const QString &text)
+{
+    // PostgreSQL writes "Key (name)=(Lee)".
+    static const QRegularExpression keyOrDate(
+        uR"(=\([^)]*\)|\b(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(?:\d\d? )?)"
+        uR"((?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) \d+)"_s);
     // "patient Ann Lee", but neither "Patient Not Found" nor "Patient Account Number is missing".
     static const QRegularExpression person(
         uR"(\b(?:(?:patient|provider|physician|subscriber|Dr\.)|Patient(?=.* \p{Ll}{2})):?\K)"
         uR"((?:,? (?!(?i:id|identifier|name|number|date|class|type|code|status|address|location|record|not|is)\b))"
         uR"(\p{Lu}[\p{L}'-]+\b){2,3}+(?! \p{Lu}))"_s,
         QRegularExpression::UseUnicodePropertiesOption);
-    return text.replace(value, u" "_s).remove(person);
+    return withoutQuotedValues(text).remove(keyOrDate).remove(person);
 }
 
 // Returns the part of `word` that is no ID, number, path or address.
@@ -90,7 +120,9 @@ QString withoutInstance(const QString &word)
 {
     static const QRegularExpression reference(uR"(^([A-Z][A-Za-z]+)/[^/]*\d)"_s); // "Patient/12"
     static const QRegularExpression instance(uR"([\d@^\\]|^/|/.*[/.])"_s);
-    return word.contains(instance) ? reference.match(word).captured(1) : word;
+    static const QRegularExpression column(uR"(^[A-Za-z_]+\.[A-Za-z_]{3,}\d$)"_s); // "visit.addr2"
+    return word.contains(instance) && !word.contains(column) ? reference.match(word).captured(1)
+                                                             : word;
 }
 
 // The index in "name[0].family" or "OBX(3)-5" depends on the message.
@@ -112,14 +144,17 @@ QStringList tellingWordsOf(const QString &text, TellingWords telling)
 
     QStringList found{leadingCode.match(text).captured(1)};
     QString before;
-    const QString rest = withoutQuotedValues(withoutIndexes(text.left(maxLength)));
+    const QString rest = withoutKnownValues(withoutIndexes(text.left(maxLength)));
     for (const QRegularExpressionMatch &match : words.globalMatch(rest)) {
         const QString word = match.captured();
         // "field 5" names a field, whereas "column 5" is a position in one message.
         const bool isName = announcesName(before) && telling != TellingWords::FieldsAndCodes
             && (!word.front().isDigit() || before == u"field" || before == u"version");
+        const bool startsSentence = before.isEmpty() && word != word.toUpper();
+        const bool isLowerCaseWord = word.size() > 1 && word.front().isLower();
         const bool isOrdinary = telling == TellingWords::AllButValues
-            || (telling == TellingWords::LowerCase && word.front().isLower());
+            || (telling == TellingWords::Sentence && startsSentence)
+            || (telling != TellingWords::FieldsAndCodes && isLowerCaseWord);
         if (isName || isNameInStandard(word) || isErrorCodeWord(word, before))
             found += word;
         else if (const QString kept = isOrdinary ? withoutInstance(word) : QString();
@@ -131,6 +166,16 @@ QStringList tellingWordsOf(const QString &text, TellingWords telling)
             break;
     }
     return found;
+}
+
+TellingWords tellingWordsFor(const ParsedError &error, const SourceLocation &location)
+{
+    const bool hasPlace = error.protocol == ParsedError::Protocol::Hl7 && !error.fields.isEmpty();
+    if (error.hasSpecificCode && hasPlace)
+        return TellingWords::FieldsAndCodes;
+    if (error.hasSpecificCode || hasPlace)
+        return TellingWords::LowerCase;
+    return location.line > 0 ? TellingWords::Sentence : TellingWords::AllButValues;
 }
 
 QString causeDigest(const QString &identity, qsizetype bytes)
@@ -145,13 +190,6 @@ QString causeDigest(const QString &identity, qsizetype bytes)
 
 QString errorSignature(const ParsedError &error, const SourceLocation &location)
 {
-    using enum TellingWords;
-    const bool isNack = error.protocol == ParsedError::Protocol::Hl7;
-    const bool hasPlace = isNack && !error.fields.isEmpty();
-    const TellingWords telling = error.hasSpecificCode && hasPlace ? FieldsAndCodes
-        : error.hasSpecificCode || hasPlace || location.line > 0   ? LowerCase
-                                                                   : AllButValues;
-
     QStringList fields;
     for (const QString &field : error.fields)
         fields += withoutIndexes(field);
@@ -163,12 +201,12 @@ QString errorSignature(const ParsedError &error, const SourceLocation &location)
     };
     const QStringList parts{error.category(),
                             location.toStored(),
-                            ownWords(error.activity, AllButValues),
+                            ownWords(error.activity, TellingWords::AllButValues),
                             error.status,
-                            ownWords(error.phrase, AllButValues),
+                            ownWords(error.phrase, TellingWords::AllButValues),
                             error.codes.join(u' '),
                             fields.join(u' '),
-                            ownWords(error.wholeText, telling)};
+                            ownWords(error.wholeText, tellingWordsFor(error, location))};
     return causeDigest(parts.join(u'\n'), 8);
 }
 

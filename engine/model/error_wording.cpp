@@ -61,6 +61,8 @@ QString phrasesOfEngine()
            uR"(|no (?:connection|TLS handshake|response) within \d+ ms|is already in use)"
            uR"(|No such file or directory|Permission denied|No space left on device|Not a directory)"
            uR"(|The status (?:became|is) (?:ERROR|QUEUED)(?: while the response was processed|, without an error text)\.)"
+           uR"(|Error invoking web service|Error status code received from DICOM server: 0x[\dA-F]{4}\b)"
+           uR"(|File exists|Empty reply from server)"
            uR"(|Read-only file system|is not (?:deployed|started|running))"_s;
 }
 

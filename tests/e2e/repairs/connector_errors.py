@@ -151,7 +151,15 @@ def http_statuses_and_bodies(box):
     assert groups["duplicate"]["texts"] == len(PATIENTS), groups["duplicate"]
 
     # Closing one group leaves the others open.
-    box.run("resolve", "--channel", "out", "--query", "cause:" + groups["401"]["cause"])
+    box.run(
+        "resolve",
+        "--channel",
+        "out",
+        "--query",
+        "cause:" + groups["401"]["cause"],
+        "--note",
+        "Faxed",
+    )
     closed = [
         row["error"] for row in box.json("errors", "--channel", "out") if not row["unresolved"]
     ]
@@ -307,6 +315,8 @@ def scripts(box):
     causes = {
         "no ward": "1no ward for $name ($mrn)",
         "no insurer on that line": "1no insurer for $name ($mrn)",
+        "duplicate": "1Duplicate order $order",
+        "unknown": "1Unknown order $order",
         "status 401": "1the index answered with status 401 for $mrn",
         "status 503": "1the index answered with status 503 for $mrn",
         "no ward on another line": "2no ward for $name ($mrn)",
