@@ -7,6 +7,7 @@
 #include "engine/model/message_query.h"
 #include "engine/model/message_reports.h"
 #include "engine/model/original.h"
+#include "engine/model/person.h"
 #include "engine/model/pruner_settings.h"
 #include "engine/model/search_gap.h"
 #include "engine/model/statistics.h"
@@ -74,6 +75,9 @@ public:
     /// A job that counts the values in the fields of the matches.
     virtual QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) = 0;
+    /// A job that lists the people in the selected messages who match a `patient:` term of the
+    /// selection's query. Those terms apply even if the selection has `ids`.
+    virtual QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) = 0;
 
     /// Returns what reprocess() would do for each request, followed by a plan for each other
     /// channel in which it would repair a failure. Changes nothing, and can be canceled.

@@ -6,6 +6,7 @@
 #include "engine/message_jobs/message_audit.h"
 #include "engine/model/error_text.h"
 #include "engine/model/warning_state.h"
+#include "engine/store/search/patient_identity.h"
 
 #include <QDateTime>
 
@@ -120,10 +121,11 @@ Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
     return found;
 }
 
-// Adds the Raw content of `messages` to `counter`, and returns how many it could not read. Between
+// Calls `visit` with the Raw content of each of `ids`, or with null if it cannot be read. Between
 // batches, `proceed` is told how many more are done.
-Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMessage> &messages,
-                             FieldCounter &counter, const std::function<bool(qint64)> &proceed)
+Result<void> forEachRaw(MessageReader &reader, const ChannelId &channelId,
+                        std::span<const MessageId> ids, const std::function<bool(qint64)> &proceed,
+                        const std::function<void(const Content *)> &visit)
 {
     using enum ContentType;
     static constexpr std::array allButRaw{
@@ -131,30 +133,90 @@ Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMes
         ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, SourceMap};
     constexpr size_t messagesPerBatch = 100;
     constexpr qint64 bytesPerBatch = 8 << 20;
+    while (!ids.empty()) {
+        ASSIGN_OR_RETURN(const auto batch,
+                         reader.loadBatch(channelId,
+                                          ids.first(std::min(ids.size(), messagesPerBatch)),
+                                          allButRaw, bytesPerBatch));
+        for (const Result<Message> &message : batch) {
+            const ConnectorMessage *source = message && !message->connectorMessages.empty()
+                ? &message->connectorMessages.front()
+                : nullptr;
+            visit(source && source->raw ? &*source->raw : nullptr);
+        }
+        if (!proceed(std::ssize(batch)))
+            return Error{ErrorCode::Stopped, JobControl::reason()};
+        ids = ids.subspan(batch.size());
+    }
+    return {};
+}
+
+// Adds the Raw content of `messages` to `counter`, and returns how many it could not read.
+Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMessage> &messages,
+                             FieldCounter &counter, const std::function<bool(qint64)> &proceed)
+{
     std::map<ChannelId, std::vector<MessageId>> byChannel;
     for (const CountedMessage &message : messages)
         byChannel[*message.channelId].push_back(message.id);
+
     qint64 unreadable = 0;
-    for (const auto &[channelId, ids] : byChannel) {
-        for (std::span<const MessageId> rest(ids); !rest.empty();) {
-            ASSIGN_OR_RETURN(const auto batch,
-                             reader.loadBatch(channelId,
-                                              rest.first(std::min(rest.size(), messagesPerBatch)),
-                                              allButRaw, bytesPerBatch));
-            for (const Result<Message> &message : batch) {
-                const ConnectorMessage *source = message && !message->connectorMessages.empty()
-                    ? &message->connectorMessages.front()
-                    : nullptr;
-                if (!source || !source->raw || !counter.add(source->raw->data))
-                    ++unreadable;
-            }
-            if (!proceed(std::ssize(batch)))
-                return Error{ErrorCode::Stopped, JobControl::reason()};
-            rest = rest.subspan(batch.size());
-        }
-    }
+    const auto count = [&](const Content *raw) {
+        if (!raw || !counter.add(raw->data))
+            ++unreadable;
+    };
+    for (const auto &[channelId, ids] : byChannel)
+        RETURN_IF_ERROR(forEachRaw(reader, channelId, ids, proceed, count));
     return unreadable;
 }
+
+// Counts the messages of each person who matches a `patient:` term.
+class PeopleCounter
+{
+public:
+    void lookFor(const MessageQuery &query)
+    {
+        m_searches.clear();
+        for (const ContentCondition &condition : query.contents) {
+            if (condition.kind == ContentCondition::Kind::Patient
+                && condition.wanted == Wanted::Present)
+                m_searches.emplace_back(condition.text);
+        }
+    }
+
+    void add(const Content &raw)
+    {
+        std::set<QString> counted;
+        bool hasOthers = false;
+        for (const Patient &patient : patientsIn(raw.data, raw.dataType)) {
+            const auto isMeant = [&](const PatientSearch &each) { return each.matches(patient); };
+            if (std::ranges::none_of(m_searches, isMeant)) {
+                hasOthers = true;
+                continue;
+            }
+            const Person person = patient.person();
+            if (counted.insert(person.key).second)
+                ++m_byKey.try_emplace(person.key, person).first->second.messages;
+        }
+        m_messagesWithOthers += hasOthers ? 1 : 0;
+    }
+
+    PeopleFound result() const
+    {
+        PeopleFound found{{}, std::ssize(m_byKey), m_messagesWithOthers};
+        for (const auto &[key, person] : m_byKey)
+            found.listed.push_back(person);
+        std::ranges::stable_sort(found.listed, {}, [](const Person &each) {
+            return std::tuple(-each.messages, each.name, each.identifier);
+        });
+        found.listed.resize(std::min(found.listed.size(), PeopleFound::maxListed));
+        return found;
+    }
+
+private:
+    std::vector<PatientSearch> m_searches;
+    std::map<QString, Person> m_byKey;
+    qint64 m_messagesWithOthers = 0;
+};
 
 struct CountedGroup : ErrorGroup
 {
@@ -348,6 +410,35 @@ Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatistics
     }
     control.setCount(std::ssize(all));
     return statistics;
+}
+
+Result<PeopleFound> findPeople(MessageReader &reader, const std::vector<MessageSelection> &messages,
+                               const JobControl &control)
+{
+    std::vector<MessageQuery> queries;
+    std::ranges::transform(messages, std::back_inserter(queries), &MessageSelection::query);
+    annotateSearch(queries, control);
+
+    PeopleCounter counter;
+    const auto proceed = [&control](qint64 = 0) { return control.checkpoint(0, 0); };
+    for (const MessageSelection &selection : messages) {
+        std::vector<MessageId> ids = selection.ids.value_or(std::vector<MessageId>());
+        if (!selection.ids) {
+            RETURN_IF_ERROR(
+                forEachMatch(reader, selection.query, proceed, [&ids](const MessageSummary &match) {
+                    ids.push_back(match.messageId);
+                    return true;
+                }));
+        }
+
+        counter.lookFor(selection.query);
+        RETURN_IF_ERROR(forEachRaw(reader, selection.query.channelId, ids, proceed,
+                                   [&counter](const Content *raw) {
+                                       if (raw)
+                                           counter.add(*raw);
+                                   }));
+    }
+    return counter.result();
 }
 
 } // namespace millrace

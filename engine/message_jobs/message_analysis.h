@@ -8,6 +8,7 @@
 
 #include "engine/message_jobs/message_jobs.h"
 #include "engine/model/message_reports.h"
+#include "engine/model/person.h"
 
 namespace millrace {
 
@@ -18,5 +19,8 @@ Result<std::vector<ErrorGroup>> groupErrors(MessageReader &reader,
 /// See MessageService::fieldStatistics().
 Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatisticsRequest &request,
                                     const JobControl &control);
+/// See MessageService::people().
+Result<PeopleFound> findPeople(MessageReader &reader, const std::vector<MessageSelection> &messages,
+                               const JobControl &control);
 
 } // namespace millrace

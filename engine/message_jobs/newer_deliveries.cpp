@@ -115,7 +115,7 @@ std::vector<NewerDeliveries::PatientKey> NewerDeliveries::keysToFileUnder(const 
 NewerDeliveries::Patient NewerDeliveries::patientOf(const ValueMap &metaData,
                                                     const std::optional<Content> &raw) const
 {
-    return {m_key.readsRaw && raw ? patientIn(raw->data).identifier : QString(),
+    return {m_key.readsRaw && raw ? firstPatientIdentifier(raw->data) : QString(),
             m_key.column.isEmpty() ? Value() : metaData.value(m_key.column)};
 }
 

@@ -58,8 +58,8 @@ struct ContentCondition
 {
     QString text;
     /// A Pattern is a regular expression. Its ^ and $ match at each line, including lines that end
-    /// in CR alone.
-    enum class Kind { Text, Pattern };
+    /// in CR alone. For a Patient, see PatientSearch; its `types` are Raw.
+    enum class Kind { Text, Pattern, Patient };
     Kind kind = Kind::Text;
     /// The contents to search. Empty means all, but see FieldStages for a `field`.
     std::vector<ContentType> types = {};

@@ -14,6 +14,7 @@ struct SearchGap
         Attachment,
         Base64, ///< A binary message other than DICOM, or an embedded document.
         NoColumn, ///< The channel lacks a custom metadata column that the search names.
+        NoPatient, ///< The search is for a patient, and the messages name none that is recognized.
     };
 
     Kind kind = Kind::Damaged;

@@ -295,6 +295,10 @@ public:
     {
         return call(__func__, request);
     }
+    QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) override
+    {
+        return call(__func__, messages);
+    }
     QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) override
     {

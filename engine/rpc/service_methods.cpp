@@ -236,6 +236,7 @@ Methods serviceMethods(const EngineServices &services)
     messages.add("messageIds", &MessageService::messageIds);
     messages.add("errorGroups", &MessageService::errorGroups);
     messages.add("fieldStatistics", &MessageService::fieldStatistics);
+    messages.add("people", &MessageService::people);
     messages.add("planReprocess", &MessageService::planReprocess);
     messages.add("resolve", &MessageService::resolve, Status);
     messages.add("takeOutOfQueue", &MessageService::takeOutOfQueue, Status);

@@ -220,7 +220,7 @@ ENUM(ColumnCondition::Comparison, Equal, Less, LessOrEqual, Greater, GreaterOrEq
 ENUM(ConnectionState, Idle, Connecting, Connected, Receiving, Sending, WaitingForResponse,
      Disconnected, Failure);
 ENUM(ConnectorMode, Source, Destination);
-ENUM(ContentCondition::Kind, Text, Pattern);
+ENUM(ContentCondition::Kind, Text, Pattern, Patient);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
@@ -281,7 +281,7 @@ ENUM(ReprocessRequest::AlreadyResent, LeaveOut, Send);
 ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
 ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
      Removed, LeftOut);
-ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn);
+ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn, NoPatient);
 ENUM(ReprocessRequest::Version, Deployed, Saved);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
 ENUM(ReprocessRequest::Waiting, LeaveOut, Include);
@@ -463,6 +463,8 @@ STRUCT(ReprocessPlan, channelId, isRepair, messages, sends, repeats, keptPlaces,
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages, way);
 STRUCT(SearchGap, kind, channelId, example);
+STRUCT(Person, name, birthDate, identifier, authority, key, messages);
+STRUCT(PeopleFound, listed, count, messagesWithOthers);
 STRUCT(ResolveRequest, messages, action, note, reach, subject);
 STRUCT(TakeOutRequest, messages, destinations, action);
 STRUCT(TakenOut, metaDataId, destinationName, messages, overtaking);

@@ -3,6 +3,7 @@ millrace_add_module(millrace_search
     DEPENDS
         millrace_model
     SOURCES
+        base64_runs.cpp
         field_change_terms.cpp
         field_search.cpp
         field_stage.cpp
@@ -11,5 +12,6 @@ millrace_add_module(millrace_search
         list_columns.cpp
         message_filter.cpp
         ordered_values.cpp
+        patient_search.cpp
         value_lists.cpp
 )

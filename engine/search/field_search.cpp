@@ -100,6 +100,8 @@ QString xmlTextValue(QByteArrayView text)
                                                              : QString::fromStdString(decoded);
 }
 
+} // namespace
+
 QString hl7ValueAt(QByteArrayView content, const FieldRange &range)
 {
     QByteArrayView text = content.sliced(range.start, range.end - range.start);
@@ -119,8 +121,6 @@ QString hl7ValueAt(QByteArrayView content, const FieldRange &range)
     }
     return value + xmlTextValue(text);
 }
-
-} // namespace
 
 QString withoutJsonEscapes(const QString &text)
 {

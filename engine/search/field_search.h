@@ -98,6 +98,8 @@ bool comparesRootlessPath(const QString &word);
 /// Returns each value that `selector` selects once, with all of its parts.
 QStringList wholeValuesOf(const FieldSelector &selector, const QByteArray &content,
                           const Outline &outline);
+/// Returns the value at `range` of an Outline, without the escapes of XML.
+QString hl7ValueAt(QByteArrayView content, const FieldRange &range);
 /// Decodes a JSON name or string of an Outline.
 QString withoutJsonEscapes(const QString &text);
 /// Returns the expression that the values of a condition with a field must match.

@@ -32,6 +32,7 @@ enum class FilterKey {
     Channel,
     Delay,
     AnyOf,
+    Patient,
     Content
 };
 

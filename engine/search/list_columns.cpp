@@ -8,6 +8,7 @@
 #include "engine/model/warning_state.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
+#include "engine/search/patient_search.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -62,7 +63,7 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
     };
 
     QStringList fields;
-    if (std::ranges::any_of(channels, needsPatient))
+    if (std::ranges::any_of(channels, needsPatient) || searchesPatient(query))
         fields += patientField;
     const auto searched = std::ranges::find(channels, query.channelId, &ChannelConfig::id);
     for (const ContentCondition &condition : query.contents) {

@@ -8,6 +8,7 @@
 #include "engine/search/filter_time.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/ordered_values.h"
+#include "engine/search/patient_search.h"
 #include "engine/search/search_pattern.h"
 #include "engine/search/value_lists.h"
 
@@ -86,7 +87,8 @@ private:
     {
         using enum FilterKey;
         const bool takesNot = word.key == Status || word.key == Has || word.key == Processed
-            || word.key == Content || word.key == Outcome || word.key == Cause || word.key == AnyOf;
+            || word.key == Content || word.key == Outcome || word.key == Cause || word.key == AnyOf
+            || word.key == Patient;
         if (m_term->isNegated && !takesNot)
             return MessageFilterTr::tr(
                        "“-” negates status:, has:, processed:, columns and text, but not %1:")
@@ -120,6 +122,7 @@ private:
         case Revision: return readRange(m_query.revision, 1);
         case Delay: return readDelay();
         case AnyOf: return readAnyOf();
+        case Patient: return readPatient();
         case Has: return readHas();
         case Processed: return readProcessed();
         case Content: return readContent(word.types);
@@ -343,6 +346,26 @@ private:
         condition.text = patternOfList(condition.listed);
         m_query.contents.push_back(condition);
         return listProblem(condition.text);
+    }
+
+    QString readPatient()
+    {
+        if (value().contains(u'*'))
+            return MessageFilterTr::tr("patient: matches whole words. To find a part of a name, "
+                                       "search for text or for a field, as in PID-5.1=Sm*");
+        if (PatientSearch(value()).isEmpty())
+            return MessageFilterTr::tr("patient: expects a name, an identifier or a birth date, as "
+                                       "in patient:\"Ann Lee 1944-02-11\"");
+
+        static const QRegularExpression digit(uR"(\d)"_s);
+        const QStringList &choices = m_term->choices;
+        if (choices.size() > 1 && choices.filter(digit).size() == choices.size())
+            return MessageFilterTr::tr("patient: describes one patient. To list identifiers, use "
+                                       "their field, as in PID-3.1=123,456");
+
+        m_query.contents.push_back(
+            {value(), ContentCondition::Kind::Patient, {ContentType::Raw}, wanted(false)});
+        return {};
     }
 
     static QString listProblem(const QString &pattern)
@@ -656,6 +679,22 @@ QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
     return {};
 }
 
+// In `patient:Ann Lee`, the second word would be text, and match any Ann whose doctor is a Lee.
+QString unquotedPatientProblem(const std::vector<FilterTerm> &terms, size_t at)
+{
+    const FilterTerm &term = terms[at];
+    if (at == 0 || !term.key.isEmpty() || term.isQuoted || term.isNegated)
+        return {};
+
+    const FilterTerm &before = terms[at - 1];
+    const FilterKeyword *keyword = filterKeyword(before.key);
+    if (!keyword || keyword->key != FilterKey::Patient || before.op != FilterOperator::Colon
+        || before.isQuoted)
+        return {};
+    return MessageFilterTr::tr("Put all words about the patient in quotes, as in "
+                               "patient:\"Ann Lee\". Words after the quotes are searched as text");
+}
+
 // Searching for a mistaken comparison as text would find nothing, as if no such message existed.
 // `typed` includes any quotes.
 QString comparisonProblem(const QString &typed)
@@ -708,6 +747,8 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
     for (size_t at = 0; at < terms.size(); ++at) {
         const FilterTerm &term = terms[at];
         QString problem = connectiveProblem(terms, at);
+        if (problem.isEmpty())
+            problem = unquotedPatientProblem(terms, at);
         if (problem.isEmpty())
             problem = comparisonProblem(line.mid(term.start, term.length));
         if (problem.isEmpty() && comparesRootlessPath(line.mid(term.start, term.length))) {

@@ -15,6 +15,7 @@
 /// - `has:error`, `has:failure`, `has:waiting`, `has:warning`, `has:attachment`, `processed:no`.
 /// - `has:resolved-warning`, `has:repair`; `delay>5m`, `delay:5m` (at least): see
 /// MessageSummary::delay().
+/// - `patient:"ann lee 1944-02-11"`: see PatientSearch.
 /// - `any:a,b`: one of these whole words in any content.
 /// - `raw:smith`, `sent:"a b"`: text in that content. `text:` and free text search all content.
 /// - `jane doe`: both words, in any order. `"jane doe"`: this phrase.

@@ -119,7 +119,7 @@ ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel)
 QString textInStage(const ColumnStage &stage, const QString &path)
 {
     if (path == patientField)
-        return patientIn(stage.content).text();
+        return patientCellText(stage.content, stage.dataType.name);
 
     const QStringList values = valuesInStage(stage, path);
     if (std::ranges::all_of(values, &QString::isEmpty))

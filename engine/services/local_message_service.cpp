@@ -220,6 +220,15 @@ QFuture<Result<FieldStatistics>> LocalMessageService::fieldStatistics(
                         });
 }
 
+QFuture<Result<PeopleFound>> LocalMessageService::people(
+    const std::vector<MessageSelection> &messages)
+{
+    return m_runner.job(u"Message Analysis Thread"_s, {u"List patients"_s},
+                        [this, messages](const JobControl &control) {
+                            return findPeople(*m_store.openReader(), messages, control);
+                        });
+}
+
 QFuture<Result<std::vector<ReprocessPlan>>> LocalMessageService::planReprocess(
     const std::vector<ReprocessRequest> &requests)
 {

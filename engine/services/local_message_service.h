@@ -46,6 +46,7 @@ public:
         const std::vector<MessageQuery> &queries) override;
     QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) override;
+    QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) override;
     QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) override;
     QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(const TakeOutRequest &request) override;

@@ -44,6 +44,7 @@ millrace_add_module(millrace_store
         queue_queries.cpp
         run_record_upgrade.cpp
         schema.cpp
+        search/decoded_text.cpp
         search/message_matcher.cpp
         search/patient_identity.cpp
         search/search_index.cpp

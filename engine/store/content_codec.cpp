@@ -106,7 +106,9 @@ RowIdentity RowIdentity::attachment(const ChannelId &channel, MessageId message,
 
 RowIdentity RowIdentity::wordList(const ChannelId &channel, qint64 block)
 {
-    return RowIdentity('W', {channel}, {block});
+    // Version 1.4 had other words, and no number here. So neither version uses the other's lists.
+    constexpr qint64 format = 2;
+    return RowIdentity('W', {channel}, {block, format});
 }
 
 RowIdentity RowIdentity::channelDefinition(const ChannelId &channel)

@@ -26,8 +26,8 @@ struct FoldedContent
     std::vector<FoldedRun> runs; ///< In content order.
 };
 
-/// Folds every unbroken run of at least 64 KiB of Base64 characters. In the first MiB, it also
-/// folds shorter ones that encode a PDF, PNG or JPEG file. Cannot fail.
+/// Folds every unbroken run of at least 64 KiB of Base64, and
+/// shorter ones that encode a PDF, PNG or JPEG file. Cannot fail.
 FoldedContent foldBase64(const QByteArray &content);
 /// Returns the decoded bytes of `run`, or an empty array if it is not valid Base64.
 QByteArray decodedRun(const FoldedRun &run);

@@ -2,6 +2,7 @@
 #include "ui/viewer/content_search.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/base64_runs.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/search_pattern.h"
 #include "ui/viewer/named_fields.h"
@@ -118,6 +119,8 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
     for (const ContentCondition &condition : conditions) {
         if (condition.wanted == Wanted::Absent || condition.text.isEmpty())
             continue;
+        if (condition.kind == ContentCondition::Kind::Patient) // Its words could mark a doctor.
+            continue;
         Term term{condition, {}};
         if (condition.kind == ContentCondition::Kind::Pattern)
             term.pattern = compileSearchPattern(condition.text);
@@ -186,6 +189,13 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
     if (!appliesTo(stage))
         return spans;
 
+    const std::vector<Base64Run> runs = base64Runs(text.toLatin1()); // This keeps the offsets.
+    const auto addOutsideBase64 = [&](qsizetype start, qsizetype end) {
+        const auto run = std::ranges::lower_bound(runs, end, {}, &Base64Run::end);
+        if (run == runs.end() || start < run->start)
+            spans.push_back({start, end});
+    };
+
     for (const Term &term : m_terms) {
         if (!appliesTo(term, stage))
             continue;
@@ -200,7 +210,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
             for (qsizetype at = text.indexOf(wanted, from, Qt::CaseInsensitive);
                  at >= 0 && spans.size() < maxCount;
                  at = text.indexOf(wanted, at + wanted.size(), Qt::CaseInsensitive))
-                spans.push_back({at, at + wanted.size()});
+                addOutsideBase64(at, at + wanted.size());
             continue;
         }
         QRegularExpressionMatchIterator matches = term.pattern.globalMatch(text, from);
@@ -208,7 +218,7 @@ std::vector<ContentSearch::Span> ContentSearch::found(const QString &text, qsize
              ++tried) {
             const QRegularExpressionMatch match = matches.next();
             if (match.capturedLength() > 0)
-                spans.push_back({match.capturedStart(), match.capturedEnd()});
+                addOutsideBase64(match.capturedStart(), match.capturedEnd());
         }
     }
 

@@ -3,9 +3,11 @@
 
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/commands/terminal.h"
 #include "engine/base/literals.h"
 #include "engine/search/field_search.h"
 #include "engine/search/message_filter.h"
+#include "engine/search/patient_search.h"
 
 namespace millrace::commands {
 
@@ -31,6 +33,35 @@ Result<std::vector<ChannelId>> searchedChannelIds(const CommandLine &line,
     ASSIGN_OR_RETURN(ids.emplace_back(),
                      namedChannel(services.channels, line.value(u"--channel"_s)));
     return ids;
+}
+
+// Returns nothing unless the search is for a patient.
+Result<std::optional<PeopleFound>> peopleIn(const EngineServices &services,
+                                            const std::vector<MessageSelection> &selections)
+{
+    if (selections.empty() || !searchesPatient(selections.front().query))
+        return std::optional<PeopleFound>();
+    ASSIGN_OR_RETURN(const PeopleFound people, awaitResult(services.messages.people(selections)));
+    return std::optional(people);
+}
+
+// The output of a job often goes to a log, so this names nobody.
+Result<void> warnOfSeveralPeople(const EngineServices &services,
+                                 const std::vector<MessageSelection> &selections)
+{
+    ASSIGN_OR_RETURN(const std::optional<PeopleFound> people, peopleIn(services, selections));
+    if (people && people->count > 1) {
+        printError(
+            u"warning: these messages concern %1 patients; \"millrace messages\" lists them"_s.arg(
+                people->count),
+            LogLevel::Warning);
+    }
+    if (people && people->messagesWithOthers > 0) {
+        printError(u"warning: another patient is also named in %1"_s.arg(
+                       counted(people->messagesWithOthers, u"message"_s)),
+                   LogLevel::Warning);
+    }
+    return {};
 }
 
 } // namespace
@@ -69,9 +100,12 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries)
 {
     // In the order of SearchGap::Kind.
-    constexpr const char *contents[] = {"damaged content", "content that is not stored",
-                                        "attachments", "Base64 content",
-                                        "a metadata column that this channel lacks"};
+    constexpr const char *contents[] = {"damaged content",
+                                        "content that is not stored",
+                                        "attachments",
+                                        "Base64 content",
+                                        "a metadata column that this channel lacks",
+                                        "messages without a recognized patient"};
     if (queries.empty() || (queries.front().contents.empty() && queries.front().columns.empty()))
         return;
     const Result<std::vector<SearchGap>> gaps = awaitResult(services.messages.searchGaps(queries));
@@ -85,8 +119,34 @@ void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQ
             QLatin1String(contents[int(gap.kind)]));
         if (gap.example > 0)
             text += u", as in message %1"_s.arg(gap.example);
+        if (gap.kind == SearchGap::Kind::NoPatient)
+            text += u"; to search their text, leave out \"patient:\""_s;
         printError(text, LogLevel::Warning);
     }
+}
+
+Result<void> listPeople(const EngineServices &services, const std::vector<MessageQuery> &queries)
+{
+    std::vector<MessageSelection> selections;
+    for (const MessageQuery &query : queries)
+        selections.push_back({query});
+    ASSIGN_OR_RETURN(const std::optional<PeopleFound> people, peopleIn(services, selections));
+    if (!people || people->count == 1)
+        return {};
+    if (people->count == 0) {
+        printError(u"no patient was found. To search all text, leave out \"patient:\""_s,
+                   LogLevel::Warning);
+        return {};
+    }
+
+    printError(u"warning: %1 patients match:"_s.arg(people->count), LogLevel::Warning);
+    for (const Person &person : people->listed) {
+        printError(escapedForTerminal(u"  %1, in %2: %3"_s.arg(
+                       personLabel(person, people->listed), counted(person.messages, u"message"_s),
+                       personTerm(person))),
+                   LogLevel::Warning);
+    }
+    return {};
 }
 
 void addRecordFormats(const EngineServices &services, MessageQuery &query)
@@ -116,6 +176,7 @@ Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line
         query = each.query;
     }
     warnOfSearchGaps(services, queries);
+    RETURN_IF_ERROR(warnOfSeveralPeople(services, selections));
     return selections;
 }
 

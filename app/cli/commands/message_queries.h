@@ -20,8 +20,10 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
 void addRecordFormats(const EngineServices &services, MessageQuery &query);
 /// Says on stderr what a search for text cannot look into, if anything.
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries);
+/// If the search is for a patient, says on stderr that nobody matches, or who does if several do.
+Result<void> listPeople(const EngineServices &services, const std::vector<MessageQuery> &queries);
 /// Adds each searched channel and `--query` to the result of messageSelection(). Calls
-/// warnOfSearchGaps().
+/// warnOfSearchGaps(), and warns if a search for a patient finds several.
 Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
                                                          const EngineServices &services,
                                                          const MessageSelection &selection);

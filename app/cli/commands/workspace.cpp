@@ -320,6 +320,8 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         offerOtherStages(queries);
     if (printed)
         printed = warnOfUnmatchedValues(services, queries);
+    if (printed)
+        printed = listPeople(services, queries);
     warnOfSearchGaps(services, queries);
     return printed ? ExitCode::Done : failed(printed.error());
 }

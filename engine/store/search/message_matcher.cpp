@@ -2,7 +2,10 @@
 #include "engine/store/search/message_matcher.h"
 
 #include "engine/base/literals.h"
+#include "engine/search/base64_runs.h"
 #include "engine/search/search_pattern.h"
+#include "engine/store/search/decoded_text.h"
+#include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
 
@@ -78,21 +81,11 @@ QByteArrayList literalsOf(const ContentCondition &condition)
     return isUseless ? QByteArrayList() : literals;
 }
 
-// Returns whether decoding the values of `stored` may give letters or digits that it does not have.
-bool mayHideLiterals(const QByteArray &stored)
+// Returns whether the value of a field may join the text before and after some markup.
+bool mayJoinLiterals(const QByteArray &stored)
 {
-    const auto has = [&stored](std::string_view escape,
-                               std::initializer_list<const char *> except) {
-        std::string_view rest(stored.constData(), size_t(stored.size()));
-        for (size_t at = 0; (at = rest.find(escape)) != rest.npos;) {
-            rest.remove_prefix(at + escape.size());
-            if (std::ranges::none_of(except, [rest](const char *s) { return rest.starts_with(s); }))
-                return true;
-        }
-        return false;
-    };
-    return has("&#", {"xd;", "xD;", "xa;", "xA;", "13;", "10;"}) || has("&amp;#", {})
-        || has("\\u", {"000", "001"}) || has("![CDATA[", {}) || has("!--", {});
+    const std::string_view bytes(stored.constData(), size_t(stored.size()));
+    return bytes.find("![CDATA[") != bytes.npos || bytes.find("!--") != bytes.npos;
 }
 
 // By Unicode's rules of case, the Kelvin sign is a k, and the long s an s.
@@ -212,6 +205,12 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
     matcher.m_connectors = query.connectors;
     for (const ContentCondition &condition : query.contents) {
         Text text{condition, {}, {}};
+        if (condition.kind == ContentCondition::Kind::Patient) {
+            text.patient.emplace(condition.text);
+            text.condition.types = {ContentType::Raw};
+            matcher.m_contents.push_back(std::move(text));
+            continue;
+        }
         if (condition.kind == ContentCondition::Kind::Pattern) {
             ASSIGN_OR_RETURN(const QRegularExpression pattern, patternOf(condition.text));
             text.pattern = pattern;
@@ -249,6 +248,12 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
     return matcher;
 }
 
+bool MessageMatcher::readsPatients() const
+{
+    return std::ranges::any_of(m_contents,
+                               [](const Text &text) { return text.patient.has_value(); });
+}
+
 QString MessageMatcher::contentClause() const
 {
     QString clause;
@@ -265,7 +270,7 @@ QString MessageMatcher::contentClause() const
     // A field can be at another connector. The source holds the earlier attempts of all of them.
     const bool hasField = std::ranges::any_of(
         m_contents, [](const Text &text) { return text.stages.has_value(); });
-    if (!m_connectors.empty() && !hasField) {
+    if (!m_connectors.empty() && !hasField && !readsPatients()) {
         clause += u" AND (metadata_id IN (%1) OR content_type = %2)"_s.arg(numberList(m_connectors))
                       .arg(int(ContentType::EarlierAttempts));
     }
@@ -277,7 +282,7 @@ bool MessageMatcher::mayMatch(const QByteArray &content) const
     return std::ranges::any_of(m_contents, [&content](const Text &text) {
         const bool needsMisses = text.stages
             && (text.condition.wanted == Wanted::Absent || text.stages->hasFallback());
-        return needsMisses || text.mayBeIn(content);
+        return !text.patient && (needsMisses || text.mayBeIn(content));
     });
 }
 
@@ -322,8 +327,8 @@ bool MessageMatcher::Text::mayBeIn(const QByteArray &stored) const
 {
     return literals.isEmpty()
         || std::ranges::any_of(literals, std::bind_front(containsIgnoringCase, std::cref(stored)))
-        || (field && mayHideLiterals(stored)) || hasBinaryResponse(stored)
-        || ((field || lower.isEmpty()) && foldsToAscii(stored));
+        || hasEscapedLetters(stored) || (field && mayJoinLiterals(stored))
+        || hasBinaryResponse(stored) || ((field || lower.isEmpty()) && foldsToAscii(stored));
 }
 
 Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stored,
@@ -338,7 +343,29 @@ Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stor
 
     // Otherwise, the name Ann would be found in "routed successfully to channel".
     const auto routine = condition.types.empty() ? RoutineWords::Omitted : RoutineWords::Included;
-    const QByteArray text = shownText(type, stored, connectors, routine);
+    const QByteArray text = withoutBase64(shownText(type, stored, connectors, routine));
+    if (const Result<bool> found = isInText(text); !found || *found)
+        return found;
+    for (const QByteArray &decoded : decodedForms(text)) {
+        if (const Result<bool> found = isInText(decoded); !found || *found)
+            return found;
+    }
+    return false;
+}
+
+// This only saves parsing the messages of others.
+bool MessageMatcher::Text::mayNamePatient(const QByteArray &searchable) const
+{
+    const QByteArray text = withoutAccents(withoutX12Wrapping(searchable));
+    const auto mayBeInText = [&text](const PatientSearch::Word &word) {
+        return !word.dates.isEmpty() || containsIgnoringCase(text, word.text);
+    };
+    return std::ranges::all_of(patient->words(), mayBeInText) || hasEscapedLetters(searchable)
+        || searchable.contains("\\/") || searchable.contains("<![CDATA[");
+}
+
+Result<bool> MessageMatcher::Text::isInText(const QByteArray &text) const
+{
     if (condition.kind == ContentCondition::Kind::Pattern)
         return isFound(pattern, condition.text, QString::fromUtf8(text));
     return lower.isEmpty() ? QString::fromUtf8(text).contains(condition.text, Qt::CaseInsensitive)
@@ -379,6 +406,8 @@ Result<void> MessageMatcher::ContentScan::take(MetaDataId connector, ContentType
 
     for (size_t i = 0; i < m_states.size(); ++i) {
         const Text &text = m_matcher.m_contents[i];
+        if (text.patient)
+            continue;
         if (text.field) {
             RETURN_IF_ERROR(takeField(i, connector, type, content));
             continue;
@@ -394,6 +423,25 @@ Result<void> MessageMatcher::ContentScan::take(MetaDataId connector, ContentType
         ASSIGN_OR_RETURN(state.read.hasMatch, text.isIn(type, content, connectors));
     }
     return {};
+}
+
+void MessageMatcher::ContentScan::takeRaw(const QByteArray &content, const QString &dataType,
+                                          const QByteArray &searchable)
+{
+    std::optional<std::vector<Patient>> patients;
+    for (size_t i = 0; i < m_states.size(); ++i) {
+        const Text &text = m_matcher.m_contents[i];
+        const bool isNegated = text.condition.wanted == Wanted::Absent;
+        if (!text.patient || (!isNegated && !text.mayNamePatient(searchable)))
+            continue;
+
+        if (!patients)
+            patients = patientsIn(content, dataType);
+        Sightings &seen = m_states[i].read;
+        seen.hasMatch = std::ranges::any_of(
+            *patients, [&text](const Patient &each) { return text.patient->matches(each); });
+        seen.hasMiss = !seen.hasMatch && !patients->empty();
+    }
 }
 
 Result<void> MessageMatcher::ContentScan::takeField(size_t at, MetaDataId connector,
@@ -436,6 +484,8 @@ bool MessageMatcher::ContentScan::isMet(size_t at) const
     const Sightings &seen = fallsBack ? state.fallback : state.read;
     if (text.condition.wanted == Wanted::Present)
         return seen.hasMatch;
+    if (text.patient) // A message whose patient is unknown may be about this one.
+        return seen.hasMiss;
     if (!text.stages)
         return !seen.hasMatch;
 

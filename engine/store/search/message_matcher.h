@@ -5,6 +5,7 @@
 #include "engine/model/message_query.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
+#include "engine/search/patient_search.h"
 
 #include <QRegularExpression>
 
@@ -30,6 +31,8 @@ public:
     bool readsContents() const { return !m_contents.empty(); }
     /// Returns true if messages must be checked with columnsMatch().
     bool readsColumns() const { return !m_columns.empty(); }
+    /// Returns true if a ContentScan needs takeRaw().
+    bool readsPatients() const;
     /// Returns SQL that selects the content rows to scan, such as `" AND content_type IN (1, 4) AND
     /// metadata_id IN (0)"`.
     QString contentClause() const;
@@ -50,6 +53,10 @@ public:
         {}
         /// Scans one uncompressed row. Fails like columnsMatch().
         Result<void> take(MetaDataId connector, ContentType type, const QByteArray &content);
+        /// Scans the source's Raw content for the patients, which take() does not. `searchable` is
+        /// its searchableContent().
+        void takeRaw(const QByteArray &content, const QString &dataType,
+                     const QByteArray &searchable);
         /// Returns true if further rows cannot change matches().
         bool isDecided() const;
         bool matches() const;
@@ -89,7 +96,10 @@ private:
         QByteArrayList literals = {};
         std::optional<FieldStages> stages = {}; ///< Set with `field`.
         QString segment = {};
+        std::optional<PatientSearch> patient = {};
 
+        bool mayNamePatient(const QByteArray &searchable) const;
+        Result<bool> isInText(const QByteArray &text) const;
         bool mayBeIn(const QByteArray &stored) const;
         Result<bool> isIn(ContentType type, const QByteArray &stored,
                           const std::vector<MetaDataId> &connectors,

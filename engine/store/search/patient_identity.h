@@ -1,25 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+/// \file
+/// Reads the patients of a message: from HL7 v2 in ER7 or XML, CDA, FHIR in JSON or XML, X12 and
+/// DICOM. Relatives and doctors are not patients. The functions are thread-safe and cannot fail.
+
+#include "engine/search/patient_search.h"
 
 namespace millrace {
 
-/// The first patient that a message names. Unknown parts are empty.
-struct PatientIdentity
-{
-    QString name;
-    QString identifier; ///< The first one, which stays the same when a sender adds others.
-    bool hasOthers = false; ///< Whether the message names further patients.
-    /// The first that is not a social security number or the like.
-    QString shownIdentifier = {};
-
-    /// Returns the text of the Patient column, such as "Doe, Jane · 4711".
-    QString text() const;
-};
-
-/// Reads the patient from HL7 v2 content, in ER7 or XML, from CDA, or from FHIR in JSON or XML.
-/// Thread-safe.
-PatientIdentity patientIn(const QByteArray &content);
+/// Returns each patient that has a name or an identifier. `dataType` is that of the stored content.
+std::vector<Patient> patientsIn(const QByteArray &content, const QString &dataType);
+/// Returns the text of the Patient column, such as "Doe, Jane · 4711".
+QString patientCellText(const QByteArray &content, const QString &dataType);
+/// Returns the first identifier of the first patient, which stays the same when a sender adds
+/// others. It is empty for X12 and DICOM, where one claim or image does not replace another.
+QString firstPatientIdentifier(const QByteArray &content);
 
 } // namespace millrace

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/store/content_sharing.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/searchable_content.h"
 
@@ -29,6 +30,43 @@ int positionInList(MessageId id)
     return int(id % wordListMessages);
 }
 
+// Decodes rows like contentOf(). Most stages of a large message are deltas of its Raw content, and
+// this does not read that again for each.
+class StageDecoder
+{
+public:
+    explicit StageDecoder(const ChannelRows &channel) : m_channel(channel) {}
+
+    Result<QByteArray> decode(const ContentRow &row)
+    {
+        if (ContentCodec::formOf(row.stored) == ValueForm::Delta && row.messageId == m_messageId) {
+            if (const Result<QByteArray> content = expandFromRaw(row))
+                return content;
+        }
+        const Result<QByteArray> content = contentOf(m_channel, row);
+        if (content && row.connector == sourceMetaDataId && row.type == ContentType::Raw)
+            std::tie(m_messageId, m_raw) = std::tie(row.messageId, *content);
+        return content;
+    }
+
+private:
+    // This fails if the delta has another base, since it has the checksum of that.
+    Result<QByteArray> expandFromRaw(const ContentRow &row) const
+    {
+        ASSIGN_OR_RETURN(
+            const QByteArray delta,
+            m_channel.codec.decode(row.stored,
+                                   RowIdentity::content(m_channel.id, row.messageId, row.connector,
+                                                        row.type, row.dataType)));
+        return ContentSharing::expand(delta,
+                                      [this](ContentType) { return Result<QByteArray>(m_raw); });
+    }
+
+    const ChannelRows &m_channel;
+    MessageId m_messageId = 0;
+    QByteArray m_raw;
+};
+
 // Adds the content of the group that begins with the message `first`.
 Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuilder &list)
 {
@@ -45,8 +83,9 @@ Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuild
                             .arg(first + wordGroupMessages - 1)
                             .arg(int(ContentType::RunRecord))
                             .arg(int(ContentType::EarlierRuns));
-    constexpr int rowsPerFetch = 64;
+    constexpr int rowsPerFetch = 32;
     std::map<ContentType, QByteArray> lastListed;
+    StageDecoder decoder(channel);
     return channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, [&](const RawRow &raw) {
         const int position = positionInList(raw.number(0));
         const ContentRow row{raw.number(0), MetaDataId(raw.number(1)), ContentType(raw.number(2)),
@@ -62,7 +101,7 @@ Result<void> addGroup(const ChannelRows &channel, MessageId first, WordListBuild
             last != lastListed.end() && last->second == value)
             return;
 
-        const Result<QByteArray> content = contentOf(channel, row);
+        const Result<QByteArray> content = decoder.decode(row);
         if (!content) // A search then reports the damage.
             return list.leaveOut(position);
         list.addContent(position, row.type, searchableContent(*content, row.dataType),
@@ -167,6 +206,19 @@ Result<void> invalidate(SqlConnection &connection, LocalChannelId local,
 Result<void> clear(SqlConnection &connection, LocalChannelId local)
 {
     return connection.execute("DELETE FROM d_mw" + QByteArray::number(local));
+}
+
+Result<bool> isOutdated(const ChannelRows &channel)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery row,
+        channel.connection.query(u"SELECT block, content FROM d_mw%1 WHERE length(content) > 0"
+                                 " ORDER BY block DESC LIMIT 1"_s.arg(channel.local)));
+    if (!row.next())
+        return false;
+    const Result<QByteArray> list = channel.codec.decode(
+        row.value(1).toByteArray(), RowIdentity::wordList(channel.id, row.value(0).toLongLong()));
+    return !list && list.error().code == ErrorCode::Corrupt;
 }
 
 Result<std::vector<Block>> unlistedBlocks(const ChannelRows &channel, Block first, Block end)

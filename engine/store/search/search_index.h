@@ -34,6 +34,9 @@ Result<void> invalidate(SqlConnection &connection, LocalChannelId local,
 /// Deletes all lists.
 Result<void> clear(SqlConnection &connection, LocalChannelId local);
 
+/// Returns whether the newest list cannot be decoded. Another version has then made the lists, or
+/// they are damaged.
+Result<bool> isOutdated(const ChannelRows &channel);
 /// Returns the blocks from `first` to before `end` that have messages but no list, newest first.
 Result<std::vector<Block>> unlistedBlocks(const ChannelRows &channel, Block first, Block end);
 Result<void> reserve(SqlConnection &connection, LocalChannelId local,

@@ -115,6 +115,12 @@ Result<void> SearchIndexer::updateChannel(const ChannelRows &channel, SearchInde
     // A queue that lags behind would delete each list again. One that is stuck is left to the
     // sweep.
     if (next == notVisited) {
+        ASSIGN_OR_RETURN(const bool isOutdated, SearchIndex::isOutdated(channel));
+        if (isOutdated) {
+            RETURN_IF_ERROR(write(channel, [&channel](SqlConnection &writer) {
+                return SearchIndex::clear(writer, channel.local);
+            }));
+        }
         next = 0;
     } else if (end > next) {
         const QString sql =

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/model/warning_state.h"
+#include "engine/search/base64_runs.h"
 #include "engine/store/failures.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_paths.h"
@@ -11,6 +12,7 @@
 #include "engine/store/message_rows.h"
 #include "engine/store/schema.h"
 #include "engine/store/search/message_matcher.h"
+#include "engine/store/search/patient_identity.h"
 #include "engine/store/search/search_index.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/skipped_messages.h"
@@ -408,7 +410,9 @@ public:
         const QByteArrayView value = stored.chopped(
             std::min<qsizetype>(stored.size(), ContentCodec::checksumBytes));
         const bool isDecodedByType = row.bytes(3) == QByteArrayView("DICOM");
-        if (!isDecodedByType && isKnownToDiffer(value))
+        const bool readsPatients = m_matcher.readsPatients() && row.number(1) == sourceMetaDataId
+            && ContentType(row.number(2)) == ContentType::Raw;
+        if (!isDecodedByType && !readsPatients && isKnownToDiffer(value))
             return;
 
         const ContentRow parts{id, MetaDataId(row.number(1)), ContentType(row.number(2)),
@@ -421,6 +425,8 @@ public:
         }
 
         const QByteArray searchable = searchableContent(*content, parts.dataType);
+        if (readsPatients)
+            m_scan.takeRaw(*content, parts.dataType, searchable);
         if (holdsWarnings(parts.type) || m_matcher.mayMatch(searchable))
             m_state = m_scan.take(parts.connector, parts.type, searchable);
         else if (m_differing.size() < maxRemembered && parts.type != ContentType::Sent)
@@ -799,9 +805,9 @@ Result<std::vector<IdRange>> rangesToExamine(const ChannelRows &channel, const M
                                 {lowest, lowest + idsAtEachEnd - 1}};
 }
 
-// Returns the first of `ids` whose raw content has at least the `wanted` part of Base64, or 0.
-Result<MessageId> firstWithBase64(const ChannelRows &channel, const std::vector<MessageId> &ids,
-                                  Base64Part wanted)
+// Returns the first of `ids` whose raw content passes `test`, or 0. It gives up after a few MB.
+Result<MessageId> firstWithRaw(const ChannelRows &channel, const std::vector<MessageId> &ids,
+                               const std::function<bool(const Content &)> &test)
 {
     constexpr qint64 maxBytes = 4 << 20;
     qint64 bytes = 0;
@@ -812,16 +818,36 @@ Result<MessageId> firstWithBase64(const ChannelRows &channel, const std::vector<
                 u"SELECT %1 FROM d_mc%2 x WHERE message_id = ? AND metadata_id = 0 AND content_type = ?"_s
                     .arg(contentColumns, QString::number(channel.local)),
                 {*id, int(ContentType::Raw)}));
-        const Result<QByteArray> content = row.next() ? contentOf(channel, row) : QByteArray();
+        if (!row.next())
+            continue;
+        const Result<QByteArray> content = contentOf(channel, row);
         if (!content)
             continue; // The search reports damage.
         bytes += content->size();
-        // Content that can be made searchable is no gap.
-        if (base64PartOf(*content) >= wanted
-            && searchableContent(*content, row.value(3).toString()) == *content)
+        if (test({*content, row.value(3).toString()}))
             return *id;
     }
     return MessageId(0);
+}
+
+bool isAllBase64(const Content &raw)
+{
+    constexpr qsizetype shortestMessage = 24; // It also allows for a short last line.
+    const std::vector<Base64Run> runs = base64Runs(raw.data, shortestMessage);
+    return runs.size() == 1 && runs.front().start == 0
+        && QByteArrayView(raw.data).sliced(runs.front().end).trimmed().size() < shortestMessage
+        && (runs.front().end >= minBase64Line || runs.front().end == raw.data.trimmed().size());
+}
+
+// Returns the newest of `ids` with Raw content if none of them names a patient, and otherwise 0.
+Result<MessageId> exampleWithoutPatient(const ChannelRows &channel,
+                                        const std::vector<MessageId> &ids)
+{
+    ASSIGN_OR_RETURN(const MessageId named, firstWithRaw(channel, ids, [](const Content &raw) {
+                         return !patientsIn(raw.data, raw.dataType).empty();
+                     }));
+    return named > 0 ? MessageId(0)
+                     : firstWithRaw(channel, ids, [](const Content &) { return true; });
 }
 
 } // namespace
@@ -868,20 +894,32 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
     const QString hasAttachment =
         u"EXISTS (SELECT 1 FROM d_ma%1 x WHERE x.message_id = m.id AND coalesce(x.type, '') <> 'DICOM')"_s
             .arg(channel.local);
+    const auto isOfPatient = [](const ContentCondition &condition) {
+        return condition.kind == ContentCondition::Kind::Patient;
+    };
     // An embedded document does not keep a search from reading the fields around it.
-    const bool readsOnlyFields = std::ranges::none_of(wanted.contents, &QString::isEmpty,
-                                                      &ContentCondition::field);
+    const bool readsText = std::ranges::any_of(wanted.contents, [&](const ContentCondition &each) {
+        return each.field.isEmpty() && !isOfPatient(each);
+    });
+    const auto hasUnreadBase64 = [readsText](const Content &raw) {
+        return (isAllBase64(raw) || (readsText && !base64Runs(raw.data).empty()))
+            && !dicomFileIn(raw.data, raw.dataType);
+    };
     ASSIGN_OR_RETURN(const std::vector<IdRange> ranges, rangesToExamine(channel, query));
     for (const IdRange &range : ranges) {
         query.since = range.lowest;
         query.before = range.highest + 1;
         RETURN_IF_ERROR(addIfAny(Kind::NotStored, lacksRaw));
-        RETURN_IF_ERROR(addIfAny(Kind::Attachment, hasAttachment));
         ASSIGN_OR_RETURN(const std::vector<MessageId> newest, sample({}));
-        ASSIGN_OR_RETURN(
-            const MessageId encoded,
-            firstWithBase64(channel, newest,
-                            readsOnlyFields ? Base64Part::Whole : Base64Part::Embedded));
+        if (std::ranges::any_of(wanted.contents, isOfPatient)) {
+            ASSIGN_OR_RETURN(const MessageId example, exampleWithoutPatient(channel, newest));
+            add(Kind::NoPatient, example);
+        }
+        if (std::ranges::all_of(wanted.contents, isOfPatient))
+            continue;
+
+        RETURN_IF_ERROR(addIfAny(Kind::Attachment, hasAttachment));
+        ASSIGN_OR_RETURN(const MessageId encoded, firstWithRaw(channel, newest, hasUnreadBase64));
         add(Kind::Base64, encoded);
     }
     return found;

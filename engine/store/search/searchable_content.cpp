@@ -17,21 +17,16 @@ namespace millrace {
 
 namespace {
 
-bool isBase64Character(char c)
-{
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '/' && c <= '9') || c == '+'
-        || c == '=' || c == '\r' || c == '\n';
-}
-
 // A channel that only passes images on often has the data type Raw.
 bool mayBeDicom(const QByteArray &content, const QString &dataType)
 {
     constexpr qsizetype preambleBytes = 128;
     const QByteArrayView start = QByteArrayView(content).first(
         std::min(content.size(), 2 * preambleBytes));
-    return std::ranges::all_of(start, isBase64Character)
-        && (dataType == "DICOM"_L1
-            || QByteArray::fromBase64(start.toByteArray()).mid(preambleBytes, 4) == "DICM");
+    // "DICM" after the preamble is encoded with these letters, which rules out most content.
+    return dataType == "DICOM"_L1
+        || (start.contains("SUNN")
+            && QByteArray::fromBase64(start.toByteArray()).mid(preambleBytes, 4) == "DICM");
 }
 
 void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &outer,
@@ -188,12 +183,18 @@ bool isReadAsRecords(FieldSelector::Syntax syntax, const QByteArray &content,
     return syntax == FieldSelector::Syntax::Xml;
 }
 
-QByteArray searchableContent(const QByteArray &content, const QString &dataType)
+std::optional<DicomFile> dicomFileIn(const QByteArray &content, const QString &dataType)
 {
     if (!mayBeDicom(content, dataType))
-        return content;
+        return std::nullopt;
     const Result<QByteArray> bytes = dicomFromBase64(content);
-    const Result<DicomFile> file = bytes ? readDicom(*bytes) : bytes.error();
+    Result<DicomFile> file = bytes ? readDicom(*bytes) : bytes.error();
+    return file ? std::optional(std::move(file).value()) : std::nullopt;
+}
+
+QByteArray searchableContent(const QByteArray &content, const QString &dataType)
+{
+    const std::optional<DicomFile> file = dicomFileIn(content, dataType);
     if (!file)
         return content;
     QByteArray text;
@@ -264,24 +265,6 @@ bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
         ? text.startsWith("MSH") || containsSegment(content, u"MSH"_s)
         : text.startsWith("ISA") || isEdiAsXml(text);
     return hasHeader || containsSegment(content, segment);
-}
-
-Base64Part base64PartOf(QByteArrayView content)
-{
-    // Shorter runs are usually words, keys or checksums.
-    constexpr qsizetype minWhole = 24;
-    constexpr qsizetype minEmbedded = 200;
-    for (auto start = content.begin(); start != content.end();) {
-        const auto end = std::find_if_not(start, content.end(), isBase64Character);
-        const bool isWhole = end - start == content.size();
-        const auto has = [&](char first, char last) {
-            return std::any_of(start, end, [=](char c) { return c >= first && c <= last; });
-        };
-        if (end - start >= (isWhole ? minWhole : minEmbedded) && has('a', 'z') && has('A', 'Z'))
-            return isWhole ? Base64Part::Whole : Base64Part::Embedded;
-        start = std::find_if(end, content.end(), isBase64Character);
-    }
-    return Base64Part::None;
 }
 
 } // namespace millrace

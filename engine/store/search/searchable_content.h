@@ -5,6 +5,7 @@
 /// Decides what a search can see of a content, such as one in Base64. The functions are thread-safe
 /// and cannot fail.
 
+#include "engine/datatype/dicom/dicom_elements.h"
 #include "engine/search/field_search.h"
 
 #include <QByteArray>
@@ -12,6 +13,8 @@
 
 namespace millrace {
 
+/// Returns the file that `content` has in Base64, if that is DICOM.
+std::optional<DicomFile> dicomFileIn(const QByteArray &content, const QString &dataType);
 /// Returns what the search and its index read in place of a stored content. For a DICOM file, that
 /// is the text of its elements, one per line. Any other content is returned unchanged.
 QByteArray searchableContent(const QByteArray &content, const QString &dataType);
@@ -34,9 +37,5 @@ bool isHl7SegmentName(const QString &segment);
 /// syntax, so the path's `segment` tells them apart.
 bool hasFormatOfPath(const QByteArray &content, FieldSelector::Syntax syntax,
                      const QString &segment);
-
-/// How much of a content is Base64, judging by its characters.
-enum class Base64Part { None, Embedded, Whole };
-Base64Part base64PartOf(QByteArrayView content);
 
 } // namespace millrace

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/search/word_list.h"
 
+#include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/search/base64_runs.h"
+#include "engine/search/patient_search.h"
+#include "engine/store/search/decoded_text.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
 
-#include <QRegularExpression>
 #include <QtEndian>
 
 #include <algorithm>
@@ -17,8 +20,8 @@ namespace millrace {
 namespace {
 
 // A list begins with the bits of the messages that are left out, and two sets of groups.
-constexpr qsizetype joinedGroupsOffset = wordListMessages / 8;
-constexpr qsizetype warningGroupsOffset = joinedGroupsOffset + 2;
+constexpr qsizetype base64GroupsOffset = wordListMessages / 8;
+constexpr qsizetype warningGroupsOffset = base64GroupsOffset + 2;
 constexpr qsizetype wordsOffset = warningGroupsOffset + 2;
 // The words that are in the same groups form a line, which four letters from A to P follow. Those
 // are the bits of the groups. Since no word has capitals, a search cannot find anything in them.
@@ -36,20 +39,10 @@ constexpr auto wordBytes = [] {
     return bytes;
 }();
 
-bool isAsciiOnly(QByteArrayView text)
-{
-    uchar all = 0;
-    for (const char c : text)
-        all |= uchar(c);
-    return all < 0x80;
-}
-
 // Returns the words of `text` with spaces between them.
-QByteArray foldedWords(QByteArray text)
+QByteArray foldedWords(const QByteArray &original)
 {
-    // PostgreSQL's lower(), which compares columns, also turns the dotted capital I into an i.
-    if (!isAsciiOnly(text))
-        text = QString::fromUtf8(text).replace(u'\u0130', u'i').toCaseFolded().toUtf8();
+    QByteArray text = withoutAccents(original);
     for (char &c : text)
         c = wordBytes[uchar(c)];
     return text;
@@ -70,55 +63,40 @@ QByteArrayList wordsOfSearch(const QString &text)
     return words;
 }
 
-// Base64 and hexadecimal data have no repeated words, and any name can occur in them by chance.
-bool hasEncodedData(const std::vector<std::string_view> &words)
+// Returns the words of `text`, in which `*` stands for any characters. `text` is a whole value.
+std::vector<WordQuery::Part> partsOfValue(const QString &text)
 {
-    constexpr size_t longWord = 40;
-    constexpr size_t toleratedBytes = 512; // A few checksums or a token.
-    size_t bytes = 0;
-    for (const std::string_view word : words) {
-        if (word.size() >= longWord && isAsciiOnly(word))
-            bytes += word.size();
+    std::vector<WordQuery::Part> parts;
+    const QStringList pieces = text.split(u'*');
+    for (qsizetype piece = 0; piece < pieces.size(); ++piece) {
+        const QByteArrayList words = foldedWords(pieces[piece].toUtf8()).split(' ');
+        for (qsizetype at = 0; at < words.size(); ++at) {
+            const bool followsWildcard = at == 0 && piece > 0;
+            const bool precedesWildcard = at + 1 == words.size() && piece + 1 < pieces.size();
+            if (!words[at].isEmpty())
+                parts.push_back({words[at], !followsWildcard, !precedesWildcard});
+        }
     }
-    return bytes > toleratedBytes;
+    return parts;
 }
 
-// Recognizes most messages with a large document, without reading all of it.
-bool hasBase64InMiddle(QByteArrayView content)
+WordQuery::Part longestPartOf(const std::vector<WordQuery::Part> &parts)
 {
-    constexpr qsizetype sampleBytes = 4096;
-    return content.size() > 2 * sampleBytes
-        && base64PartOf(content.sliced(content.size() / 2, sampleBytes)) == Base64Part::Whole;
+    return std::ranges::max(parts, {},
+                            [](const WordQuery::Part &part) { return part.text.size(); });
 }
 
-// Returns whether `text` has `escape` followed by something other than one of `harmless`.
-bool hasEscape(std::string_view text, std::string_view escape,
-               std::initializer_list<std::string_view> harmless = {})
+// Then the values of an HL7 message would not be whole words.
+bool hasLetterAsDelimiter(const QByteArray &message)
 {
-    for (size_t at = 0; (at = text.find(escape)) != text.npos;) {
-        text.remove_prefix(at + escape.size());
-        if (std::ranges::none_of(harmless, [text](auto each) { return text.starts_with(each); }))
-            return true;
-    }
-    return false;
-}
-
-// Removes one level of escapes. The groups of `escape` capture a hexadecimal code, a decimal one,
-// and the escape character itself. Unlike a parser, this leaves a malformed escape as it is.
-QByteArray withoutEscapeLevel(const QByteArray &text, const QRegularExpression &escape)
-{
-    const QString source = QString::fromUtf8(text);
-    QString result;
-    qsizetype done = 0;
-    for (const QRegularExpressionMatch &match : escape.globalMatch(source)) {
-        const char32_t code = match.hasCaptured(u"hex") ? match.captured(u"hex").toUInt(nullptr, 16)
-                                                        : match.captured(u"decimal").toUInt();
-        result += QStringView(source).sliced(done, match.capturedStart() - done);
-        result += match.hasCaptured(u"self") ? match.capturedView(u"self")
-                                             : QStringView(QChar::fromUcs4(code));
-        done = match.capturedEnd();
-    }
-    return result.append(QStringView(source).sliced(done)).toUtf8();
+    if (!message.contains("MSH"))
+        return false;
+    const Er7Delimiters all = findEr7Delimiters(message);
+    const std::array delimiters{all.field, all.component, all.repetition, all.subcomponent};
+    return std::ranges::any_of(delimiters, [](QByteArrayView each) {
+        const bool isPunctuation = each.size() == 1 && wordBytes[uchar(each[0])] == ' ';
+        return !isPunctuation && !each.isEmpty() && foldedWords(each.toByteArray()) != " ";
+    });
 }
 
 // The value of <a>mix<b/>ture</a> is "mixture", which is no word of its XML. Returns whether a word
@@ -133,11 +111,11 @@ bool mayJoinText(std::string_view xml)
         (at == opening ? opening : closing) = xml.find(xml[at], at + 1);
         const std::string_view rest = xml.substr(at + 1);
         if (xml[at] == '<') {
-            isInEndTag = rest.starts_with('/') || rest.starts_with("\\/");
+            isInEndTag = rest.starts_with('/');
             if (at > 0 && xml[at - 1] != '>' && xml.substr(at).starts_with(section))
                 return true;
         } else if (isInEndTag || std::strchr("/-]?", xml[at - 1])) {
-            if (wordBytes[uchar(rest[0])] != ' ' || rest.starts_with(section))
+            if (wordBytes[uchar(rest[0])] != ' ' || rest[0] == '&' || rest.starts_with(section))
                 return true;
         }
     }
@@ -175,18 +153,39 @@ quint16 groupBitOf(int position)
     return quint16(1 << (position / wordGroupMessages));
 }
 
+// Returns whether a word of a message can begin after `before`. The lists keep the letters of an
+// escaped control character of JSON, so that "\nLee" gives the word "nlee".
+bool isAtStartOfWord(std::string_view before)
+{
+    const auto isSeparator = [](char c) { return c == ' ' || (c >= 'A' && c <= 'Z'); };
+    const auto start = std::find_if(before.rbegin(), before.rend(), isSeparator).base();
+    const std::string_view prefix(start, before.end());
+    return prefix.empty() || (prefix.size() == 1 && std::strchr("bfnrt", prefix[0]))
+        || (prefix.size() == 5 && prefix.starts_with("u00"));
+}
+
 // Returns the groups that have a word which contains `part`.
-quint16 groupsWithPart(QByteArrayView lines, const QByteArray &part)
+quint16 groupsWithPart(QByteArrayView lines, const WordQuery::Part &part)
 {
     quint16 groups = 0;
-    while (const void *found = memmem(lines.data(), size_t(lines.size()), part.constData(),
-                                      size_t(part.size()))) {
-        const qsizetype end = lines.indexOf('\n', static_cast<const char *>(found) - lines.data());
+    qsizetype from = 0;
+    while (const void *found = memmem(lines.data() + from, size_t(lines.size() - from),
+                                      part.text.constData(), size_t(part.text.size()))) {
+        const qsizetype start = static_cast<const char *>(found) - lines.data();
+        const qsizetype after = start + part.text.size();
+        const bool continues = after < lines.size() && uchar(lines[after]) > ' ';
+        if ((part.endsWord && continues)
+            || (part.startsWord && !isAtStartOfWord({lines.data(), size_t(start)}))) {
+            from = start + 1;
+            continue;
+        }
+
+        const qsizetype end = lines.indexOf('\n', start);
         if (end < 0 || end + groupLetters >= lines.size())
             return 0xffff;
         for (int i = 0; i < groupLetters; ++i)
             groups |= quint16((lines[end + 1 + i] - 'A') << (4 * i));
-        lines = lines.sliced(end + 1 + groupLetters);
+        from = end + 1 + groupLetters;
     }
     return groups;
 }
@@ -201,34 +200,30 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
         m_contentsOfGroup.clear();
         m_lastSent.clear();
     }
-    m_bytesLeft += storedBytes / 3;
-    if (m_bytesLeft < 0 || content.size() > maxContentBytes || hasBase64InMiddle(content))
+    m_bytesLeft += std::min(storedBytes, maxTextBytes) / 3;
+    if (m_bytesLeft < 0)
         leaveOut(position);
     if (isLeftOut(position))
         return;
 
-    // Sent content and a response only escape what they show. A map also formats numbers and dates.
-    const bool onlyEscapes = type == ContentType::Sent || type == ContentType::Response
-        || type == ContentType::ProcessedResponse;
-    const bool showsOtherWords = holdsWarnings(type)
-        || (isWrappedContent(type) && (!onlyEscapes || hasBinaryResponse(content)));
-    const QByteArray key = showsOtherWords ? QByteArray(char(type) + content) : content;
-    const bool isSent = type == ContentType::Sent;
-    if (!isSent && m_contentsOfGroup.contains(key))
+    if (type == ContentType::Sent)
+        return addWrapped(position, type, content);
+
+    const bool isWrapped = holdsWarnings(type) || isWrappedContent(type);
+    const QByteArray key = isWrapped ? QByteArray(char(type) + content) : withoutBase64(content);
+    if (key.size() < content.size())
+        m_groupsWithBase64 |= group;
+    if (m_contentsOfGroup.contains(key))
         return;
 
-    constexpr int escapeLevels = 2; // Those of the wrapper and of the message.
-    addText(position, isSent ? withoutCommonStart(content, m_lastSent) : content, escapeLevels);
-    if (showsOtherWords)
-        addText(position, shownText(type, content, {}), escapeLevels);
-    if (holdsWarnings(type))
-        m_groupsWithWarnings |= group;
-    if (isLeftOut(position))
-        return;
-
-    if (isSent)
-        m_lastSent = content;
-    else
+    if (isWrapped) {
+        addWrapped(position, type, content);
+    } else {
+        addFieldWords(position, addText(position, key));
+        if (const QByteArray joined = withoutX12Wrapping(content); joined.size() < content.size())
+            addText(position, joined);
+    }
+    if (!isLeftOut(position))
         m_contentsOfGroup.insert(key);
 }
 
@@ -237,31 +232,75 @@ void WordListBuilder::addColumnValue(int position, const QString &value)
     addWords(position, value.toUtf8());
 }
 
-// A search by field compares decoded values, so "M&#252;ller" needs the word "müller" too. Escaped
-// control characters are common, and harmless since they end a word.
-void WordListBuilder::addText(int position, const QByteArray &text, int escapeLevels)
+void WordListBuilder::addWrapped(int position, ContentType type, const QByteArray &content)
 {
+    const bool isSent = type == ContentType::Sent;
+    const bool isStage = isSent || type == ContentType::Response
+        || type == ContentType::ProcessedResponse;
+    if (!isStage) { // A map formats its numbers and dates.
+        addText(position, shownText(type, content, {}));
+        if (holdsWarnings(type)) {
+            addText(position, content);
+            m_groupsWithWarnings |= groupBitOf(position);
+        }
+        return;
+    }
+
+    // A stage only escapes what it shows. That rarely changes its words, and unwrapping is slow.
+    const bool mayBeXml = isSent ? content.contains("&lt;") || content.contains("<![CDATA[")
+                                 : content.contains('<');
+    if (!mayBeXml && base64Runs(content).empty() && !hasEscapedLetters(content)
+        && !hasBinaryResponse(content)) {
+        addWords(position, isSent ? withoutCommonStart(content, m_lastSent) : content);
+        if (isSent && !isLeftOut(position))
+            m_lastSent = content;
+        return;
+    }
+
+    const QByteArray text = addText(position, shownText(type, content, {}));
+    if (mayJoinText({text.constData(), size_t(text.size())}))
+        addFieldWords(position, withoutBase64(shownMessage(type, content)));
+}
+
+// Adds the words that a search for text can find, and returns `content` without Base64.
+QByteArray WordListBuilder::addText(int position, const QByteArray &content)
+{
+    const QByteArray text = withoutBase64(content);
+    if (text.size() < content.size())
+        m_groupsWithBase64 |= groupBitOf(position);
+    if (text.size() > maxTextBytes) {
+        leaveOut(position);
+        return {};
+    }
+
     addWords(position, text);
-    if (text.isEmpty() || isLeftOut(position))
+    if (hasEscapedLetters(text)) {
+        for (const QByteArray &form : decodedForms(text))
+            addWords(position, form);
+    }
+    return text;
+}
+
+// Adds the words that only the values of fields have.
+void WordListBuilder::addFieldWords(int position, const QByteArray &message)
+{
+    using Syntax = FieldSelector::Syntax;
+    if (!hasFormatOfPath(message, Syntax::Xml, {})) {
+        if (!hasFormatOfPath(message, Syntax::Json, {}) && hasLetterAsDelimiter(message))
+            leaveOut(position);
+        return;
+    }
+    if (!mayJoinText({message.constData(), size_t(message.size())}))
         return;
 
-    const std::string_view bytes(text.constData(), size_t(text.size()));
-    if (mayJoinText(bytes))
-        m_groupsWithJoinedText |= groupBitOf(position);
-    if (escapeLevels == 0)
-        return;
-
-    static const QRegularExpression jsonEscape(uR"(\\u(?<hex>[[:xdigit:]]{4})|\\(?<self>\\))"_s);
-    static const QRegularExpression xmlEscape(
-        uR"(&#x(?<hex>[[:xdigit:]]+);|&#(?<decimal>\d+);|(?<self>&)amp;)"_s);
-    if (hasEscape(bytes, "\\u", {"000", "001"}))
-        addText(position, withoutEscapeLevel(text, jsonEscape), escapeLevels - 1);
-    if (hasEscape(bytes, "&#", {"xd;", "xD;", "xa;", "xA;", "x9;", "13;", "10;", "9;"})
-        || hasEscape(bytes, "&amp;#") || hasEscape(bytes, "&lt;/"))
-        addText(position,
-                withoutEscapeLevel(QByteArray(text).replace("&lt;", "<").replace("&gt;", ">"),
-                                   xmlEscape),
-                escapeLevels - 1);
+    QString values;
+    for (const OutlineNode &node : outlineIn(Syntax::Xml, message).nodes)
+        values.append(node.value).append(u' ');
+    if (message.contains("<![CDATA[")) {
+        for (const FieldRange &range : outlineIn(Syntax::Hl7, message).fields)
+            values.append(hl7ValueAt(message, range)).append(u' ');
+    }
+    addWords(position, values.toUtf8());
 }
 
 // Returns the words that the cache lacks, and puts them into it.
@@ -296,10 +335,11 @@ void WordListBuilder::addWords(int position, const QByteArray &text)
 
     const QByteArray folded = foldedWords(text);
     const std::vector<std::string_view> words = unseenWords(folded, groupBitOf(position));
-    if (hasEncodedData(words))
-        return giveUp();
-
     for (const std::string_view word : words) {
+        constexpr size_t maxWordBytes = 4096; // Such data would take the room of many messages.
+        if (word.size() > maxWordBytes)
+            return giveUp();
+
         auto entry = m_groupsByWord.find(word);
         if (entry == m_groupsByWord.end()) {
             m_bytesLeft -= std::ssize(word) + 1;
@@ -316,7 +356,7 @@ QByteArray WordListBuilder::finish() const
     QByteArray list(wordsOffset, '\0');
     for (int position = 0; position < wordListMessages; ++position)
         list[position / 8] |= char(isLeftOut(position) << (position % 8));
-    qToLittleEndian(m_groupsWithJoinedText, list.data() + joinedGroupsOffset);
+    qToLittleEndian(m_groupsWithBase64, list.data() + base64GroupsOffset);
     qToLittleEndian(m_groupsWithWarnings, list.data() + warningGroupsOffset);
 
     std::vector<std::pair<quint16, std::string_view>> sorted;
@@ -339,23 +379,10 @@ WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn
     for (const ContentCondition &condition : query.contents) {
         if (condition.wanted != Wanted::Present || readsDelimitedText(condition))
             continue;
-        const auto requireOneOf = [&](const QByteArrayList &words) {
-            m_requirements.push_back({words, !condition.field.isEmpty(),
-                                      std::ranges::any_of(words, isInTextOfAnyWarning)});
-        };
-
-        // A wildcard ends a word like any other punctuation.
-        if (condition.kind == ContentCondition::Kind::Text) {
-            for (const QByteArray &word : wordsOfSearch(condition.text))
-                requireOneOf({word});
-        }
-
-        QByteArrayList longest;
-        for (const ListedValue &value : condition.listed)
-            longest += std::ranges::max(wordsOfSearch(value.text) << QByteArray(), {},
-                                        &QByteArray::size);
-        if (!longest.isEmpty() && !longest.contains(QByteArray()))
-            requireOneOf(longest);
+        if (condition.kind == ContentCondition::Kind::Patient)
+            requirePatient(condition.text);
+        else
+            requireText(condition);
     }
 
     for (const ColumnCondition &condition : query.columns) {
@@ -369,13 +396,71 @@ WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn
         if (!comparesText || !needsValue)
             continue;
         for (const QByteArray &word : wordsOfSearch(condition.value.toText()))
-            m_requirements.push_back({{word}});
+            m_requirements.push_back({{Part{word}}});
     }
 
     // Most lists lack the longest word, and then the others need not be looked for.
     std::ranges::stable_sort(m_requirements, std::greater(), [](const Requirement &each) {
-        return each.alternatives.first().size();
+        return each.alternatives.front().text.size();
     });
+}
+
+void WordQuery::requireText(const ContentCondition &condition)
+{
+    // NCPDP has no delimiter between the name of a field and its value.
+    const bool isField = !condition.field.isEmpty();
+    const bool isWholeValue = isField && condition.formats.empty();
+    const auto canBeInBase64 = [&](const QString &value) {
+        return isField && (!isWholeValue || value.contains(u'*') || value.size() >= minBase64Line);
+    };
+    const auto requireOneOf = [&](std::vector<Part> parts, bool mayBeInBase64) {
+        bool isInWarningText = false;
+        for (Part &part : parts) {
+            part.startsWord &= isWholeValue;
+            part.endsWord &= isWholeValue;
+            isInWarningText |= !isField && isInTextOfAnyWarning(part.text);
+        }
+        m_requirements.push_back({std::move(parts), mayBeInBase64, isInWarningText});
+    };
+
+    if (condition.kind == ContentCondition::Kind::Text) {
+        for (const Part &part : partsOfValue(condition.text))
+            requireOneOf({part}, canBeInBase64(condition.text));
+    }
+
+    std::vector<Part> longest;
+    for (const ListedValue &value : condition.listed) {
+        const std::vector<Part> parts = partsOfValue(value.text);
+        if (parts.empty())
+            return;
+        longest.push_back(longestPartOf(parts));
+    }
+    if (!longest.empty())
+        requireOneOf(longest,
+                     std::ranges::any_of(condition.listed, canBeInBase64, &ListedValue::text));
+}
+
+void WordQuery::requirePatient(const QString &words)
+{
+    const PatientSearch search(words);
+    for (const PatientSearch::Word &word : search.words()) {
+        const std::vector<Part> parts = partsOfValue(QString::fromUtf8(word.text));
+        if (word.dates.isEmpty()) {
+            for (const Part &part : parts)
+                m_requirements.push_back({{part}});
+            continue;
+        }
+        if (const bool lacksCentury = word.dates.first().size() == 6; lacksCentury)
+            continue;
+
+        // It is an identifier, a date that a time may follow, or one that begins like "1944-".
+        Requirement requirement{{longestPartOf(parts)}};
+        for (const QByteArray &date : word.dates) {
+            requirement.alternatives.push_back({date, true, false});
+            requirement.alternatives.push_back({date.first(4), true, true});
+        }
+        m_requirements.push_back(std::move(requirement));
+    }
 }
 
 ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
@@ -386,12 +471,12 @@ ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
     quint16 groups = 0xffff;
     for (const Requirement &requirement : m_requirements) {
         quint16 possible = 0;
-        if (requirement.isInField)
-            possible = qFromLittleEndian<quint16>(list.constData() + joinedGroupsOffset);
+        if (requirement.mayBeInBase64)
+            possible = qFromLittleEndian<quint16>(list.constData() + base64GroupsOffset);
         else if (requirement.isInWarningText)
             possible = qFromLittleEndian<quint16>(list.constData() + warningGroupsOffset);
-        for (const QByteArray &word : requirement.alternatives)
-            possible |= groupsWithPart(QByteArrayView(list).sliced(wordsOffset), word);
+        for (const Part &part : requirement.alternatives)
+            possible |= groupsWithPart(QByteArrayView(list).sliced(wordsOffset), part);
 
         groups &= possible;
         if (groups == 0)

@@ -5,9 +5,9 @@
 /// The distinct words of 256 messages with consecutive IDs, from which a search learns which of
 /// them it need not read. docs/reference/storage.md has the layout.
 ///
-/// A word is a run of ASCII letters, digits and other characters than ASCII, without its case. If
-/// a message contains "Lee^Ann", one of its words contains "lee" and one contains "ann". So a list
-/// can name too many messages, but never too few.
+/// A word is a run of letters and digits outside Base64, without case and accents. If a message
+/// contains "Lee^Ann", one of its words contains "lee" and one contains "ann". So a list can name
+/// too many messages, but never too few.
 
 #include "engine/model/channel_config.h"
 #include "engine/model/message_query.h"
@@ -32,10 +32,12 @@ class WordListBuilder
 {
 public:
     /// Larger content is not worth reading for a list.
-    static constexpr qint64 maxContentBytes = 1 << 20;
+    static constexpr qint64 maxContentBytes = 16 << 20;
+    /// The same for what remains without Base64.
+    static constexpr qint64 maxTextBytes = 1 << 20;
 
     /// Adds a result of searchableContent(), which takes `storedBytes` in the database. It leaves
-    /// the message out if that has Base64, or if the list is becoming too large.
+    /// the message out if that or the list is too large.
     void addContent(int position, ContentType type, const QByteArray &content, qint64 storedBytes);
     void addColumnValue(int position, const QString &value);
     /// Makes every search read the message.
@@ -62,7 +64,9 @@ private:
     static constexpr int recentWordBits = 11;
 
     std::vector<std::string_view> unseenWords(const QByteArray &folded, quint16 group);
-    void addText(int position, const QByteArray &text, int escapeLevels);
+    void addWrapped(int position, ContentType type, const QByteArray &content);
+    QByteArray addText(int position, const QByteArray &content);
+    void addFieldWords(int position, const QByteArray &message);
     void addWords(int position, const QByteArray &text);
 
     std::unordered_map<std::string, quint16, Hash, std::equal_to<>> m_groupsByWord;
@@ -70,7 +74,7 @@ private:
     std::array<RecentWord, 1 << recentWordBits> m_recentWords;
     QByteArray m_lastSent; ///< In the current group.
     ListedMessages m_leftOut;
-    quint16 m_groupsWithJoinedText = 0;
+    quint16 m_groupsWithBase64 = 0;
     quint16 m_groupsWithWarnings = 0;
     qint64 m_bytesLeft = 64 << 10;
     quint16 m_currentGroup = 0;
@@ -89,13 +93,24 @@ public:
     /// Returns the messages of a result of WordListBuilder::finish() that may match.
     ListedMessages candidatesIn(const QByteArray &list) const;
 
+    /// What a word of a message must contain.
+    struct Part
+    {
+        QByteArray text;
+        bool startsWord = false;
+        bool endsWord = false;
+    };
+
 private:
     struct Requirement
     {
-        QByteArrayList alternatives; ///< One of them is part of a word of the message.
-        bool isInField = false;
+        std::vector<Part> alternatives;
+        bool mayBeInBase64 = false;
         bool isInWarningText = false;
     };
+
+    void requireText(const ContentCondition &condition);
+    void requirePatient(const QString &words);
 
     std::vector<Requirement> m_requirements;
 };

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/search/patient_search.h"
 #include "engine/search/value_lists.h"
 #include "ui/messages/browser/message_list_model.h"
 #include "ui/messages/filter/search_bar.h"
@@ -27,6 +28,8 @@ QString gapLabel(SearchGap::Kind kind)
     case SearchGap::Kind::Attachment: return SearchStatus::tr("attachments");
     case SearchGap::Kind::Base64: return SearchStatus::tr("Base64 content");
     case SearchGap::Kind::NoColumn: return SearchStatus::tr("a metadata column that is missing");
+    case SearchGap::Kind::NoPatient:
+        return SearchStatus::tr("messages without a recognized patient");
     }
     Q_UNREACHABLE();
 }
@@ -162,7 +165,8 @@ void SearchStatus::findGaps()
         return;
     const MessageQuery &query = m_queries.front();
     const bool readsContent = !query.contents.empty();
-    if (readsContent ? m_model.hasOlder() && !listsValues(query) : query.columns.empty())
+    if (readsContent ? m_model.hasOlder() && !listsValues(query) && !searchesPatient(query)
+                     : query.columns.empty())
         return;
 
     m_awaitingGaps = std::make_unique<QObject>();

@@ -26,7 +26,8 @@ std::vector<FilterChoice> words(const ChannelConfig &channel, bool isNegated)
     std::vector<FilterChoice> choices;
     for (const FilterKeyword &word : filterKeywords()) {
         const bool takesNot = word.key == FilterKey::Status || word.key == FilterKey::Has
-            || word.key == FilterKey::Content || word.key == FilterKey::Outcome;
+            || word.key == FilterKey::Content || word.key == FilterKey::Outcome
+            || word.key == FilterKey::Patient;
         if (!isNegated || takesNot)
             choices.push_back({word.word() + QLatin1Char(':'), word.helpText()});
     }
