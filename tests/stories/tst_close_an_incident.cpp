@@ -137,7 +137,7 @@ private Q_SLOTS:
         m_person->keepScreen("incident-2-plan");
         QVERIFY(m_person->click("jobStart")); // 8
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
-                                  u"150 messages reprocessed."_s, pollTimeoutMs);
+                                  u"150 messages reprocessed and delivered."_s, pollTimeoutMs);
         expectEachSentOnce();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, Column::Outcome), u"Delivered"_s, pollTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(list()->rowCount(), 6, pollTimeoutMs);

@@ -225,7 +225,7 @@ void tst_FindAFailure::reprocess()
     QVERIFY(m_person->click("jobStart"));
     const MessageBar *bar = browser->messageActions()->bar();
     QVERIFY(waitForIdle());
-    QCOMPARE(bar->text().trimmed(), u"1 message reprocessed."_s);
+    QCOMPARE(bar->text().trimmed(), u"1 message reprocessed and delivered."_s);
     m_person->keepScreen("failure-7-reprocessed");
     QVERIFY(m_person->write("filterLine", u"id:%1"_s.arg(m_failed)));
     m_person->press(Qt::Key_Return);

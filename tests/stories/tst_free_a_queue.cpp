@@ -158,6 +158,24 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(accepted(), admissions(2, 4) + admissions(1, 4), pollTimeoutMs);
     }
 
+    void takesItOutInQueues()
+    {
+        block(3);
+        m_person->window()->navigateTo({PageId::Queues});
+        QVERIFY(m_person->click("tool.queue.takeOut") && waitForIdle());
+        m_person->keepScreen("queue-9-toolbar");
+        QCOMPARE(accepted(), QByteArrayList());
+
+        const auto buttons = m_person->window()->findChildren<QAbstractButton *>();
+        const auto confirm = std::ranges::find(buttons, u"Take out"_s, &QAbstractButton::text);
+        QVERIFY(confirm != buttons.end());
+        (*confirm)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        QCOMPARE(accepted(), admissions(2, 3));
+        QCOMPARE(need(await(engine().messages().loadMessage(m_id, 1))).outcome(),
+                 MessageOutcome::Failed);
+    }
+
     void resolvesItOnlyOnceItIsTakenOut()
     {
         block(3);

@@ -290,7 +290,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     press(Qt::Key_Space, {}); // This must not start a second job.
     QVERIFY(waitForIdle());
     QVERIFY(!m_browser->messageActions()->form());
-    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed and delivered."_s);
     QCOMPARE(model()->rowCount(), 5);
     const Message again = *m_engine->messages().loadMessage(m_channel, 5).result();
     QVERIFY(again.originalId.has_value());
@@ -343,7 +343,7 @@ void tst_MessageActions::reprocessesInPlace()
     QCOMPARE(startText(), u"Reprocess 2"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"2 messages reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"2 messages reprocessed and delivered."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QCOMPARE(m_engine->messages().loadMessage(m_channel, 3).result().error().code,
@@ -385,7 +385,7 @@ void tst_MessageActions::reprocessNeedsTheChannel()
     QVERIFY(waitForIdle());
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"1 message reprocessed."_s);
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed and delivered."_s);
 }
 
 void tst_MessageActions::savePreprocessor(const char *script)
@@ -554,7 +554,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(model()->rowCount(), 2);
     click("jobStart");
     QVERIFY(waitForIdle());
-    QCOMPARE(barText().trimmed(), u"3 messages reprocessed. Left out: 2."_s);
+    QCOMPARE(barText().trimmed(), u"3 messages reprocessed and delivered. Left out: 2."_s);
 }
 
 void tst_MessageActions::runsOnlyTheCheckedFollowers()
