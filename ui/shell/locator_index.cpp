@@ -5,6 +5,8 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
+#include "engine/search/filter_words.h"
+#include "engine/search/patient_search.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/command_registry.h"
 #include "ui/core/message_text.h"
@@ -14,6 +16,8 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/settings/settings_page.h"
 #include "ui/shell/page_area.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -26,6 +30,31 @@ constexpr int currentChannelBonus = 25; // Its parts come before those that were
 constexpr int exactChannelBonus = 100;
 constexpr int disabledPenalty = 50;
 constexpr int textBonus = 40; // For a match without the detail.
+
+bool mayNamePatient(const QString &typed)
+{
+    const auto isPlain = [](const FilterTerm &term) {
+        return term.key.isEmpty() && !term.isNegated;
+    };
+    return std::ranges::all_of(splitFilter(typed), isPlain) && !typed.contains(u'*')
+        && !PatientSearch(typed).isEmpty();
+}
+
+// One word in lower case is more likely to abbreviate a command.
+bool looksLikeNameOrNumber(const QString &typed)
+{
+    return std::ranges::any_of(typed, [](QChar c) { return !c.isLower(); });
+}
+
+// The scattered letters of "Ann Lee" are in many items, but few have words that begin with it.
+bool hasWordsOf(const QString &typed, const LocatorItem &item)
+{
+    const QString text = item.text + u' ' + item.detail;
+    return std::ranges::all_of(typed.split(u' ', Qt::SkipEmptyParts), [&text](const QString &word) {
+        return text.contains(QRegularExpression(u"(?<!\\p{L})"_s + QRegularExpression::escape(word),
+                                                QRegularExpression::CaseInsensitiveOption));
+    });
+}
 
 // Returns the settings of the current channel's source, and of the destination that is shown.
 std::vector<LocatorItem> shownConnectorSettings(PageArea &pages)
@@ -169,13 +198,21 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     }
 
     best.insert(best.end(), lines.begin(), lines.end());
-    if (!isCommandSearch && !m_channels.all().empty()) {
-        best.push_back({tr("Search the messages of all channels"),
-                        {},
-                        u"search"_s,
-                        {},
-                        targetForSearch(pattern)});
+    if (isCommandSearch || m_channels.all().empty())
+        return best;
+
+    if (mayNamePatient(pattern)) {
+        const LocatorItem patient{tr("Find this patient in all channels"),
+                                  {},
+                                  u"search"_s,
+                                  {},
+                                  targetForSearch(patientTerm(pattern))};
+        const bool comesFirst = looksLikeNameOrNumber(pattern) && lines.empty()
+            && std::ranges::none_of(best, std::bind_front(hasWordsOf, pattern));
+        best.insert(comesFirst ? best.begin() : best.end(), patient);
     }
+    best.push_back(
+        {tr("Search the messages of all channels"), {}, u"search"_s, {}, targetForSearch(pattern)});
     return best;
 }
 

@@ -7,6 +7,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_jobs.h"
+#include "ui/messages/browser/people_row.h"
 #include "ui/messages/browser/side_panel.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -108,6 +109,7 @@ void JobPanel::clear()
     delete m_body;
     m_body = nullptr;
     m_which = nullptr;
+    m_severalPeople = nullptr;
     m_how = m_subject = nullptr;
     m_clearCounters = m_entireMessages = m_includeCredentials = m_deidentifies = nullptr;
     m_content = m_archive = nullptr;
@@ -161,6 +163,7 @@ void JobPanel::setSameCause(const MessageQuery &query)
 
     m_which->setLabel(sameCause, m_scope.label(sameCause));
     describe();
+    checkPeople();
 }
 
 void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
@@ -201,6 +204,7 @@ void JobPanel::open(Job job, const JobScope &scope, const ChannelId &channel)
 
     layOutSidePanel(m_body, title, choices, createFooter());
     describe();
+    checkPeople();
     show();
     Q_EMIT opened();
 
@@ -472,6 +476,11 @@ QLayout *JobPanel::createFooter()
     buttons->addStretch();
 
     QVBoxLayout *footer = createPanelLayout(this);
+    if (m_which) {
+        m_severalPeople = new SeveralPeopleLabel(m_messageService);
+        footer->addWidget(m_severalPeople);
+        connect(m_which, &QComboBox::currentIndexChanged, this, &JobPanel::checkPeople);
+    }
     footer->addWidget(m_meaning);
     if (m_undelivered)
         footer->addWidget(m_undelivered);
@@ -501,6 +510,12 @@ QString JobPanel::messagesText() const
 JobScope::Extent JobPanel::extent() const
 {
     return m_which->extent();
+}
+
+void JobPanel::checkPeople()
+{
+    if (m_severalPeople)
+        m_severalPeople->check(m_scope, m_scope.seenSelections(extent()));
 }
 
 void JobPanel::describe()

@@ -26,6 +26,7 @@ namespace millrace::ui {
 
 class ColorLabel;
 class ScopeBox;
+class SeveralPeopleLabel;
 
 /// The form beside the Message Browser in which the user sets up and confirms a job that resolves,
 /// deletes, exports or imports messages, or takes them out of their queues.
@@ -93,6 +94,7 @@ private:
     QLayout *createFooter();
     void clear();
     void describe();
+    void checkPeople();
     std::vector<TakeOutRequest> takeOutRequests() const;
     void countQueued();
     QString describeTakeOut();
@@ -128,6 +130,7 @@ private:
     QWidget *m_body = nullptr; ///< Owns the widgets below; rebuilt by open().
     QGridLayout *m_rows = nullptr;
     ScopeBox *m_which = nullptr;
+    SeveralPeopleLabel *m_severalPeople = nullptr;
     QButtonGroup *m_how = nullptr;
     QButtonGroup *m_subject = nullptr; ///< Null unless there may be warnings to resolve.
     QCheckBox *m_clearCounters = nullptr;

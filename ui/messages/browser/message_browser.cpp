@@ -9,6 +9,7 @@
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/list_columns.h"
+#include "engine/search/patient_search.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_run_window.h"
 #include "ui/messages/browser/error_groups_view.h"
@@ -21,6 +22,7 @@
 #include "ui/messages/browser/message_reports.h"
 #include "ui/messages/browser/message_table_model.h"
 #include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/browser/people_row.h"
 #include "ui/messages/browser/preview_comparison.h"
 #include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/browser/search_status.h"
@@ -301,12 +303,36 @@ void MessageBrowser::setSearchKey(const SecretKey &key)
     m_searchBar->setSearchKey(key);
 }
 
+QWidget *MessageBrowser::withPeopleRow(QWidget *body)
+{
+    m_people = new PeopleRow(m_messageService);
+    connect(m_people, &PeopleRow::personChosen, m_filterLine, &FilterLine::addTerms);
+    connect(m_people, &PeopleRow::textSearchRequested, this,
+            [this] { setFilterText(withPatientAsText(m_ranLine)); });
+
+    // While a page is loading, rows arrive that have been counted already.
+    const auto noteChange = [this] {
+        if (!m_model->isLoading())
+            m_people->refresh();
+    };
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, noteChange);
+    connect(m_model, &QAbstractItemModel::rowsRemoved, this, noteChange);
+
+    auto *column = new QWidget;
+    auto *layout = new QVBoxLayout(column);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_people);
+    layout->addWidget(body, 1);
+    return column;
+}
+
 // The form of a job opens beside the messages, so that the user can read them meanwhile.
 QWidget *MessageBrowser::buildFormArea()
 {
     auto *area = new QSplitter;
     area->setChildrenCollapsible(false);
-    area->addWidget(m_body);
+    area->addWidget(withPeopleRow(m_body));
     area->setStretchFactor(0, 1);
     const auto makeRoomFor = [this, area](QWidget *form) {
         QList<int> sizes(area->count(), 0);
@@ -754,7 +780,7 @@ void MessageBrowser::connectFieldColumns()
     connect(m_model, &MessageListModel::pageLoaded, this, [this] {
         const auto mayNamePatient = [](const ChannelConfig &channel) {
             const QString &type = channel.source.transformer.inbound.name;
-            return type == u"XML" || type == u"JSON";
+            return type == u"XML" || type == u"JSON" || type == u"EDI/X12" || type == u"DICOM";
         };
         if (std::ranges::any_of(m_searched, mayNamePatient))
             m_fieldColumns->lookForPatient();
@@ -1252,6 +1278,7 @@ void MessageBrowser::runFilter()
     m_loader->clear({}); // A message that is still loading may not match the new filter.
     m_ranLine = m_filterLine->text().trimmed();
     m_status->start(m_queries);
+    m_people->setQueries(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setSearchedDestinations(searchedDestinations());
     m_model->setQueries(m_queries);
@@ -1321,6 +1348,7 @@ void MessageBrowser::jobEnded()
         m_toKeep = view() == View::List ? m_table->currentMessage() : 0;
         m_keptRow = std::max(0, rowOf(m_toKeep).row());
         m_model->setQueries(m_queries);
+        m_people->setQueries(m_queries);
     }
     m_loader->reload();
     if (view() == View::Errors)

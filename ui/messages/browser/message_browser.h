@@ -37,6 +37,7 @@ class MessageLoader;
 class MessagePanes;
 class MessageReports;
 class MessageTableView;
+class PeopleRow;
 class SearchBar;
 class SearchStatus;
 
@@ -147,6 +148,7 @@ private:
     void restoreFiveStages();
     void leaveSearch(const QString &next);
     void connectTable();
+    QWidget *withPeopleRow(QWidget *body);
     void buildReports();
     void showView();
     void loadReport();
@@ -215,6 +217,7 @@ private:
     bool m_reprocessesMatches = false; ///< reprocessMatches() is waiting for the first rows.
     MessageLoader *m_loader = nullptr;
     SearchStatus *m_status = nullptr;
+    PeopleRow *m_people = nullptr;
     FieldColumns *m_fieldColumns = nullptr;
     MessageBar *m_unmatchedBar = nullptr;
     MessageBar *m_sharingBar = nullptr; ///< Says that a report has been copied.

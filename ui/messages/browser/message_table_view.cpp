@@ -3,11 +3,13 @@
 
 #include "engine/base/literals.h"
 #include "engine/search/message_filter.h"
+#include "engine/search/patient_search.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/header_state.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
 
@@ -813,6 +815,13 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
                      + QDateTime::fromMSecsSinceEpoch(message->receivedDate)
                            .date()
                            .toString(Qt::ISODate)}};
+    case Column::Field: {
+        // The cell names the patient, whom Mask must keep out of the search too.
+        const bool isPatient = m_messages->fieldAt(index.column()) == patientField;
+        if (!isPatient || isMaskOn() || PatientSearch(text).isEmpty())
+            return {};
+        return {{tr("Only this patient"), patientTerm(text)}};
+    }
     case Column::Channel: return {{tr("Only %1").arg(text), channelTerm(text)}};
     case Column::Outcome:
         return {{tr("Only %1").arg(text), outcomeTerm(message->outcome(), Present)},

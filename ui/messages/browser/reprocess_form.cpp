@@ -6,6 +6,7 @@
 #include "engine/search/list_columns.h"
 #include "ui/messages/browser/copy_editor.h"
 #include "ui/messages/browser/copy_questions.h"
+#include "ui/messages/browser/people_row.h"
 #include "ui/messages/browser/reprocess_groups.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/browser/reprocess_ways.h"
@@ -169,6 +170,8 @@ QLayout *ReprocessForm::createFooter()
 
     QVBoxLayout *footer = createPanelLayout(this);
     footer->addWidget(m_groups->remarks()); // Warnings must not be scrolled out of sight.
+    m_severalPeople = new SeveralPeopleLabel(m_service);
+    footer->addWidget(m_severalPeople);
     footer->addWidget(m_questions);
     footer->addWidget(m_deploysFirst);
     footer->addWidget(m_summary);
@@ -241,6 +244,8 @@ void ReprocessForm::scopeChanged()
     const auto channelOf = [](const MessageSelection &each) { return each.query.channelId; };
     if (!std::ranges::equal(before, m_selections, {}, channelOf, channelOf))
         fillDestinations();
+
+    m_severalPeople->check(m_scope, m_selections);
 
     const bool isOne = onlyMessage() > 0;
     m_edits->setVisible(isOne);

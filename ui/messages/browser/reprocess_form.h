@@ -26,6 +26,7 @@ class CopyQuestions;
 class ReprocessGroups;
 class ReprocessWays;
 class ScopeBox;
+class SeveralPeopleLabel;
 
 /// The form beside the Message Browser in which the user sends stored messages again.
 ///
@@ -132,6 +133,7 @@ private:
     std::vector<ReprocessPlan> m_submitted;
     ReprocessRequest::Extent m_submittedExtent = ReprocessRequest::Extent::AllMessages;
     bool m_awaitsFirstPlan = true;
+    SeveralPeopleLabel *m_severalPeople = nullptr;
     QFuture<Result<std::vector<ReprocessPlan>>> m_previewing;
     LatestRequest m_latestPreview;
     /// By channel. Unset until they have been requested.
