@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fills a workspace with an earlier version, and compares the CPU time of finding a patient."""
+"""Fills a workspace with an earlier version, and compares the CPU time of finding a patient,
+and of making the word lists."""
 import argparse
+import base64
 import concurrent.futures
 import contextlib
 import pathlib
@@ -38,6 +40,9 @@ def message(number):
         lines.append(
             f"OBX|{at}|NM|{700 + test}-7^{SYLLABLES[test]}ocytes^LN||{rng.random() * 99:.1f}|g/L|4-11|N|||F|||{sent}"
         )
+    if number % 50 == 7:
+        document = base64.b64encode(rng.randbytes(75_000)).decode()
+        lines.append(f"OBX|10|ED|PDF||^application^pdf^Base64^{document}||||||F")
     return "\r".join(lines).encode()
 
 
@@ -47,28 +52,51 @@ def send(port, numbers):
             connection.send(message(number))
 
 
-def search_seconds(box, count, runs):
-    name, identifier = patient(count // 3)
-    searches = {
-        "name": {"text": name},
-        "identifier": {"text": identifier},
-        "PID-3.1": {"text": identifier, "field": "PID-3.1"},
-    }
+def cpu_seconds(box, work, runs=1):
+    start = usage(box.engine.process)["cpu_seconds"]
+    for _ in range(runs):
+        work()
+    return (usage(box.engine.process)["cpu_seconds"] - start) / runs
+
+
+def search_seconds(box, condition, runs):
+    """Includes all that the window asks for."""
     with session.Session(box.data) as client:
+        query = {"channelId": client.channel("c")["id"], "contents": [condition]}
 
-        def seconds(condition):
-            start = usage(box.engine.process)["cpu_seconds"]
-            for _ in range(runs):
-                assert client.summaries("c", contents=[condition])
-            return (usage(box.engine.process)["cpu_seconds"] - start) / runs
+        def search():
+            assert client.call("messages.findMessages", query)["messages"]
+            client.call("messages.searchGaps", [query])
+            if condition.get("kind") == "Patient":
+                assert client.call("messages.people", [{"query": query}])["count"]
 
-        return {label: seconds(each) for label, each in searches.items()}
+        return cpu_seconds(box, search, runs)
+
+
+def indexer_seconds(box, messages):
+    """Starts the engine, and returns the CPU time that it needs for the lists."""
+
+    def lists():
+        file = f"file:{box.data}/millrace.db?mode=ro"
+        with contextlib.closing(sqlite3.connect(file, uri=True)) as database:
+            return {
+                each
+                for each, in database.execute("SELECT content FROM d_mw1 WHERE content NOT NULL")
+            }
+
+    earlier = lists()
+    box.serve()
+    wanted = (messages - 32) // 256
+    return cpu_seconds(
+        box, lambda: until(lambda: len(lists() - earlier) >= wanted, "the lists", seconds=900)
+    )
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--millrace", required=True)
-    parser.add_argument("--baseline", required=True, help="millrace-server of version 1.3")
+    parser.add_argument("--baseline", required=True, help="millrace-server of version 1.4")
+    parser.add_argument("--baseline-protocol", type=int, default=11)
     parser.add_argument("--messages", type=int, default=100_000)
     parser.add_argument("--encrypted", action="store_true")
     options = parser.parse_args()
@@ -82,7 +110,11 @@ def main():
             "responseVariable": "ack",
         }
         settings = {"messageStorageMode": "PRODUCTION", "encryptData": options.encrypted}
-        box.binary, protocol, session.PROTOCOL = options.baseline, session.PROTOCOL, 10
+        box.binary, protocol, session.PROTOCOL = (
+            options.baseline,
+            session.PROTOCOL,
+            options.baseline_protocol,
+        )
         box.serve(
             box.channel(
                 "c", ("TCP Listener", "TcpReceiver", source), None, "$r('ack', 'ok');", settings
@@ -91,24 +123,25 @@ def main():
         with concurrent.futures.ThreadPoolExecutor(SENDERS) as pool:
             parts = [range(first, options.messages, SENDERS) for first in range(SENDERS)]
             list(pool.map(send, [port] * SENDERS, parts))
-        before = search_seconds(box, options.messages, 1)
         box.engine.stop()
-        size = database.stat().st_size
+        with contextlib.closing(sqlite3.connect(database)) as connection, connection:
+            connection.execute("DELETE FROM d_mw1")
 
-        def lists():
-            with contextlib.closing(sqlite3.connect(f"file:{database}?mode=ro", uri=True)) as db:
-                return db.execute("SELECT count(content) FROM d_mw1").fetchone()[0]
-
-        box.binary, session.PROTOCOL, start = options.millrace, protocol, time.monotonic()
-        box.serve()
-        until(lambda: lists() >= (options.messages - 32) // 256, "the lists", seconds=900)
-        print(f"The lists took {time.monotonic() - start:.1f} s")
-        for label, after in search_seconds(box, options.messages, 20).items():
-            print(
-                f"{label}: {before[label]:.2f} s, now {after:.3f} s, {before[label] / after:.0f} times as fast"
-            )
+        name, identifier = patient(options.messages // 3)
+        searches = {"name": name, "identifier": identifier}
+        indexer = indexer_seconds(box, options.messages)
+        before = {label: search_seconds(box, {"text": text}, 3) for label, text in searches.items()}
         box.engine.stop()
-        print(f"The store of {size >> 20} MiB grew by {database.stat().st_size / size - 1:.1%}")
+
+        box.binary, session.PROTOCOL = options.millrace, protocol
+        print(f"The lists: {indexer:.2f} s, now {indexer_seconds(box, options.messages):.2f} s")
+        for label, text in searches.items():
+            for kind in "Text", "Patient":
+                after = search_seconds(box, {"text": text, "kind": kind}, 20)
+                ratio = before[label] / after
+                print(
+                    f"{label}: {before[label]:.2f} s, now as {kind} {after:.3f} s, {ratio:.0f} times as fast"
+                )
 
 
 if __name__ == "__main__":

@@ -29,6 +29,7 @@
 #include "ui/viewer/message_panes.h"
 #include "ui/viewer/message_path.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QApplication>
@@ -132,6 +133,7 @@ private Q_SLOTS:
     void keepsAnEditThatWasNotSent();
     void filtersByCells();
     void filtersByFields();
+    void listsThePeopleOfASearch();
     void reloadsOnlyNewAndVisibleRows();
     void followsRowsThatStopOrStartMatching();
     void aFieldHasTheStageOfItsPane();
@@ -1206,6 +1208,77 @@ void tst_MessageActions::filtersByCells()
     QVERIFY2(m_browser->filterText().endsWith(u"-status:S"_s), qPrintable(m_browser->filterText()));
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 0);
+}
+
+void tst_MessageActions::listsThePeopleOfASearch()
+{
+    for (const char *patient :
+         {"000123||Sampleson^Robin||19520413", "000871||Sampleson^Kim||19881102", "5||Other^Sam",
+          "000123||Sampleson^Robin||19520413"}) {
+        RawMessage message;
+        message.content = adt(1).replace("1001||FAM1^GIVEN", patient);
+        need(m_engine->messages().send(m_channel, message).result());
+    }
+    const auto shown = [this](const char *name) {
+        QList<QWidget *> all = m_browser->findChildren<QWidget *>(QLatin1String(name));
+        all.removeIf([](const QWidget *each) { return !each->isVisible(); });
+        return all;
+    };
+    const auto texts = [&shown](const char *name) {
+        QStringList all;
+        for (const QWidget *each : shown(name))
+            all += each->property("text").toString();
+        return all;
+    };
+
+    open();
+    QVERIFY(waitForIdle());
+    QVERIFY(shown("peopleRow").isEmpty());
+    type(u"patient:sampleson"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(texts("peopleCount"), QStringList{u"2 patients"_s});
+    QCOMPARE(texts("person"),
+             (QStringList{u"Sampleson, Robin · 1952-04-13 · 000123   2"_s,
+                          u"Sampleson, Kim · 1988-11-02 · 000871   1"_s}));
+
+    setMasking(Masking::On);
+    QVERIFY(waitForIdle());
+    const QString whileMasked = texts("person").join(u' ');
+    setMasking(Masking::Off);
+    QVERIFY(waitForIdle());
+    QVERIFY(!whileMasked.isEmpty()
+            && !whileMasked.contains(QRegularExpression(u"Robin|1952|123"_s)));
+
+    using Command = MessageActions::Command;
+    m_browser->table()->selectAll();
+    for (const Command command : {Command::Export, Command::Delete, Command::Reprocess}) {
+        m_browser->messageActions()->action(command)->trigger();
+        QVERIFY(waitForIdle());
+        QCOMPARE(texts("severalPeople"), QStringList{u"These messages concern 2 patients."_s});
+    }
+    ui::test::keepScreen(*m_browser, u"messages-people"_s);
+
+    QTest::mouseClick(shown("person").first(), Qt::LeftButton);
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 2);
+    QCOMPARE(texts("peopleCount"), QStringList{u"1 patient"_s});
+    m_browser->messageActions()->action(Command::Export)->trigger();
+    QVERIFY(waitForIdle());
+    QVERIFY(shown("severalPeople").isEmpty());
+
+    QTest::mouseClick(shown("searchAsText").first(), Qt::LeftButton);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->filterText(), u"Sampleson Robin 000123"_s);
+    QVERIFY(shown("peopleRow").isEmpty());
+
+    type(u"Kim"_s);
+    QVERIFY(waitForIdle());
+    MessageTableView *table = m_browser->table();
+    table->setCurrentIndex(model()->index(0, model()->columnOf(MessageListModel::Column::Field)));
+    inNextMenu(named(u"Only this patient"_s));
+    QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
+    QApplication::sendEvent(table->viewport(), &event);
+    QCOMPARE(m_browser->filterText(), u"Kim patient:\"Sampleson Kim 000871\""_s);
 }
 
 void tst_MessageActions::filtersByFields()

@@ -345,7 +345,7 @@ void tst_MessageContent::hitsInAText_data()
     row("exact case", adt, {{u"(?-i)test"_s, Pattern}}, {});
     row("over a line end", "A|x\r\nB|y", {{u"x\r\nB"_s, Text}}, {u"x\nB"_s});
     row("behind a line end of two characters", "A\r\nB\r\nCD", {{u"d"_s, Text}}, {u"D"_s});
-    row("where only the view breaks a line", "A" + QByteArray(5000, 'x') + "yz", {{u"xyz"_s, Text}},
+    row("where only the view breaks a line", "a" + QByteArray(5000, 'x') + "yz", {{u"xyz"_s, Text}},
         {u"xyz"_s});
     row("over such a break", QByteArray(4095, '-') + "abcd", {{u"abcd"_s, Text}}, {u"a\nbcd"_s});
     row("several terms, one place", adt, {{u"TEST^G"_s, Text}, {u"given"_s, Text}},
@@ -395,14 +395,15 @@ void tst_MessageContent::hitsAreLookedForWhereTheyAreWanted()
     QVERIFY(ContentSearch().hits(text, raw).empty());
 }
 
-// Matches in an embedded document count as one match on its placeholder.
+// Text is not found in an embedded document. A field that has one is marked on its placeholder.
 void tst_MessageContent::matchesInFoldedContent()
 {
     const QByteArray base64 = QByteArray(60'000, 'x').toBase64();
-    const DisplayText text = displayText(foldBase64("OBX|" + base64 + "|END\r"), TextKind::Hl7,
-                                         Indent::Off);
+    const DisplayText text = displayText(foldBase64("MSH|^~\\&|A\rOBX|" + base64 + "|END\r"),
+                                         TextKind::Hl7, Indent::Off);
     const ContentSearch search(
-        {{u"eHh4"_s, ContentCondition::Kind::Text}, {u"end"_s, ContentCondition::Kind::Text}}, {});
+        {{.text = u"eHh4*"_s, .field = u"OBX-1"_s}, {u"end"_s, ContentCondition::Kind::Text}}, {});
+    QVERIFY(ContentSearch({{u"eHh4"_s, ContentCondition::Kind::Text}}, {}).hits(text, {}).empty());
     const std::vector<TextRange> hits = search.hits(text, {});
     QCOMPARE(hits.size(), 2u);
     QCOMPARE(hits[0], (TextRange{text.folds[0].start, text.folds[0].end}));

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void locatorFindsCommands();
     void locatorFollowsMask();
     void locatorFindsChannels();
+    void locatorFindsPatients();
     void locatorGoesBackOnEscape();
     void locatorShowsWhereOneWas();
     void locatorOpensAMessage();
@@ -271,6 +272,24 @@ void tst_FrameCommands::locatorFindsChannels()
         locator()->list()->viewport(), Qt::LeftButton, {},
         locator()->list()->visualRect(locator()->list()->model()->index(0, 0)).center());
     QCOMPARE(m_window->pages()->current()->location(), (NavigationTarget{PageId::Messages, id}));
+}
+
+void tst_FrameCommands::locatorFindsPatients()
+{
+    addChannel(u"Admissions"_s);
+    const QString patient = u"Find this patient in all channels"_s;
+    locator()->open();
+    locator()->setText(u"Admis"_s);
+    QVERIFY(found().indexOf(patient) > 0);
+    locator()->setText(u"PID-5=Lee"_s);
+    QVERIFY(!found().contains(patient));
+
+    locator()->setText(u"Ann Lee"_s);
+    QCOMPARE(found().value(0), patient);
+    QTest::keyClick(locator(), Qt::Key_Return);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_window->pages()->current()->findChild<QLineEdit *>(u"filterLine"_s)->text(),
+             u"patient:\"Ann Lee\""_s);
 }
 
 void tst_FrameCommands::locatorGoesBackOnEscape()

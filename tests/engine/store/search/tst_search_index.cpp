@@ -306,18 +306,70 @@ private Q_SLOTS:
         QCOMPARE(listBytes(), 0);
     }
 
-    void base64IsSearchedButNotListed()
+    void onlyFieldsAreSearchedInBase64()
     {
         std::mt19937 random(1);
-        QByteArray document(100'000, Qt::Uninitialized);
+        QByteArray document(1'000'000, Qt::Uninitialized);
         std::ranges::generate(document, [&random] { return char(random()); });
         addPatients(40);
-        add(41, "OBX|" + document.toBase64());
+        add(41, "OBX|" + document.toBase64() + "|beside");
         index();
 
         QVERIFY(listBytes() < 2000);
-        QCOMPARE(found(withText(QString::fromLatin1(document.toBase64().mid(5000, 12)))), Ids{41});
-        QCOMPARE(scanned(withText(u"nobody"_s)), 1);
+        const QString part = QString::fromLatin1(document.toBase64().mid(5000, 12));
+        QCOMPARE(found(withText(part)), Ids{});
+        QCOMPARE(found(withoutLists(withText(part), {41})), Ids{});
+        QCOMPARE(found(withText(u"*%1*"_s.arg(part), u"OBX-1"_s)), Ids{41});
+        QCOMPARE(
+            found(withText(QString::fromLatin1(document.toBase64().first(99) + '*'), u"OBX-1"_s)),
+            Ids{41});
+        QCOMPARE(found(withText(u"beside"_s)), Ids{41});
+        QCOMPARE(scanned(withText(u"nobody"_s)), 0);
+        QCOMPARE(scanned(withText(u"nobody"_s, u"OBX-1"_s)), 0);
+    }
+
+    void aWholeValueNeedsAWholeWord()
+    {
+        const auto withPatient = [](const QString &words) {
+            MessageQuery query = everythingOf(channelA);
+            query.contents.push_back({words, ContentCondition::Kind::Patient, {ContentType::Raw}});
+            return query;
+        };
+        add(1, "PID|1||||Leeds\rNTE|sleep, bleeding and a melee");
+        add(101, "PID|1||||Lée||19440211");
+        add(151, "PID|1||||Lee||19550101");
+        add(201, "<a><family>Roe</family><text>one<br/>two</text></a>");
+        index();
+
+        QCOMPARE(found(withText(u"lee"_s, u"PID-5.1"_s)), Ids{151});
+        QCOMPARE(scanned(withText(u"lee"_s, u"PID-5.1"_s)), 2 * wordGroupMessages);
+        QCOMPARE(found(withText(u"lee*"_s, u"PID-5.1"_s)), (Ids{151, 1}));
+        QCOMPARE(found(withPatient(u"lee"_s)), (Ids{151, 101}));
+        QCOMPARE(scanned(withPatient(u"lee 2/11/1944"_s)), wordGroupMessages);
+        QCOMPARE(found(withText(u"onetwo"_s, u"//text"_s)), Ids{201});
+        QCOMPARE(scanned(withText(u"nobody"_s, u"//family"_s)), 0);
+    }
+
+    void listsThatCannotBeReadAreRebuiltOnce()
+    {
+        addPatients(20);
+        index();
+        need(m_store->writers().write([](SqlConnection &writer) {
+            return writer.execute("UPDATE d_mw1 SET content = substr(content, 1, 99)");
+        }));
+        QCOMPARE(scanned(withText(u"nobody"_s)), wordListMessages);
+        index();
+        QCOMPARE(scanned(withText(u"nobody"_s)), 0);
+
+        // Encryption makes each new list differ.
+        const auto storedList = [this] {
+            const auto reader = openConnection();
+            QSqlQuery row = need(reader->query(u"SELECT content FROM d_mw1"_s));
+            return row.next() ? row.value(0).toByteArray() : QByteArray();
+        };
+        const QByteArray rebuilt = storedList();
+        index();
+        QCOMPARE(storedList(), rebuilt);
     }
 
     void journaledMessagesAreIndexed()
