@@ -175,7 +175,7 @@ add_e2e_test(warnings/resolving_warnings)
 # The AS4 example takes the first free port, which another test could take at the same moment.
 set_tests_properties(query_plans PROPERTIES RUN_SERIAL ON)
 # The examples choose the first free port from a fixed one on, so two engines could choose the same.
-set_tests_properties(first_minute terminal_output PROPERTIES RESOURCE_LOCK ports_of_examples)
+set_tests_properties(first_minute guides terminal_output PROPERTIES RESOURCE_LOCK ports_of_examples)
 set_tests_properties(failover isolation read_only_folders setup_scripts PROPERTIES SKIP_RETURN_CODE 77)
 
 add_script_test(postgres_faults e2e tools/postgres_faults.py --only admin_
