@@ -124,9 +124,9 @@ void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edit
 
     WayFacts storedFacts = storedContentFacts(plans);
     m_preselected = preselectedWay(plans);
-    if (!canSendStored) {
+    if (!canSendStored && m_chosen == ReprocessWay::StoredContent)
         m_chosen.reset();
-    } else if (edits == UnsavedEdits::DeployedFirst) {
+    if (canSendStored && edits == UnsavedEdits::DeployedFirst) {
         storedFacts.notable.prepend(tr("It was made without the unsaved changes."));
         m_preselected.reset();
     }
