@@ -157,13 +157,15 @@ class LookingNeverEditsTest : public QObject
             if (!point)
                 return;
             const auto *view = qobject_cast<QAbstractItemView *>(list);
+            // A double click in the reference is the command that inserts its entry.
+            const bool isDouble = choice < 3 && list->objectName() != u"referenceTree";
             const QPointer<QWidget> target = view ? view->viewport() : list;
             m_log << u"%1 %2 at %3, %4"_s
-                         .arg(choice < 3 ? u"double-click"_s : u"click"_s, list->objectName())
+                         .arg(isDouble ? u"double-click"_s : u"click"_s, list->objectName())
                          .arg(point->x())
                          .arg(point->y());
             QTest::mouseClick(target, Qt::LeftButton, {}, *point);
-            if (choice < 3 && target && target->isVisible()) {
+            if (isDouble && target && target->isVisible()) {
                 QTest::mouseDClick(target, Qt::LeftButton, {}, *point);
                 if (target)
                     QTest::mouseRelease(target, Qt::LeftButton, {}, *point);

@@ -525,7 +525,7 @@ void makeChoices(std::vector<Row> &rows, const Table &table, const QStringList &
     for (Row &row : rows) {
         makeChoices(row.rows, table, values, random);
         auto *assignment = std::get_if<Assignment>(&row.content);
-        if (!assignment)
+        if (!assignment || assignment->isRemoval())
             continue;
         if (assignment->copy == Assignment::Copy::Text && assignment->conversions.empty())
             assignment->conversions = {{.kind = Conversion::Kind::Expression,

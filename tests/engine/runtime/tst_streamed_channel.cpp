@@ -197,7 +197,8 @@ private Q_SLOTS:
             QVERIFY(id && f.load(*id).attachments.at(0).isStreamed);
         }
         QVERIFY(target.output("out") == framed.repeated(3));
-        QTRY_COMPARE_WITH_TIMEOUT(f.store().spool().list(u"attachments"_s).size(), 2,
+        // One for each message, and one for the run that was overwritten.
+        QTRY_COMPARE_WITH_TIMEOUT(f.store().spool().list(u"attachments"_s).size(), 3,
                                   pollTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(target.store().spool().list(u"attachments"_s).isEmpty(),
                                  pollTimeoutMs);
