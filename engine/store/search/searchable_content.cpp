@@ -21,12 +21,13 @@ namespace {
 bool mayBeDicom(const QByteArray &content, const QString &dataType)
 {
     constexpr qsizetype preambleBytes = 128;
-    const QByteArrayView start = QByteArrayView(content).first(
-        std::min(content.size(), 2 * preambleBytes));
+    const std::string_view start(content.constData(),
+                                 size_t(std::min(content.size(), 2 * preambleBytes)));
     // "DICM" after the preamble is encoded with these letters, which rules out most content.
     return dataType == "DICOM"_L1
-        || (start.contains("SUNN")
-            && QByteArray::fromBase64(start.toByteArray()).mid(preambleBytes, 4) == "DICM");
+        || (start.find("SUNN") != start.npos
+            && QByteArray::fromBase64(content.left(2 * preambleBytes)).mid(preambleBytes, 4)
+                == "DICM");
 }
 
 void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &outer,

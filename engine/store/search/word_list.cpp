@@ -39,6 +39,12 @@ constexpr auto wordBytes = [] {
     return bytes;
 }();
 
+// This is several times faster than QByteArray::contains() if the first byte is rare.
+bool hasBytes(const QByteArray &text, std::string_view part)
+{
+    return std::string_view(text.constData(), size_t(text.size())).find(part) != part.npos;
+}
+
 // Returns the words of `text` with spaces between them.
 QByteArray foldedWords(const QByteArray &original)
 {
@@ -89,7 +95,7 @@ WordQuery::Part longestPartOf(const std::vector<WordQuery::Part> &parts)
 // Then the values of an HL7 message would not be whole words.
 bool hasLetterAsDelimiter(const QByteArray &message)
 {
-    if (!message.contains("MSH"))
+    if (!hasBytes(message, "MSH"))
         return false;
     const Er7Delimiters all = findEr7Delimiters(message);
     const std::array delimiters{all.field, all.component, all.repetition, all.subcomponent};
@@ -210,18 +216,18 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
         return addWrapped(position, type, content);
 
     const bool isWrapped = holdsWarnings(type) || isWrappedContent(type);
-    const QByteArray key = isWrapped ? QByteArray(char(type) + content) : withoutBase64(content);
-    if (key.size() < content.size())
-        m_groupsWithBase64 |= group;
+    const QByteArray key = isWrapped ? QByteArray(char(type) + content)
+                                     : skipBase64(position, content);
     if (m_contentsOfGroup.contains(key))
         return;
 
     if (isWrapped) {
         addWrapped(position, type, content);
     } else {
-        addFieldWords(position, addText(position, key));
+        addText(position, key);
+        addFieldWords(position, key);
         if (const QByteArray joined = withoutX12Wrapping(content); joined.size() < content.size())
-            addText(position, joined);
+            addText(position, skipBase64(position, joined));
     }
     if (!isLeftOut(position))
         m_contentsOfGroup.insert(key);
@@ -238,16 +244,16 @@ void WordListBuilder::addWrapped(int position, ContentType type, const QByteArra
     const bool isStage = isSent || type == ContentType::Response
         || type == ContentType::ProcessedResponse;
     if (!isStage) { // A map formats its numbers and dates.
-        addText(position, shownText(type, content, {}));
+        addText(position, skipBase64(position, shownText(type, content, {})));
         if (holdsWarnings(type)) {
-            addText(position, content);
+            addText(position, skipBase64(position, content));
             m_groupsWithWarnings |= groupBitOf(position);
         }
         return;
     }
 
     // A stage only escapes what it shows. That rarely changes its words, and unwrapping is slow.
-    const bool mayBeXml = isSent ? content.contains("&lt;") || content.contains("<![CDATA[")
+    const bool mayBeXml = isSent ? hasBytes(content, "&lt;") || hasBytes(content, "[CDATA[")
                                  : content.contains('<');
     if (!mayBeXml && base64Runs(content).empty() && !hasEscapedLetters(content)
         && !hasBinaryResponse(content)) {
@@ -257,34 +263,39 @@ void WordListBuilder::addWrapped(int position, ContentType type, const QByteArra
         return;
     }
 
-    const QByteArray text = addText(position, shownText(type, content, {}));
+    const QByteArray text = skipBase64(position, shownText(type, content, {}));
+    addText(position, text);
     if (mayJoinText({text.constData(), size_t(text.size())}))
         addFieldWords(position, withoutBase64(shownMessage(type, content)));
 }
 
-// Adds the words that a search for text can find, and returns `content` without Base64.
-QByteArray WordListBuilder::addText(int position, const QByteArray &content)
+QByteArray WordListBuilder::skipBase64(int position, const QByteArray &content)
 {
     const QByteArray text = withoutBase64(content);
     if (text.size() < content.size())
         m_groupsWithBase64 |= groupBitOf(position);
-    if (text.size() > maxTextBytes) {
-        leaveOut(position);
-        return {};
-    }
+    return text;
+}
+
+// Adds the words that a search for text can find.
+void WordListBuilder::addText(int position, const QByteArray &text)
+{
+    if (text.size() > maxTextBytes)
+        return leaveOut(position);
 
     addWords(position, text);
     if (hasEscapedLetters(text)) {
         for (const QByteArray &form : decodedForms(text))
             addWords(position, form);
     }
-    return text;
 }
 
 // Adds the words that only the values of fields have.
 void WordListBuilder::addFieldWords(int position, const QByteArray &message)
 {
     using Syntax = FieldSelector::Syntax;
+    if (isLeftOut(position))
+        return;
     if (!hasFormatOfPath(message, Syntax::Xml, {})) {
         if (!hasFormatOfPath(message, Syntax::Json, {}) && hasLetterAsDelimiter(message))
             leaveOut(position);
@@ -296,7 +307,7 @@ void WordListBuilder::addFieldWords(int position, const QByteArray &message)
     QString values;
     for (const OutlineNode &node : outlineIn(Syntax::Xml, message).nodes)
         values.append(node.value).append(u' ');
-    if (message.contains("<![CDATA[")) {
+    if (hasBytes(message, "[CDATA[")) {
         for (const FieldRange &range : outlineIn(Syntax::Hl7, message).fields)
             values.append(hl7ValueAt(message, range)).append(u' ');
     }
@@ -309,6 +320,7 @@ std::vector<std::string_view> WordListBuilder::unseenWords(const QByteArray &fol
     constexpr quint64 goldenRatio = 0x9e3779b97f4a7c15; // For Fibonacci hashing.
     constexpr qsizetype maxCachedBytes = 2 * sizeof(quint64);
     std::vector<std::string_view> words;
+    words.reserve(128);
     for (const char *at = folded.begin(); at < folded.end(); ++at) {
         const char *const start = at;
         RecentWord word{.group = group};
@@ -329,7 +341,7 @@ std::vector<std::string_view> WordListBuilder::unseenWords(const QByteArray &fol
 void WordListBuilder::addWords(int position, const QByteArray &text)
 {
     const auto giveUp = [&] {
-        m_recentWords.fill({}); // It has words that the map lacks.
+        m_recentWords.fill({}); // It has words that the table lacks.
         leaveOut(position);
     };
 
@@ -340,14 +352,41 @@ void WordListBuilder::addWords(int position, const QByteArray &text)
         if (word.size() > maxWordBytes)
             return giveUp();
 
-        auto entry = m_groupsByWord.find(word);
-        if (entry == m_groupsByWord.end()) {
+        Slot &slot = slotFor(word);
+        if (slot.groups == 0) {
             m_bytesLeft -= std::ssize(word) + 1;
             if (m_bytesLeft < 0)
                 return giveUp();
-            entry = m_groupsByWord.emplace(word, 0).first;
+            slot = {quint32(m_letters.size()), quint16(word.size())};
+            m_letters += word;
+            ++m_wordCount;
         }
-        entry->second |= groupBitOf(position);
+        slot.groups |= groupBitOf(position);
+        if (2 * m_wordCount > m_slots.size())
+            growTable();
+    }
+}
+
+std::string_view WordListBuilder::wordIn(const Slot &slot) const
+{
+    return {m_letters.data() + slot.offset, slot.size};
+}
+
+// Returns the slot that has `word`, or else the free one in which it belongs.
+WordListBuilder::Slot &WordListBuilder::slotFor(std::string_view word)
+{
+    const size_t mask = m_slots.size() - 1;
+    size_t at = qHashBits(word.data(), word.size(), QHashSeed::globalSeed()) & mask;
+    while (m_slots[at].groups != 0 && wordIn(m_slots[at]) != word)
+        at = (at + 1) & mask;
+    return m_slots[at];
+}
+
+void WordListBuilder::growTable()
+{
+    for (const Slot &slot : std::exchange(m_slots, std::vector<Slot>(2 * m_slots.size()))) {
+        if (slot.groups != 0)
+            slotFor(wordIn(slot)) = slot;
     }
 }
 
@@ -360,8 +399,10 @@ QByteArray WordListBuilder::finish() const
     qToLittleEndian(m_groupsWithWarnings, list.data() + warningGroupsOffset);
 
     std::vector<std::pair<quint16, std::string_view>> sorted;
-    for (const auto &[word, groups] : m_groupsByWord)
-        sorted.emplace_back(groups, word);
+    for (const Slot &slot : m_slots) {
+        if (slot.groups != 0)
+            sorted.emplace_back(slot.groups, wordIn(slot));
+    }
     std::ranges::sort(sorted);
 
     for (size_t at = 0; at < sorted.size(); ++at) {

@@ -17,7 +17,7 @@
 #include <array>
 #include <bitset>
 #include <string>
-#include <unordered_map>
+#include <vector>
 
 namespace millrace {
 
@@ -47,9 +47,12 @@ public:
     QByteArray finish() const;
 
 private:
-    struct Hash : std::hash<std::string_view>
+    /// A word in `m_letters`. The slot is free if it has no groups.
+    struct Slot
     {
-        using is_transparent = void;
+        quint32 offset = 0;
+        quint16 size = 0;
+        quint16 groups = 0;
     };
 
     /// A word of up to 16 bytes that is known to be listed for a group.
@@ -65,12 +68,19 @@ private:
 
     std::vector<std::string_view> unseenWords(const QByteArray &folded, quint16 group);
     void addWrapped(int position, ContentType type, const QByteArray &content);
-    QByteArray addText(int position, const QByteArray &content);
+    QByteArray skipBase64(int position, const QByteArray &content);
+    void addText(int position, const QByteArray &text);
     void addFieldWords(int position, const QByteArray &message);
     void addWords(int position, const QByteArray &text);
+    std::string_view wordIn(const Slot &slot) const;
+    Slot &slotFor(std::string_view word);
+    void growTable();
 
-    std::unordered_map<std::string, quint16, Hash, std::equal_to<>> m_groupsByWord;
-    /// Nearly all words recur, and this cache recognizes them much faster than the map.
+    /// A hash table with linear probing. Allocating each word would take a sixth of the time.
+    std::vector<Slot> m_slots = std::vector<Slot>(4096);
+    size_t m_wordCount = 0;
+    std::string m_letters;
+    /// Nearly all words recur, and this cache recognizes them much faster than the table.
     std::array<RecentWord, 1 << recentWordBits> m_recentWords;
     QByteArray m_lastSent; ///< In the current group.
     ListedMessages m_leftOut;

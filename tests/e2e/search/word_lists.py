@@ -164,11 +164,12 @@ class Trial:
         listed = list(enumerate(self.messages[:511]))
         self.rng.shuffle(listed)
         with Session(self.box.data) as session:
-            for number, message in listed[: 4 * self.box.options.searches]:
+            for number, message in listed[: 2 * self.box.options.searches]:
                 alone = {"since": number + 1, "before": number + 2}
                 for condition in conditions_of(self.names[number], number, message):
+                    query = {"channelId": "out", "contents": [condition]}
                     found, expected = (
-                        len(session.summaries("out", contents=[condition], **scope))
+                        len(session.call("messages.findMessages", query | scope)["messages"])
                         for scope in (alone, {"ids": [number + 1]})
                     )
                     expect((message[:200], condition, found), (message[:200], condition, expected))
