@@ -952,10 +952,6 @@
         <translation>Diese Liste ist zu lang: Suchen Sie jeweils nach einem Teil</translation>
     </message>
     <message>
-        <source>Compare the field %1 with =, != or ~; &gt; and &lt; take a date such as 20260302 or 202603020930</source>
-        <translation>Vergleichen Sie das Feld %1 mit =, != oder ~; &gt; und &lt; erwarten ein Datum wie 20260302 oder 202603020930</translation>
-    </message>
-    <message>
         <source>code of a warning, or key of a group in Errors by cause</source>
         <translation>Code einer Warnung oder Schlüssel einer Gruppe aus „Fehler nach Ursache“</translation>
     </message>
@@ -982,6 +978,34 @@
     <message>
         <source>Put the value last, as in PID-3.1 where PID-3.5 is MR=123</source>
         <translation>Der Wert steht am Ende, etwa PID-3.1 where PID-3.5 is MR=123</translation>
+    </message>
+    <message>
+        <source>name, identifier or birth date</source>
+        <translation>Name, Kennung oder Geburtsdatum</translation>
+    </message>
+    <message>
+        <source>patient: matches whole words. To find a part of a name, search for text or for a field, as in PID-5.1=Sm*</source>
+        <translation>patient: findet ganze Wörter. Einen Teil eines Namens findet eine Suche nach Text oder einem Feld, etwa PID-5.1=Sm*</translation>
+    </message>
+    <message>
+        <source>patient: expects a name, an identifier or a birth date, as in patient:&quot;Ann Lee 1944-02-11&quot;</source>
+        <translation>patient: erwartet einen Namen, eine Kennung oder ein Geburtsdatum, etwa patient:&quot;Ann Lee 1944-02-11&quot;</translation>
+    </message>
+    <message>
+        <source>patient: describes one patient. To list identifiers, use their field, as in PID-3.1=123,456</source>
+        <translation>patient: beschreibt einen Patienten. Für mehrere Kennungen deren Feld verwenden, etwa PID-3.1=123,456</translation>
+    </message>
+    <message>
+        <source>Compare the field %1 with =, != or ~; &gt; and &lt; take a number such as 6.5, or a date such as 20260302 or 202603020930</source>
+        <translation>Das Feld %1 mit =, != oder ~ vergleichen; &gt; und &lt; erwarten eine Zahl wie 6.5 oder ein Datum wie 20260302 oder 202603020930</translation>
+    </message>
+    <message>
+        <source>“or” is not supported: list the words, as in any:400100,400107; quote the word to search for it</source>
+        <translation>„or“ wird nicht unterstützt: die Wörter auflisten, etwa any:400100,400107; in Anführungszeichen wird das Wort gesucht</translation>
+    </message>
+    <message>
+        <source>Put all words about the patient in quotes, as in patient:&quot;Ann Lee&quot;. Words after the quotes are searched as text</source>
+        <translation>Alle Wörter zum Patienten in Anführungszeichen setzen, etwa patient:&quot;Ann Lee&quot;. Wörter danach werden als Text gesucht</translation>
     </message>
 </context>
 <context>
@@ -1265,6 +1289,14 @@
     <message>
         <source>The postprocessor did not run again</source>
         <translation>Der Postprocessor lief nicht erneut</translation>
+    </message>
+    <message>
+        <source>1 attempt failed at %1</source>
+        <translation>1 Versuch ist um %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 attempts failed from %2 to %3, the last with this error</source>
+        <translation>%1 Versuche sind von %2 bis %3 fehlgeschlagen, der letzte mit diesem Fehler</translation>
     </message>
 </context>
 <context>
@@ -6191,6 +6223,14 @@
         <source>%1 (%2 UTC)</source>
         <translation>%1 (%2 UTC)</translation>
     </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>%1 d %2 h</source>
+        <translation>%1 d %2 h</translation>
+    </message>
 </context>
 <context>
     <name>TicketReport</name>
@@ -6281,6 +6321,10 @@
     <message>
         <source>Earlier attempts</source>
         <translation>Frühere Versuche</translation>
+    </message>
+    <message>
+        <source>Ended failure</source>
+        <translation>Beendete Störung</translation>
     </message>
 </context>
 <context>
@@ -12406,6 +12450,14 @@
         <source>Warning [%1]: %2</source>
         <translation>Warnung [%1]: %2</translation>
     </message>
+    <message>
+        <source>Ended</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>1 of %1 texts</source>
+        <translation>1 von %1 Texten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EventModel</name>
@@ -14389,6 +14441,22 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Waiting messages stay in their queues. To stop their attempts, use Take out of queue.</source>
         <translation>Wartende Nachrichten bleiben in ihren Warteschlangen. Ihre Versuche enden, wenn sie aus der Warteschlange genommen werden.</translation>
     </message>
+    <message>
+        <source>De-identify</source>
+        <translation>Anonymisieren</translation>
+    </message>
+    <message>
+        <source>Patient data</source>
+        <translation>Patientendaten</translation>
+    </message>
+    <message>
+        <source>Only the Raw content of HL7 v2 messages is written. Names, numbers and dates are replaced. Free text, documents and Z segments are emptied. Codes, results and facilities stay, so read the files before you pass them on.</source>
+        <translation>Nur die Rohdaten von HL7-v2-Nachrichten werden geschrieben. Namen, Nummern und Daten werden ersetzt. Freitext, Dokumente und Z-Segmente werden geleert. Codes, Ergebnisse und Einrichtungen bleiben; die Dateien daher vor der Weitergabe lesen.</translation>
+    </message>
+    <message>
+        <source>Writes one numbered file per message. No existing file is replaced.</source>
+        <translation>Schreibt eine nummerierte Datei je Nachricht. Keine vorhandene Datei wird ersetzt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::KeyLocationLine</name>
@@ -14782,6 +14850,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Search the messages of all channels</source>
         <translation>Die Nachrichten aller Kanäle durchsuchen</translation>
+    </message>
+    <message>
+        <source>Find this patient in all channels</source>
+        <translation>Diesen Patienten in allen Kanälen suchen</translation>
     </message>
 </context>
 <context>
@@ -15972,6 +16044,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The job is paused, with %1 to go.</source>
         <translation>Der Auftrag ist pausiert, offen: %1.</translation>
     </message>
+    <message>
+        <source>%1 reprocessed and delivered.</source>
+        <translation>%1 neu verarbeitet und zugestellt.</translation>
+    </message>
+    <message>
+        <source>Delivered: %1.</source>
+        <translation>Zugestellt: %1.</translation>
+    </message>
+    <message>
+        <source>Left out for lack of HL7 v2 as Raw content: %1.</source>
+        <translation>Ausgelassen, weil die Rohdaten kein HL7 v2 sind: %1.</translation>
+    </message>
+    <message>
+        <source>Left out for lack of this content: %1.</source>
+        <translation>Ausgelassen, weil dieser Inhalt fehlt: %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageBar</name>
@@ -16198,6 +16286,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Field, such as ORC-2, sent:PID-3, $.subject.reference or //id/@extension:</source>
         <translation>Feld, etwa ORC-2, sent:PID-3, $.subject.reference oder //id/@extension:</translation>
     </message>
+    <message>
+        <source>No messages are waiting at this connector.</source>
+        <translation>An diesem Konnektor warten keine Nachrichten.</translation>
+    </message>
+    <message>
+        <source>No messages are waiting here.</source>
+        <translation>Hier warten keine Nachrichten.</translation>
+    </message>
+    <message>
+        <source>No messages are queued.</source>
+        <translation>Keine Nachricht wartet in einer Warteschlange.</translation>
+    </message>
+    <message>
+        <source>This connector has no open failures.</source>
+        <translation>Dieser Konnektor hat keine offenen Fehlschläge.</translation>
+    </message>
+    <message>
+        <source>There are no open failures here.</source>
+        <translation>Hier gibt es keine offenen Fehlschläge.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageDetails</name>
@@ -16389,6 +16497,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Show its content</source>
         <translation>Inhalt anzeigen</translation>
     </message>
+    <message>
+        <source>Ended</source>
+        <translation>Beendet</translation>
+    </message>
+    <message>
+        <source>Reprocessed by %1</source>
+        <translation>Neu verarbeitet von %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -16491,6 +16607,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Sent to %1 %2 later</source>
         <translation>%2 später an %1 gesendet</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>Nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Outcome at %1 destinations</source>
+        <translation>Ergebnis bei %1 Zielen</translation>
+    </message>
+    <message>
+        <source>Outcome at %1</source>
+        <translation>Ergebnis bei %1</translation>
     </message>
 </context>
 <context>
@@ -16683,6 +16811,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Add a field…</source>
         <translation>Feld hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Only this patient</source>
+        <translation>Nur dieser Patient</translation>
     </message>
 </context>
 <context>
@@ -17187,10 +17319,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>„%1“, %2 Zeichen</translation>
     </message>
     <message>
-        <source>not in this pane</source>
-        <translation>nicht in diesem Bereich</translation>
-    </message>
-    <message>
         <source>That change is beyond the part that is shown. Choose Show all.</source>
         <translation>Diese Änderung liegt hinter dem angezeigten Teil. Wählen Sie „Alles anzeigen“.</translation>
     </message>
@@ -17304,6 +17432,45 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Page %1 is damaged and can&apos;t be shown.</source>
         <translation>Seite %1 ist beschädigt und kann nicht angezeigt werden.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::PeopleRow</name>
+    <message>
+        <source>Search as text</source>
+        <translation>Als Text suchen</translation>
+    </message>
+    <message>
+        <source>Find these words anywhere, also in messages without a recognized patient</source>
+        <translation>Diese Wörter überall suchen, auch in Nachrichten ohne erkannten Patienten</translation>
+    </message>
+    <message>
+        <source>Looking for patients…</source>
+        <translation>Patienten werden gesucht…</translation>
+    </message>
+    <message>
+        <source>The patients could not be read</source>
+        <translation>Die Patienten konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>1 patient</source>
+        <translation>1 Patient</translation>
+    </message>
+    <message>
+        <source>%1 patients</source>
+        <translation>%1 Patienten</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Show only the messages of this patient</source>
+        <translation>Nur die Nachrichten dieses Patienten zeigen</translation>
+    </message>
+    <message>
+        <source>Add a word to the search to see the others</source>
+        <translation>Ein weiteres Wort in der Suche zeigt die übrigen</translation>
     </message>
 </context>
 <context>
@@ -18684,6 +18851,42 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>%1 failed</source>
         <translation>%1 fehlgeschlagen</translation>
     </message>
+    <message>
+        <source>Take out of queue…</source>
+        <translation>Aus Warteschlange nehmen…</translation>
+    </message>
+    <message>
+        <source>Stop retrying the oldest message, so that those behind it are sent</source>
+        <translation>Die älteste Nachricht nicht weiter versuchen, damit die folgenden gesendet werden</translation>
+    </message>
+    <message>
+        <source>Take message %1 out of the queue of %2 in %3?</source>
+        <translation>Nachricht %1 aus der Warteschlange von %2 in %3 nehmen?</translation>
+    </message>
+    <message>
+        <source>It becomes a failure, which you can reprocess or resolve later. The messages behind it will overtake it.</source>
+        <translation>Sie wird zu einem Fehlschlag, der sich später neu verarbeiten oder erledigen lässt. Die folgenden Nachrichten überholen sie.</translation>
+    </message>
+    <message>
+        <source>Take out</source>
+        <translation>Herausnehmen</translation>
+    </message>
+    <message>
+        <source>Taking out of the queue…</source>
+        <translation>Wird aus der Warteschlange genommen…</translation>
+    </message>
+    <message>
+        <source>The message was not taken out.</source>
+        <translation>Die Nachricht wurde nicht herausgenommen.</translation>
+    </message>
+    <message>
+        <source>Message %1 is not queued anymore.</source>
+        <translation>Nachricht %1 ist nicht mehr in der Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Message %1 was taken out of the queue.</source>
+        <translation>Nachricht %1 wurde aus der Warteschlange genommen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RawSettingsView</name>
@@ -19058,6 +19261,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Reprocess %1</source>
         <translation>%1 erneut verarbeiten</translation>
     </message>
+    <message>
+        <source>Take out of queue…</source>
+        <translation>Aus Warteschlange nehmen…</translation>
+    </message>
+    <message>
+        <source>Stop retrying a message, so that those behind it are sent</source>
+        <translation>Eine Nachricht nicht mehr wiederholen, damit die folgenden gesendet werden</translation>
+    </message>
+    <message>
+        <source>“%1” was not reached either, and stays open (%2).</source>
+        <translation>„%1“ wurde ebenfalls nicht erreicht und bleibt offen (%2).</translation>
+    </message>
+    <message>
+        <source>“%1” was filtered after the failure, and does not run again (%2).</source>
+        <translation>„%1“ wurde nach dem Fehlschlag gefiltert und läuft nicht erneut (%2).</translation>
+    </message>
+    <message>
+        <source>To include such a destination, check it under To.</source>
+        <translation>Um ein solches Ziel einzubeziehen, es unter „An“ ankreuzen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReprocessGroups</name>
@@ -19156,10 +19379,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>For %1 of the chosen messages, a newer one with the same %2 was sent or queued since.</source>
         <translation>Zu %1 der gewählten Nachrichten wurde inzwischen eine neuere mit gleichem Wert in %2 gesendet oder eingereiht.</translation>
-    </message>
-    <message>
-        <source>Send anyway</source>
-        <translation>Trotzdem senden</translation>
     </message>
     <message>
         <source>Leave out</source>
@@ -20850,6 +21069,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Tag %1</source>
         <translation>Tag %1</translation>
     </message>
+    <message>
+        <source>Destination to search</source>
+        <translation>Zu durchsuchendes Ziel</translation>
+    </message>
+    <message>
+        <source>All destinations</source>
+        <translation>Alle Ziele</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchStatus</name>
@@ -20904,6 +21131,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Values without a match: %1</source>
         <translation>Werte ohne Treffer: %1</translation>
+    </message>
+    <message>
+        <source>messages without a recognized patient</source>
+        <translation>Nachrichten ohne erkannten Patienten</translation>
     </message>
 </context>
 <context>
@@ -22293,6 +22524,29 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Send test email</source>
         <translation>Test-E-Mail senden</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SeveralPeopleLabel</name>
+    <message>
+        <source>Checking whether these messages concern several patients…</source>
+        <translation>Es wird geprüft, ob diese Nachrichten mehrere Patienten betreffen…</translation>
+    </message>
+    <message>
+        <source>The patients could not be read: %1</source>
+        <translation>Die Patienten konnten nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>These messages concern %1 patients.</source>
+        <translation>Diese Nachrichten betreffen %1 Patienten.</translation>
+    </message>
+    <message>
+        <source>1 message also names another patient.</source>
+        <translation>1 Nachricht nennt auch einen anderen Patienten.</translation>
+    </message>
+    <message>
+        <source>%1 messages also name another patient.</source>
+        <translation>%1 Nachrichten nennen auch einen anderen Patienten.</translation>
     </message>
 </context>
 <context>
