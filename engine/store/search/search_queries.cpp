@@ -205,9 +205,18 @@ QStringList connectorMessageClauses(const MessageQuery &query, QVariantList &val
 }
 
 // A destination that a failure has kept the message from has no row. It can match only if the query
-// requires nothing of that row.
+// requires nothing of that row. That includes negated terms: `-Smith` would hold for Smith's own
+// message, merely because there is no content to find the name in.
 bool includesUnreached(const MessageQuery &query)
 {
+    const auto excludesText = [](const ContentCondition &condition) {
+        return condition.wanted == Wanted::Absent && condition.field.isEmpty()
+            && condition.kind != ContentCondition::Kind::Patient;
+    };
+    if (std::ranges::any_of(query.contents, excludesText)
+        || std::ranges::count(query.columns, Wanted::Absent, &ColumnCondition::wanted) > 0)
+        return false;
+
     return !query.destinations().empty() && query.statuses.empty() && query.attempts.isEmpty()
         && query.revision.isEmpty() && query.hasError != true && query.hasFailure != true
         && query.hasWaiting != true;

@@ -129,6 +129,7 @@ def a_destination_that_was_not_reached_has_failed_and_stays_open(box):
     expect(outcomes(box, "connector:D2"), {1: "failed", 2: "failed", 4: "delivered"})
     expect([each.get("blockedBy") for each in found(box, "connector:D2")], [[1], [0], None])
     expect(found(box, "connector:D2 has:failure"), [])
+    assert 1 not in outcomes(box, "connector:D2 outcome:failed -chain")
     accept(first, second)
 
     expect(reprocess(box, "connector:D1 id:1", "--dry-run")[0]["leftUnreached"], {"2": 1})
