@@ -96,11 +96,12 @@ QByteArray withoutStrayLines(const QByteArray &er7)
     return kept.toUtf8();
 }
 
-// Returns the date of an HL7 date or time stamp, or an invalid one.
+// Returns the date of a time stamp, or an invalid one. Senders also use the forms of ISO 8601, and
+// a single date that kept its value would reveal how far all others were moved.
 QDate hl7Date(const QString &value)
 {
     static const QRegularExpression stamp(
-        uR"(\A((?:19|20)\d\d)(\d\d)(\d\d)(?:(?:\d\d){1,3}(?:\.\d{1,4})?)?(?:[-+]\d{4})?\z)"_s);
+        uR"(\A((?:19|20)\d\d)(?|-(\d\d)-(\d\d)|(\d\d)(\d\d))(?:[T ]?\d\d[\d:.,]*)?(?:Z|[-+][\d:]{2,5})?\z)"_s);
     const QRegularExpressionMatch match = stamp.match(value);
     return {match.captured(1).toInt(), match.captured(2).toInt(), match.captured(3).toInt()};
 }
@@ -285,10 +286,16 @@ private:
     {
         if (isIdentifying(data))
             return replaceWords(value);
-        if (const QDate date = hl7Date(value); date.isValid())
-            return date.addDays(m_dayShift).toString(u"yyyyMMdd"_s) + value.mid(8);
+        if (const QDate date = hl7Date(value); date.isValid()) {
+            const QString format = value[4] == u'-' ? u"yyyy-MM-dd"_s : u"yyyyMMdd"_s;
+            return date.addDays(m_dayShift).toString(format) + value.mid(format.size());
+        }
+
+        static const QRegularExpression yearLast(uR"(\A\d\d?[-./]\d\d?[-./](?:19|20)\d\d\b)"_s);
         const bool isYear = value.size() == 4 && value.toInt() > 0;
-        if (data == FieldContent::PersonalDate && !isYear)
+        const QString localDate = yearLast.match(value).captured();
+        const bool isUnknownDate = !localDate.isEmpty() && !m_dates.contains(localDate);
+        if ((data == FieldContent::PersonalDate && !isYear) || isUnknownDate)
             return replaceWords(value);
         return replaceKnown(value,
                             data == FieldContent::FreeText ? Subject::Anyone : Subject::Patient);

@@ -13,7 +13,7 @@ namespace millrace {
 namespace {
 
 // Returns the path of a text in the elements `open`, outermost first, if they are those of a field.
-// Occurrences and repetitions are not counted.
+// The caller counts the occurrences. Repetitions are not counted.
 std::optional<FieldPath> pathOfElements(const QStringList &open)
 {
     static const QRegularExpression fieldName(uR"(\A([A-Z][A-Z0-9]{2})\.([1-9]\d*)\z)"_s);
@@ -49,12 +49,14 @@ Result<std::vector<authoring::ContentField>> hl7XmlValues(const QByteArray &xml)
     const auto localName = [&tokens] { return QString::fromUtf8(tokens.name()).section(u':', -1); };
     std::vector<authoring::ContentField> fields;
     QStringList open;
+    QHash<QString, int> occurrences; // By the name of the element.
     for (Token token; (token = tokens.next()) != Token::EndOfInput;) {
         if (token == Token::StartTag || token == Token::EmptyTag) {
             if (!std::ranges::all_of(tokens.attributes(), isSchemaAttribute))
                 return unexpected(u"an attribute"_s);
             if (token == Token::StartTag)
                 open << localName();
+            ++occurrences[localName()];
         } else if (token == Token::EndTag) {
             if (open.isEmpty() || open.takeLast() != localName())
                 return unexpected(u"malformed XML"_s);
@@ -63,9 +65,10 @@ Result<std::vector<authoring::ContentField>> hl7XmlValues(const QByteArray &xml)
             const QByteArray value = text.trimmed();
             if (value.isEmpty())
                 continue;
-            const std::optional<FieldPath> path = pathOfElements(open);
+            std::optional<FieldPath> path = pathOfElements(open);
             if (!path)
                 return unexpected(u"text that is not in an HL7 v2 field"_s);
+            path->occurrence = occurrences.value(path->segment);
             // The range of a section includes its markup, so that escaped text can replace it.
             const bool isText = token == Token::Text;
             const int start = int(tokens.begin() + (isText ? text.indexOf(value) : 0));

@@ -124,6 +124,24 @@ private Q_SLOTS:
         }
     }
 
+    void movesDatesInOtherForms()
+    {
+        for (const char *stamp : {"20190302093000.123456", "20190302093000Z", "2019-03-02",
+                                  "20190302093000+01:00", "2019-03-02T09:30:00", "03/02/2019"}) {
+            const QByteArray result = *MessageDeidentifier(7).deidentify(message + "\rEVN|A01|"
+                                                                         + stamp + '\r');
+            QVERIFY2(!result.contains(stamp), stamp);
+        }
+    }
+
+    void aValueTypeEndsWithItsSegmentInXml()
+    {
+        const QByteArray result = *MessageDeidentifier(7).deidentify(
+            xmlMessage("<OBX><OBX.2><OBX.2.1>NM</OBX.2.1></OBX.2></OBX>"
+                       "<OBX><OBX.5><OBX.5.1>Jones</OBX.5.1></OBX.5></OBX>"));
+        QVERIFY(!result.contains("Jones"));
+    }
+
     void replacesEachPersonalFieldOfTheStandard()
     {
         for (const char *version : {"2.3", "2.8"}) {

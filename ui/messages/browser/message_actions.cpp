@@ -649,7 +649,7 @@ void MessageActions::exportMessages(const ExportRequest &request)
                 return m_bar->show(MessageBar::Kind::Good, lead, {}, links);
 
             const QString leftOut = request.isDeidentified()
-                ? tr("Left out for lack of HL7 v2 as Raw content: %1.")
+                ? tr("Left out, because they could not be de-identified: %1.")
                 : tr("Left out for lack of this content: %1.");
             m_bar->show(MessageBar::Kind::Warning, lead, leftOut.arg(grouped(outcome.leftOut)),
                         links);
