@@ -186,8 +186,14 @@ Person Patient::person() const
 PatientSearch::PatientSearch(const QString &text)
     : m_key(personKeyPattern().match(text).captured(1))
 {
-    const QByteArrayList words = wordsOfPatient(
-        withNumberedMonths(QString(text).remove(personKeyPattern())));
+    const QString typed = withNumberedMonths(QString(text).remove(personKeyPattern()));
+    for (const QString &token : spacedPatientWords(typed).split(u' ')) {
+        const QByteArrayList parts = wordsOfPatient(token);
+        if (parts.size() > 1 && std::ranges::any_of(token, [](QChar c) { return c.isDigit(); }))
+            m_identifiers.push_back(parts);
+    }
+
+    const QByteArrayList words = wordsOfPatient(typed);
     for (const QByteArray &word : words) {
         // A number that stands alone is an identifier.
         const bool mayBeYear = words.size() > 1 && word.size() == 4 && word.toInt() >= 1800;
@@ -206,7 +212,14 @@ bool PatientSearch::matches(const Patient &patient) const
         return known.contains(word.text)
             || std::ranges::any_of(word.dates, std::bind_front(isBornOn, std::cref(patient)));
     };
+    const auto isInOneText = [&texts](const QByteArrayList &parts) {
+        return std::ranges::any_of(texts, [&parts](const QString &text) {
+            const QByteArrayList words = wordsOfPatient(text);
+            return !std::ranges::search(words, parts).empty();
+        });
+    };
     return !isEmpty() && std::ranges::all_of(m_words, isKnown)
+        && std::ranges::all_of(m_identifiers, isInOneText)
         && (m_key.isEmpty() || m_key == patient.person().key);
 }
 

@@ -60,6 +60,8 @@ public:
 
 private:
     std::vector<Word> m_words;
+    /// The words of what was typed like an identifier. `A-200` must not match A-100 and B-200.
+    std::vector<QByteArrayList> m_identifiers;
     QString m_key; ///< See Person::key.
 };
 

@@ -379,6 +379,7 @@ public:
             addName(segment);
         } else if (segment.is(u"CLM")) {
             m_insuredHasClaim |= !m_hasDependent;
+            m_named = nullptr; // A later DMG is that of another insurance's subscriber.
         } else if (segment.is(u"DMG") && m_named) {
             m_named->birthDate = birthDateDigits(segment.value(2));
         } else if (segment.is(u"REF")) {
@@ -541,9 +542,8 @@ QString patientCellText(const QByteArray &content, const QString &dataType)
 QString firstPatientIdentifier(const QByteArray &content)
 {
     const Patients patients = patientsInText(content, PatientFormats::Clinical);
-    return patients.empty() || patients.front().identifiers.empty()
-        ? QString()
-        : patients.front().identifiers.front().value;
+    // Senders fill in a placeholder, such as 999999999, for an unknown social security number.
+    return patients.empty() ? QString() : patients.front().person().identifier;
 }
 
 } // namespace millrace

@@ -13,8 +13,9 @@ namespace millrace {
 std::vector<Patient> patientsIn(const QByteArray &content, const QString &dataType);
 /// Returns the text of the Patient column, such as "Doe, Jane · 4711".
 QString patientCellText(const QByteArray &content, const QString &dataType);
-/// Returns the first identifier of the first patient, which stays the same when a sender adds
-/// others. It is empty for X12 and DICOM, where one claim or image does not replace another.
+/// Returns the first identifier of the first patient that is not confidential, which stays the same
+/// when a sender adds others. It is empty for X12 and DICOM, where one claim or image does not
+/// replace another.
 QString firstPatientIdentifier(const QByteArray &content);
 
 } // namespace millrace

@@ -70,6 +70,24 @@ def warnings(box, *arguments):
 
 
 @check
+def parts_of_different_people_and_identifiers_are_not_combined(box):
+    found = store(
+        box,
+        {
+            "one": hl7(pid("A-200", "Kim^Jo")),
+            "two": hl7(pid("A-100~B-200", "Lee^Ann^A")),
+            "claim": x12(
+                "ST*837*1~HL*3*2*23*0~NM1*QC*1*Young*Yo~DMG*D8*20100101",
+                "CLM*1*5~SBR*S~DMG*D8*19700505",
+            ),
+        },
+    )
+    expect_all(
+        found, {"patient:A-200": "one", "patient:2010-01-01": "claim", "patient:1970-05-05": ""}
+    )
+
+
+@check
 def a_patient_is_found_in_each_format(box):
     name = {"family": "Müller", "given": ["José", "Maria"]}
     fhir = {"resourceType": "Patient", "id": "p9", "name": [name], "birthDate": "1944-02-11"}

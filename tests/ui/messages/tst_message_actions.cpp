@@ -1275,7 +1275,7 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QVERIFY(waitForIdle());
     MessageTableView *table = m_browser->table();
     table->setCurrentIndex(model()->index(0, model()->columnOf(MessageListModel::Column::Field)));
-    inNextMenu(named(u"Only this patient"_s));
+    inNextMenu(named(u"Search for this patient"_s));
     QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(table->viewport(), &event);
     QCOMPARE(m_browser->filterText(), u"Kim patient:\"Sampleson Kim 000871\""_s);

@@ -820,7 +820,7 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
         const bool isPatient = m_messages->fieldAt(index.column()) == patientField;
         if (!isPatient || isMaskOn() || PatientSearch(text).isEmpty())
             return {};
-        return {{tr("Only this patient"), patientTerm(text)}};
+        return {{tr("Search for this patient"), patientTerm(text)}};
     }
     case Column::Channel: return {{tr("Only %1").arg(text), channelTerm(text)}};
     case Column::Outcome:

@@ -186,8 +186,12 @@ void SeveralPeopleLabel::check(const JobScope &scope, std::vector<MessageSelecti
         if (each.ids && listed != scope.matching.end())
             each.query.contents = listed->contents;
     }
-    std::erase_if(messages,
-                  [](const MessageSelection &each) { return !searchesPatient(each.query); });
+    const size_t unlimited = std::erase_if(
+        messages, [](const MessageSelection &each) { return !searchesPatient(each.query); });
+    if (unlimited > 0 && std::ranges::any_of(scope.matching, searchesPatient)) {
+        setText(tr("These messages are not limited to the patient that you searched for."));
+        return show();
+    }
     if (messages.empty())
         return;
 
