@@ -164,14 +164,21 @@ QString reasonInJson(const QJsonValue &value)
     return {};
 }
 
+// Other codes, such as "zipCode", may repeat a part of the request.
+bool isNameOfErrorCode(const QString &name)
+{
+    static const QRegularExpression code(
+        uR"(\A(?:error|err|sub|status|result|return|ret|response|reason|fault|message)?code\z)"_s);
+    return name.contains(code);
+}
+
 // Follows only the members that describe errors, because a response may also repeat the request.
 void readJsonCodes(const QJsonValue &value, const QString &name, ParsedError &error)
 {
-    static const QStringList ofCodes =
-        u"code errorcode errcode errno errornumber subcode statuscode status error"_s.split(u' ');
+    static const QStringList ofCodes = u"errno errornumber status error"_s.split(u' ');
     static const QStringList ofFields = u"field property param expression location"_s.split(u' ');
     static const QStringList ofErrors =
-        u"error errors modelstate issue details coding fault"_s.split(u' ');
+        u"error errors modelstate issue details coding fault data result"_s.split(u' ');
     if (value.isArray()) {
         for (const QJsonValue item : value.toArray())
             readJsonCodes(item, name, error);
@@ -183,7 +190,7 @@ void readJsonCodes(const QJsonValue &value, const QString &name, ParsedError &er
                 error.fields += member.key();
             readJsonCodes(member.value(), plainMemberName(member.key()), error);
         }
-    } else if (ofCodes.contains(name)) {
+    } else if (ofCodes.contains(name) || isNameOfErrorCode(name)) {
         addCode(error, value.toVariant().toString());
     } else if (ofFields.contains(name) && value.isString()) {
         error.fields += value.toString();

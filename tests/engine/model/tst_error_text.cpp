@@ -105,6 +105,10 @@ void TestErrorText::otherBodiesAreOtherCauses()
         return errorSignature(ParsedError::of(httpError("400 Bad Request", body)));
     };
     QVERIFY(cause("{\"error\": \"No ward\"}") != cause("{\"error\": \"No name\"}"));
+    QVERIFY(cause(R"({"resultCode": 17, "message": "No"})")
+            != cause(R"({"resultCode": 18, "message": "No"})"));
+    QVERIFY(cause(R"({"data": {"code": 17}, "message": "No"})")
+            != cause(R"({"data": {"code": 18}, "message": "No"})"));
     QCOMPARE(cause("{\"error\": \"No patient 1\"}"), cause("{\"error\": \"No patient 2\"}"));
 }
 
