@@ -95,6 +95,19 @@ Result<std::optional<QStringList>> namedWarningCauses(MessageReader &reader,
     return std::optional(named.values());
 }
 
+// A message that a receiver has refused after an outage also has the error of the outage. Whoever
+// resolves the failures with that error does not mean the refusal.
+MessageSelection withPresentErrorsOnly(MessageSelection selection)
+{
+    for (ContentCondition &condition : selection.query.contents) {
+        const bool asksForError = condition.wanted == Wanted::Present
+            && std::ranges::count(condition.types, ContentType::ProcessingError) > 0;
+        if (asksForError)
+            std::erase(condition.types, ContentType::EarlierAttempts);
+    }
+    return selection;
+}
+
 // Returns the selected messages by the connectors whose failures the request names. An empty list
 // stands for all failures.
 Result<std::map<std::vector<MetaDataId>, std::vector<MessageId>>> planResolution(
@@ -217,7 +230,7 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
 
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
     ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
-                     selectMessages(*reader, request.messages, control));
+                     selectMessages(*reader, withPresentErrorsOnly(request.messages), control));
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 

@@ -138,6 +138,9 @@ def a_refusal_after_an_outage_keeps_both(box):
         [("400 No ward", False, 1), ("503 Maintenance for Sampleson", True, 0)],
     )
 
+    box.run("resolve", "--channel", "out", "--query", "error:maintenance", "--note", "Over")
+    expect(found(box, "outcome:failed"), [1])
+
 
 @check
 def it_is_encrypted_like_content(box):
