@@ -132,8 +132,8 @@ std::optional<QString> patternOfComparison(FilterOperator op, const QString &bou
         return uR"(\A)"_s + *numbers;
 
     // As a number, the birth date 19440211 would be greater than 1970.
-    return uR"(\A(?(?=(?:19|20)\d\d-?[01]\d)(?:%1)|(?:%2)))"_s.arg(patternOfDates(op, bound),
-                                                                   *numbers);
+    return uR"(\A(?(?=(?:19|20)\d\d-?(?:0[1-9]|1[0-2]))(?:%1)|(?:%2)))"_s.arg(
+        patternOfDates(op, bound), *numbers);
 }
 
 } // namespace millrace

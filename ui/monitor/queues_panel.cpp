@@ -49,7 +49,7 @@ QString queueOutlook(const QueueState &queue)
             "The fault may be the receiver's. The queue keeps retrying, but "
             "gives up no more until a message is accepted or you choose Continue.");
     } else if (queue.refusalsLeft > 0 && queue.oldest > 0) {
-        const QString message = grouped(queue.oldest);
+        const QString message = QString::number(queue.oldest);
         sentences
             << (queue.refusalsLeft == 1
                     ? QueuesPanel::tr(
@@ -253,7 +253,7 @@ void QueuesPanel::showQueues()
             {queueKey(queue),
              {m_channels.name(queue.channelId), connectorLabel(queue.metaDataId, connector->name),
               grouped(queue.count), age(queue.received, now),
-              queue.oldest > 0 ? grouped(queue.oldest) : QString(),
+              queue.oldest > 0 ? QString::number(queue.oldest) : QString(),
               isSource ? QString() : grouped(queue.attempts),
               nextAttemptText(queue, *connector, now),
               m_isMasked && !isSource ? tr("Hidden by Mask") : errorReason(queue.lastError)},
@@ -347,7 +347,7 @@ void QueuesPanel::confirmTakeOut(const QueueState &queue)
     request.messages.query.channelId = queue.channelId;
     m_bar->show(MessageBar::Kind::Warning,
                 tr("Take message %1 out of the queue of %2 in %3?")
-                    .arg(grouped(queue.oldest),
+                    .arg(QString::number(queue.oldest),
                          connectorLabel(queue.metaDataId, connectorOf(queue)->name),
                          m_channels.name(queue.channelId)),
                 tr("It becomes a failure, which you can reprocess or resolve later. The messages "
@@ -360,7 +360,7 @@ void QueuesPanel::takeOut(const TakeOutRequest &request)
 {
     m_bar->show(MessageBar::Kind::Info, tr("Taking out of the queue…"));
     whenReady(this, m_messageService.takeOutOfQueue(request),
-              [this, id = grouped(request.messages.ids->front())](
+              [this, id = QString::number(request.messages.ids->front())](
                   const Result<std::vector<TakenOut>> &queues) {
                   if (!queues) {
                       m_bar->show(MessageBar::Kind::Error, tr("The message was not taken out."),

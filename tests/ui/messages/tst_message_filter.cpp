@@ -366,7 +366,7 @@ void tst_MessageFilter::comparesNumbers()
 {
     const QStringList numbers =
         u"0 -0 0.0 .5 0.50 0.05 -0.05 +1 6 6. 06.0 6.01 6.5 6.49 6.501 7 9.99 "
-        u"10 59 60 100 109 110 -1 -6 -6.5 -6.51 -10 1970 1971 12345678"_s.split(u' ');
+        u"10 59 60 100 109 110 -1 -6 -6.5 -6.51 -10 1970 1971 195000 12345678"_s.split(u' ');
     for (const QString &bound : numbers) {
         for (const QString &value : numbers) {
             const double difference = value.toDouble() - bound.toDouble();
