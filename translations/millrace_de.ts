@@ -16053,12 +16053,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zugestellt: %1.</translation>
     </message>
     <message>
-        <source>Left out for lack of HL7 v2 as Raw content: %1.</source>
-        <translation>Ausgelassen, weil die Rohdaten kein HL7 v2 sind: %1.</translation>
-    </message>
-    <message>
         <source>Left out for lack of this content: %1.</source>
         <translation>Ausgelassen, weil dieser Inhalt fehlt: %1.</translation>
+    </message>
+    <message>
+        <source>Left out, because they could not be de-identified: %1.</source>
+        <translation>Ausgelassen, weil sie nicht anonymisiert werden konnten: %1.</translation>
     </message>
 </context>
 <context>
@@ -16813,8 +16813,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Feld hinzufügen…</translation>
     </message>
     <message>
-        <source>Only this patient</source>
-        <translation>Nur dieser Patient</translation>
+        <source>Search for this patient</source>
+        <translation>Nach diesem Patienten suchen</translation>
     </message>
 </context>
 <context>
@@ -22547,6 +22547,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 messages also name another patient.</source>
         <translation>%1 Nachrichten nennen auch einen anderen Patienten.</translation>
+    </message>
+    <message>
+        <source>These messages are not limited to the patient that you searched for.</source>
+        <translation>Diese Nachrichten sind nicht auf den gesuchten Patienten beschränkt.</translation>
     </message>
 </context>
 <context>
