@@ -21,6 +21,7 @@ def warned(box):
 
 def groups(box, *options):
     rows = box.json("errors", "--channel", "out", *options)
+    rows = [row for row in rows if not row.get("ended")]  # An outage is no warning.
     return sorted((row.get("code", ""), row["metaDataId"], row["unresolved"]) for row in rows)
 
 
