@@ -780,11 +780,10 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
 
     printDone(line, u"Exported"_s, outcome->written, u"message"_s);
     if (outcome->leftOut > 0) {
-        const QString lacking = request.isDeidentified() ? u"HL7 v2 as Raw content"_s
-                                                         : u"this content"_s;
-        printError(
-            u"Left out %1 without %2"_s.arg(counted(outcome->leftOut, u"message"_s), lacking),
-            LogLevel::Warning);
+        const QString reason = request.isDeidentified() ? u"that could not be de-identified"_s
+                                                        : u"without this content"_s;
+        printError(u"Left out %1 %2"_s.arg(counted(outcome->leftOut, u"message"_s), reason),
+                   LogLevel::Warning);
     }
     return ExitCode::Done;
 }
