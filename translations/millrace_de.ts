@@ -14447,7 +14447,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
     <message>
         <source>Patient data</source>
-        <translation>Patientendaten</translation>
+        <translation>Patienten</translation>
     </message>
     <message>
         <source>Only the Raw content of HL7 v2 messages is written. Names, numbers and dates are replaced. Free text, documents and Z segments are emptied. Codes, results and facilities stay, so read the files before you pass them on.</source>

@@ -487,9 +487,11 @@ int MessageTableView::widthInView(int column) const
         return fontMetrics().horizontalAdvance(text.toString().left(100)) + scaled(18, this);
     };
 
+    // Asking for a field of another row would make the engine read that message.
+    const int rowsInView = viewport()->height() / std::max(1, sizeHintForRow(0)) + 1;
+    const int end = std::min(firstVisibleRow() + rowsInView, m_messages->rowCount());
     int widest = widthOf(m_messages->headerData(column, Qt::Horizontal));
-    for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount()); row < end;
-         ++row)
+    for (int row = firstVisibleRow(); row < end; ++row)
         widest = std::max(widest, widthOf(m_messages->index(row, column).data()));
     return widest;
 }
@@ -553,7 +555,8 @@ void MessageTableView::applyMetrics()
          idWidth
              + (header()->visualIndex(m_messages->columnOf(Column::Id)) == 0 ? indentation() : 0)},
         {Column::Outcome, widthInView(m_messages->columnOf(Column::Outcome))},
-        {Column::Note, widthInView(m_messages->columnOf(Column::Note))},
+        {Column::Note,
+         isNarrow ? widthInView(m_messages->columnOf(Column::Note)) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
