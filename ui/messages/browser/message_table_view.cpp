@@ -564,7 +564,7 @@ void MessageTableView::applyMetrics()
         {Column::Note, isNarrow || hasChosenFields ? scaled(128, this) : leastNoteWidth()},
         {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
         {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
-        {Column::Note, isNarrow ? scaled(96, this) : QWIDGETSIZE_MAX},
+        {Column::Note, isNarrow ? scaled(80, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(56, this)},
         {Column::Note, isCrowded ? scaled(240, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(24, this)},
