@@ -118,7 +118,8 @@ private Q_SLOTS:
                  u"FT1-10 (%1)"_s.arg(wrong.size()));
         QVERIFY(person.click("jobStart")); // 9
         QTRY_COMPARE_WITH_TIMEOUT(browser->messageActions()->bar()->text().section(u'.', 0, 0),
-                                  u"%1 messages reprocessed"_s.arg(wrong.size()), pollTimeoutMs);
+                                  u"%1 messages reprocessed and delivered"_s.arg(wrong.size()),
+                                  pollTimeoutMs);
         QCOMPARE(received().sliced(messageCount), wrong);
 
         // Nothing is left to correct.
