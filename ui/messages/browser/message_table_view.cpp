@@ -550,13 +550,17 @@ void MessageTableView::applyMetrics()
     const int idWidth = fontMetrics().horizontalAdvance(QString::number(highest) + u"0"_s)
         + scaled(18, this);
 
+    // The reason of a failure does not fit beside a form in any case.
+    const int usedNoteWidth = std::max(widthInView(m_messages->columnOf(Column::Note)),
+                                       scaled(128, this));
+    const bool hasLongReason = leastNoteWidth() > scaled(200, this);
+
     const std::pair<Column, int> narrowest[] = {
         {Column::Id,
          idWidth
              + (header()->visualIndex(m_messages->columnOf(Column::Id)) == 0 ? indentation() : 0)},
         {Column::Outcome, widthInView(m_messages->columnOf(Column::Outcome))},
-        {Column::Note,
-         isNarrow ? widthInView(m_messages->columnOf(Column::Note)) : QWIDGETSIZE_MAX},
+        {Column::Note, isNarrow ? usedNoteWidth : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(76, this)},
         {Column::Destinations, scaled(100, this)},
         {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
@@ -564,7 +568,7 @@ void MessageTableView::applyMetrics()
         {Column::Note, isNarrow || hasChosenFields ? scaled(128, this) : leastNoteWidth()},
         {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
         {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
-        {Column::Note, isNarrow ? scaled(80, this) : QWIDGETSIZE_MAX},
+        {Column::Note, isNarrow && hasLongReason ? scaled(80, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(56, this)},
         {Column::Note, isCrowded ? scaled(240, this) : QWIDGETSIZE_MAX},
         {Column::MetaData, scaled(24, this)},
