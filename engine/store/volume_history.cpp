@@ -238,21 +238,23 @@ Result<std::vector<VolumeSeries>> VolumeHistory::read(
         if (!request.channels.contains(id))
             continue;
         ASSIGN_OR_RETURN(VolumeParts parts, storedVolume(m_connection, id, request));
-        // A copy that a user has resent does not say when the sender was last heard from.
-        ASSIGN_OR_RETURN(
-            QSqlQuery newest,
-            m_connection.query(
-                u"SELECT id, (SELECT received_date FROM d_m%1 WHERE import_id IS NULL"
-                " AND original_id IS NULL ORDER BY id DESC LIMIT 1)"
-                " FROM d_m%1 WHERE import_id IS NULL ORDER BY id DESC LIMIT 1"_s.arg(local)));
-        const bool hasMessages = newest.next();
-        if (const MessageId highest = hasMessages ? newest.value(0).toLongLong() : 0;
+        ASSIGN_OR_RETURN(QSqlQuery newest,
+                         m_connection.query(u"SELECT id FROM d_m%1 WHERE import_id IS NULL"
+                                            " ORDER BY id DESC LIMIT 1"_s.arg(local)));
+        if (const MessageId highest = newest.next() ? newest.value(0).toLongLong() : 0;
             highest > positions[id].errors) {
             ASSIGN_OR_RETURN(const VolumeBuckets recent,
                              countVolume(m_connection, local, positions[id], {highest, highest},
                                          boundaries.front()));
             addVolumeParts(parts, recent);
         }
+
+        // A copy that a user has resent does not say when the sender was last heard from.
+        ASSIGN_OR_RETURN(
+            QSqlQuery received,
+            m_connection.query(u"SELECT received_date FROM d_m%1 WHERE import_id IS NULL"
+                               " AND original_id IS NULL ORDER BY id DESC LIMIT 1"_s.arg(local)));
+        const Timestamp lastMessage = received.next() ? received.value(0).toLongLong() : 0;
         if (const auto found = unsaved.find(id); found != unsaved.end())
             addVolumeParts(parts, found->second);
         parts.try_emplace(wholeChannel);
@@ -261,8 +263,8 @@ Result<std::vector<VolumeSeries>> VolumeHistory::read(
                 continue;
             VolumeSeries series{id, connector, volumeBetween(boundaries, ofConnector)};
             std::erase_if(series.intervals, [](const auto &each) { return each.isEmpty(); });
-            if (connector == wholeChannel && hasMessages)
-                series.lastMessage = newest.value(1).toLongLong();
+            if (connector == wholeChannel && lastMessage > 0)
+                series.lastMessage = lastMessage;
             result.push_back(std::move(series));
         }
     }
