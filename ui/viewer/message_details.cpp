@@ -412,7 +412,9 @@ void MessageDetails::fillErrors()
                                                : nullptr;
     const std::vector attempts = source ? source->earlierAttempts : std::vector<EarlierAttempt>();
     if (m_message && m_errors->document()->isEmpty() && attempts.empty())
-        cursor.insertText(tr("No errors."), quiet);
+        cursor.insertText(m_message->continuations.empty() ? tr("No errors.")
+                                                           : tr("No errors in this channel."),
+                          quiet);
 
     const bool canShowRuns = isSignalConnected(
         QMetaMethod::fromSignal(&MessageDetails::earlierRunRequested));

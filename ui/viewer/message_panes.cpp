@@ -287,7 +287,9 @@ void MessagePanes::followOutcome()
             if (next.connector == id)
                 outcome = std::max(outcome, next.outcome);
         }
-        const bool isSearchedReceiver = !m_searchedDestinations.empty() && outcome != Filtered;
+        // A copy is usually sent to only some of the destinations.
+        const bool isAboutReceivers = !m_searchedDestinations.empty() || m_message->originalId;
+        const bool isSearchedReceiver = isAboutReceivers && outcome != Filtered;
         return std::tuple(outcome >= Unconfirmed ? outcome : Filtered, hasErrorToReveal(*row),
                           isSearchedReceiver, isShown);
     };

@@ -500,6 +500,7 @@ void MessageBrowser::showView()
     m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
                                                     : m_splitter);
     m_errorGroups->setGroups({}, {});
+    highlightMatches();
     if (const MessageId id = view() == View::List ? m_table->currentMessage() : 0) {
         enterChannel(m_table->currentChannel());
         loadMessage(id);
@@ -527,6 +528,7 @@ void MessageBrowser::showCurrentGroup()
 {
     if (const ErrorGroup *group = m_errorGroups->currentGroup()) {
         enterChannel(group->channelId);
+        highlightMatches();
         loadMessage(group->newestId);
         if (const std::optional<MessageQuery> query = sameCauseQuery()) {
             m_actions->panel()->setSameCause(*query);
@@ -1304,8 +1306,14 @@ void MessageBrowser::highlightMatches()
     m_panes->setSearch(query == m_queries.end()
                            ? ContentSearch()
                            : ContentSearch(query->contents, query->connectors));
-    m_panes->setSearchedDestinations(query == m_queries.end() ? std::vector<MetaDataId>()
-                                                              : query->destinations());
+
+    // Another destination's reply would be taken for that of the one which has the error.
+    const ErrorGroup *group = view() == View::Errors ? m_errorGroups->currentGroup() : nullptr;
+    if (group && group->metaDataId != sourceMetaDataId)
+        m_panes->setSearchedDestinations({group->metaDataId});
+    else
+        m_panes->setSearchedDestinations(query == m_queries.end() ? std::vector<MetaDataId>()
+                                                                  : query->destinations());
 }
 
 int MessageBrowser::rowsInView() const
