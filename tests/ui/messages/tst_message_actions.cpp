@@ -1326,6 +1326,11 @@ void tst_MessageActions::aFieldHasTheStageOfItsPane()
     choose("allStages");
     QCOMPARE(m_browser->filterText(), u"all:PID-5.1=OTHER"_s);
     QCOMPARE(model()->rowCount(), 1);
+
+    m_browser->setFilterText(u"Jose Munoz"_s);
+    QVERIFY(waitForIdle());
+    choose("patientSearch");
+    QCOMPARE(m_browser->filterText(), u"patient:\"Jose Munoz\""_s);
 }
 
 void tst_MessageActions::reloadsOnlyNewAndVisibleRows()

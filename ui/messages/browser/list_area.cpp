@@ -63,12 +63,17 @@ QWidget *ListArea::buildNotice()
     m_allStages = new LinkButton(tr("Search these fields in all stages, not only Raw"));
     m_allStages->setObjectName(u"allStages"_s);
     connect(m_allStages, &QAbstractButton::clicked, this, &ListArea::allStagesRequested);
+    m_patientSearch = new LinkButton(
+        tr("Search for a patient with these words, with or without accents"));
+    m_patientSearch->setObjectName(u"patientSearch"_s);
+    connect(m_patientSearch, &QAbstractButton::clicked, this, &ListArea::patientSearchRequested);
 
     auto *layout = new QVBoxLayout(page);
     const int margin = scaled(16, this);
     layout->setContentsMargins(margin, margin, margin, margin);
     layout->addWidget(m_text);
     layout->addWidget(m_allStages, 0, Qt::AlignLeft);
+    layout->addWidget(m_patientSearch, 0, Qt::AlignLeft);
     layout->addWidget(m_clearFilter, 0, Qt::AlignLeft);
     layout->addWidget(m_widerSearch, 0, Qt::AlignLeft);
     layout->addStretch();
@@ -91,12 +96,18 @@ void ListArea::showNotice(const QString &text, Links links)
     m_clearFilter->setVisible(links >= Links::ClearFilter);
     m_widerSearch->setVisible(links >= Links::WiderSearch);
     m_allStages->hide();
+    m_patientSearch->hide();
     m_stack->setCurrentWidget(m_notice);
 }
 
 void ListArea::offerAllStages()
 {
     m_allStages->show();
+}
+
+void ListArea::offerPatientSearch()
+{
+    m_patientSearch->show();
 }
 
 bool ListArea::awaitsRows() const

@@ -36,6 +36,8 @@ public:
     void showNotice(const QString &text, Links links);
     /// Adds a link to the notice that emits allStagesRequested().
     void offerAllStages();
+    /// Adds a link to the notice that emits patientSearchRequested().
+    void offerPatientSearch();
     /// Fills `menu` with the entries that show and hide the columns and the legend.
     void fillColumnMenu(QMenu *menu);
 
@@ -51,6 +53,7 @@ Q_SIGNALS:
     void clearFilterRequested();
     void widerSearchRequested();
     void allStagesRequested();
+    void patientSearchRequested();
 
 private:
     QWidget *buildNotice();
@@ -64,6 +67,7 @@ private:
     LinkButton *m_clearFilter = nullptr;
     LinkButton *m_widerSearch = nullptr;
     LinkButton *m_allStages = nullptr;
+    LinkButton *m_patientSearch = nullptr;
 };
 
 } // namespace millrace::ui

@@ -1055,6 +1055,10 @@ void MessageBrowser::showEmpty()
                            m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
         if (std::ranges::any_of(m_queries, mayMatchInOtherStages))
             m_list->offerAllStages();
+        if (std::ranges::all_of(splitFilter(m_ranLine), [](const FilterTerm &term) {
+                return term.keyLength == 0 && !term.isNegated;
+            }))
+            m_list->offerPatientSearch();
     } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
         m_list->showNotice(tr("No messages: message storage is DISABLED for this channel. New "
                               "messages are counted, but not stored."),
@@ -1187,6 +1191,8 @@ void MessageBrowser::connectTable()
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
     connect(m_list, &ListArea::allStagesRequested, this,
             [this] { setFilterText(withAllStages(m_ranLine)); });
+    connect(m_list, &ListArea::patientSearchRequested, this,
+            [this] { setFilterText(patientTerm(m_ranLine)); });
     connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->clear(); });
     connect(m_list, &ListArea::widerSearchRequested, this,
             [this] { Q_EMIT widerSearchRequested(m_ranLine); });
