@@ -153,7 +153,11 @@ class WayOracle:
                     allowed.add("earlier-undelivered")
             allowed |= content.edits
 
-        if self._followers(row, sendable):
+        # What a failure of the source has left unreached is either sent the content of an earlier
+        # run, or stays open and is reported as impossible.
+        is_source_failed = 0 in self._failures(row, repair)
+        unreached = self._lacking(row, repair) if is_source_failed else []
+        if set(self._followers(row, sendable)) - set(unreached):
             required.add("follower-skipped")
         if sendable and self._followers(row, self._failures(row, repair)):
             allowed.add("follower-skipped")
@@ -342,6 +346,11 @@ class WayOracle:
             yield Rule.REPEAT, id, f"{link.receiver} got it {new} times"
         elif len(self.receiver(number).accepted(id)) > new:
             is_named = repair and repair.lists("routed", link.name)
+            # After a later failure of the source, only an earlier attempt tells of the doubt.
+            was_in_doubt = "may-have-arrived" in before.send_results(number)
+            is_named = is_named or (
+                was_in_doubt and repair and repair.plan["groups"]["may-have-arrived"]
+            )
             if not (is_named or before.send_result(number) == "may-have-arrived"):
                 yield Rule.FAULTLESS, id, f"{link.receiver} got it again"
 
