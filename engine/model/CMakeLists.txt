@@ -46,15 +46,16 @@ millrace_add_module(millrace_model
         problem_groups.cpp
         property_tree.cpp
         quoted_credentials.cpp
-        run_record.cpp
         replay_verdict.cpp
         response.cpp
         response_xml.cpp
         rules/attention_rules.cpp
         rules/condition_alerts.cpp
+        run_record.cpp
         script_elements.cpp
         script_text.cpp
         send_result.cpp
+        shared_variables.cpp
         source_location.cpp
         sql_date_value.cpp
         storage_settings.cpp

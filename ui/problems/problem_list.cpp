@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/shared_variables.h"
+#include "ui/document/channel_document.h"
 #include "ui/document/channel_documents.h"
 
 #include <algorithm>
@@ -23,18 +25,6 @@ ProblemList::Count counted(const std::vector<ProblemGroup> &groups)
 bool mayBeConflict(const ChannelProblem &problem)
 {
     return problem.has(ProblemTrait::Conflict);
-}
-
-// A port, a revision or a date cannot define a name that another channel uses.
-size_t hashOfWording(const PropertyTree &tree, size_t seed = 0)
-{
-    bool isNumber = false;
-    tree.text.toLongLong(&isNumber);
-    if (!isNumber)
-        seed = qHashMulti(seed, tree.text);
-    for (const PropertyTree &child : tree.children)
-        seed = hashOfWording(child, seed);
-    return seed;
 }
 
 StepPart stepsPart(ProblemPart part)
@@ -193,14 +183,15 @@ void ProblemList::channelListChanged()
     std::map<ChannelId, Entry> old = std::exchange(m_entries, {});
     const size_t before = old.size();
     std::vector<ChannelId> saved;
-    bool isReworded = false;
+    PropertyTree formerDocument; // Of the last one of those.
+    bool isRenamed = false;
     for (const ChannelSnapshot &channel : m_channelService.snapshots()) {
         Entry &entry = m_entries[channel.id];
         if (const auto known = old.find(channel.id); known != old.end()) {
             entry = std::move(known->second);
             old.erase(known);
         }
-        entry.name = channel.name;
+        isRenamed |= std::exchange(entry.name, channel.name) != channel.name;
         entry.state = channel.state;
         entry.hasMessages = hasReceivedMessages(channel);
         if (std::exchange(entry.revision, channel.revision) != channel.revision) {
@@ -208,8 +199,10 @@ void ProblemList::channelListChanged()
             entry.isCurrent = false;
             saved.push_back(channel.id);
             const Result<ChannelConfig> stored = m_channelService.channelConfig(channel.id);
-            const size_t wording = stored ? hashOfWording(stored->document) : 0;
-            isReworded |= std::exchange(entry.wording, wording) != wording;
+            formerDocument = std::exchange(entry.document,
+                                           stored ? stored->document : PropertyTree());
+            entry.variablesRead.clear();
+            addVariablesRead(entry.document, entry.variablesRead);
         }
     }
 
@@ -223,8 +216,40 @@ void ProblemList::channelListChanged()
 
     m_entries[saved.front()].isSaveUnchecked = true;
     check(saved.front(), Turn::Next);
-    if (isReworded) // It may have started or stopped to set a variable, or have another name.
+    if (isRenamed)
         checkAll();
+    else
+        checkReaders(formerDocument, m_entries[saved.front()].document);
+}
+
+// Validates the channels that read a variable which a saved one has started or ceased to set.
+void ProblemList::checkReaders(const PropertyTree &before, const PropertyTree &after)
+{
+    // Any channel may run the shared code, and an open one may read more than it has saved.
+    std::set<QByteArray> readByAny;
+    for (const CodeTemplate &code : codeTemplatesOf(m_configurationService.codeTemplateLibraries()))
+        addVariablesRead(code.code, readByAny);
+    const ChannelScripts global = m_configurationService.globalScripts();
+    addVariablesRead(QString(global.preprocessing + u' ' + global.postprocessing + u' '
+                             + global.deploy + u' ' + global.undeploy)
+                         .toUtf8(),
+                     readByAny);
+    for (const auto &document : m_documents.all()) {
+        if (document->isModified())
+            addVariablesRead(document->tree(), readByAny);
+    }
+
+    std::set<QByteArray> names = readByAny;
+    for (const auto &[id, entry] : m_entries)
+        names.insert(entry.variablesRead.begin(), entry.variablesRead.end());
+    for (const QByteArray &name : changedSupplies(before, after, names)) {
+        for (const auto &[id, entry] : m_entries) {
+            if (readByAny.contains(name) || entry.variablesRead.contains(name))
+                check(id, Turn::Last);
+        }
+    }
+    if (m_scope == Scope::AllChannels)
+        check(workspaceId, Turn::Last);
 }
 
 void ProblemList::checkAll()

@@ -103,7 +103,8 @@ private:
         bool isSaveUnchecked = false; ///< Whether that revision has yet to be validated.
         bool hadConflict =
             false; ///< Whether a result since then had a conflict with another channel.
-        size_t wording = 0; ///< A hash of the saved text, without numbers.
+        PropertyTree document; ///< The saved one.
+        std::set<QByteArray> variablesRead; ///< By that document.
         int round = 0; ///< Incremented on each change, to detect stale results.
         bool isCurrent = false;
         bool hasMessages = false;
@@ -113,6 +114,7 @@ private:
     enum class Turn { Next, Last };
     void watch(ChannelDocument *document);
     void channelListChanged();
+    void checkReaders(const PropertyTree &before, const PropertyTree &after);
     void channelsChanged(const std::vector<ChannelSnapshot> &changed);
     void forget(const ChannelId &id);
     void check(const ChannelId &id, Turn turn);

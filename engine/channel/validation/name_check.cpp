@@ -13,6 +13,7 @@
 #include "engine/channel/validation/stale_helpers.h"
 #include "engine/channel/validation/template_index.h"
 #include "engine/channel/validation/variable_uses.h"
+#include "engine/model/shared_variables.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/script_reference.h"
@@ -157,26 +158,6 @@ bool isKnownWord(const QString &word)
         return words;
     }();
     return known.contains(word) || isKnownFunction(word);
-}
-
-// Reads do not count: two channels that both have `${labHost}` do not supply it to each other.
-bool maySetVariable(const PropertyTree &tree, const QByteArray &name)
-{
-    constexpr std::array reads{"${", "$!{", "$('", "$(\"", "$cfg('", "$cfg(\""};
-    const QByteArray &text = tree.text;
-    const auto isInName = [&text](qsizetype at) {
-        return at >= 0 && at < text.size()
-            && (QChar::isLetterOrNumber(char32_t(uchar(text[at]))) || text[at] == '_');
-    };
-    for (qsizetype at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
-        if (isInName(at - 1) || isInName(at + name.size())) // "localhost" does not set `host`.
-            continue;
-        const QByteArrayView before = QByteArrayView(text).first(at);
-        if (std::ranges::none_of(reads, [&](const char *read) { return before.endsWith(read); }))
-            return true;
-    }
-    return std::ranges::any_of(
-        tree.children, [&](const PropertyTree &child) { return maySetVariable(child, name); });
 }
 
 // Returns the properties and getters that a setting or its entries ask of $message in vain.
@@ -496,7 +477,7 @@ private:
         const QByteArray text = name.toUtf8();
         return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
                            [&](const OtherChannel &neighbor) {
-                               return maySetVariable(neighbor.config->document, text);
+                               return maySupplyVariable(neighbor.config->document, text);
                            });
     }
 

@@ -183,6 +183,12 @@ void tst_Problems::aSaveUpdatesWarningsAboutItsVariables()
     const ChannelId writer = save(u"Writer"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(kinds(reader), QStringList{warning("undefined-map-variable")});
+
+    QSignalSpy checked(m_list.get(), &ProblemList::changed);
+    save(u"Writer"_s, deployScript("var a = 1; $g('unread', a);"), writer);
+    QVERIFY(waitForIdle());
+    QVERIFY(checked.contains(QVariantList{writer}) && !checked.contains(QVariantList{reader}));
+
     save(u"Writer"_s, deployScript("$g('wardOfTheDay', 1);"), writer);
     QVERIFY(waitForIdle());
     QCOMPARE(kinds(reader), QStringList());
