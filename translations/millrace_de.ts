@@ -286,6 +286,153 @@
     </message>
 </context>
 <context>
+    <name>EffectText</name>
+    <message>
+        <source>the raw content was not stored, or was removed or pruned</source>
+        <translation>der Rohinhalt wurde nicht gespeichert, oder er wurde entfernt oder bereinigt</translation>
+    </message>
+    <message>
+        <source>attachments cannot be put back into the input</source>
+        <translation>die Anhänge lassen sich nicht wieder in die Eingabe einsetzen</translation>
+    </message>
+    <message>
+        <source>processing has not finished</source>
+        <translation>die Verarbeitung ist nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>the stored message is damaged</source>
+        <translation>die gespeicherte Nachricht ist beschädigt</translation>
+    </message>
+    <message>
+        <source>a script made a call that is not recorded or not allowed</source>
+        <translation>ein Aufruf eines Skripts ist nicht aufgezeichnet oder nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>a script did not finish in time</source>
+        <translation>ein Skript wurde nicht rechtzeitig fertig</translation>
+    </message>
+    <message>
+        <source>a script needs a reply that is not stored</source>
+        <translation>ein Skript braucht eine Antwort, die nicht gespeichert ist</translation>
+    </message>
+    <message>
+        <source>a query followed a write that was skipped</source>
+        <translation>eine Abfrage folgte auf einen übersprungenen Schreibzugriff</translation>
+    </message>
+    <message>
+        <source>too large</source>
+        <translation>zu groß</translation>
+    </message>
+    <message>
+        <source>it would take too long</source>
+        <translation>es würde zu lange dauern</translation>
+    </message>
+    <message>
+        <source>now failing</source>
+        <translation>jetzt fehlerhaft</translation>
+    </message>
+    <message>
+        <source>without a reply</source>
+        <translation>ohne Antwort</translation>
+    </message>
+    <message>
+        <source>no longer sent</source>
+        <translation>nicht mehr gesendet</translation>
+    </message>
+    <message>
+        <source>no longer filtered</source>
+        <translation>nicht mehr gefiltert</translation>
+    </message>
+    <message>
+        <source>repaired</source>
+        <translation>repariert</translation>
+    </message>
+    <message>
+        <source>now sent</source>
+        <translation>jetzt gesendet</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <translation>geändert</translation>
+    </message>
+    <message>
+        <source>not reproduced</source>
+        <translation>nicht reproduziert</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Now failing at %1</source>
+        <translation>Jetzt fehlerhaft bei %1</translation>
+    </message>
+    <message>
+        <source>No reply to the sender</source>
+        <translation>Keine Antwort an den Absender</translation>
+    </message>
+    <message>
+        <source>No longer sent to %1</source>
+        <translation>Nicht mehr an %1 gesendet</translation>
+    </message>
+    <message>
+        <source>No longer filtered for %1</source>
+        <translation>Für %1 nicht mehr gefiltert</translation>
+    </message>
+    <message>
+        <source>A test expects another %2</source>
+        <translation>Ein Test erwartet in %2 etwas anderes</translation>
+    </message>
+    <message>
+        <source>A test expects another result</source>
+        <translation>Ein Test erwartet ein anderes Ergebnis</translation>
+    </message>
+    <message>
+        <source>No longer sent to %1, which is off or removed</source>
+        <translation>Nicht mehr an %1 gesendet, da ausgeschaltet oder entfernt</translation>
+    </message>
+    <message>
+        <source>Repaired at %1</source>
+        <translation>Repariert bei %1</translation>
+    </message>
+    <message>
+        <source>Now sent to %1</source>
+        <translation>Jetzt an %1 gesendet</translation>
+    </message>
+    <message>
+        <source>%1: %2 changes</source>
+        <translation>%1: %2 ändert sich</translation>
+    </message>
+    <message>
+        <source>%1: the content changes</source>
+        <translation>%1: Der Inhalt ändert sich</translation>
+    </message>
+    <message>
+        <source>Reply to the sender: %2 changes</source>
+        <translation>Antwort an den Absender: %2 ändert sich</translation>
+    </message>
+    <message>
+        <source>The reply to the sender changes</source>
+        <translation>Die Antwort an den Absender ändert sich</translation>
+    </message>
+    <message>
+        <source>%2 changes</source>
+        <translation>%2 ändert sich</translation>
+    </message>
+    <message>
+        <source>Not reproduced: %2</source>
+        <translation>Nicht reproduziert: %2</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Gleich</translation>
+    </message>
+</context>
+<context>
     <name>EnginePath</name>
     <message>
         <source>Absolute path on %1:</source>
@@ -6141,18 +6288,6 @@
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>Message %1 · %2</source>
-        <translation>Nachricht %1 · %2</translation>
-    </message>
-    <message>
-        <source>(none)</source>
-        <translation>(fehlt)</translation>
-    </message>
-    <message>
-        <source>(empty)</source>
-        <translation>(leer)</translation>
-    </message>
-    <message>
         <source>files</source>
         <translation>Dateien</translation>
     </message>
@@ -6171,18 +6306,6 @@
     <message>
         <source>Run once with access to %1</source>
         <translation>Einmal mit Zugriff auf %1 ausführen</translation>
-    </message>
-    <message>
-        <source>Write %1 · %2</source>
-        <translation>Schreibzugriff %1 · %2</translation>
-    </message>
-    <message>
-        <source>Call</source>
-        <translation>Aufruf</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>Inhalt</translation>
     </message>
     <message>
         <source>Record from the real peers</source>
@@ -9144,6 +9267,14 @@
         <comment>names of code templates</comment>
         <translation>Code seit der Bereitstellung geändert: %1</translation>
     </message>
+    <message>
+        <source>Edited</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Code changed</source>
+        <translation>Code geändert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelList</name>
@@ -11118,26 +11249,6 @@
 <context>
     <name>millrace::ui::DeployCheck</name>
     <message>
-        <source>%1, with %2</source>
-        <translation>%1, mit %2</translation>
-    </message>
-    <message>
-        <source>Show the failure</source>
-        <translation>Fehler anzeigen</translation>
-    </message>
-    <message>
-        <source>Deploy anyway</source>
-        <translation>Trotzdem bereitstellen</translation>
-    </message>
-    <message>
-        <source>%1 could not be checked: %2</source>
-        <translation>%1 konnte nicht geprüft werden: %2</translation>
-    </message>
-    <message>
-        <source>Not deployed yet, because of a new failure.</source>
-        <translation>Wegen eines neuen Fehlers noch nicht bereitgestellt.</translation>
-    </message>
-    <message>
         <source>Nothing was deployed.</source>
         <translation>Es wurde nichts bereitgestellt.</translation>
     </message>
@@ -11156,22 +11267,6 @@
     <message>
         <source>Checking %3 before deploying: %1 of %2 stored messages…</source>
         <translation>%3 wird vor der Bereitstellung geprüft: %1 von %2 gespeicherten Nachrichten…</translation>
-    </message>
-    <message>
-        <source>%1, with the stored messages: %2</source>
-        <translation>%1, mit den gespeicherten Nachrichten: %2</translation>
-    </message>
-    <message>
-        <source>Not deployed yet, because a destination would get fewer messages.</source>
-        <translation>Noch nicht bereitgestellt, weil ein Ziel weniger Nachrichten erhalten würde.</translation>
-    </message>
-    <message>
-        <source>%1 more are not listed.</source>
-        <translation>Nicht aufgeführt: %1 weitere.</translation>
-    </message>
-    <message>
-        <source>Show the messages</source>
-        <translation>Nachrichten anzeigen</translation>
     </message>
 </context>
 <context>
@@ -12058,6 +12153,29 @@
     <message>
         <source>Format the indentation of the script</source>
         <translation>Die Einrückung des Skripts formatieren</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::EditReview</name>
+    <message>
+        <source>Code template › %1</source>
+        <translation>Codevorlage › %1</translation>
+    </message>
+    <message>
+        <source>Global scripts › Preprocessor</source>
+        <translation>Globale Skripte › Preprocessor</translation>
+    </message>
+    <message>
+        <source>Global scripts › Postprocessor</source>
+        <translation>Globale Skripte › Postprocessor</translation>
+    </message>
+    <message>
+        <source>Global scripts › Deploy</source>
+        <translation>Globale Skripte › Deploy</translation>
+    </message>
+    <message>
+        <source>Global scripts › Undeploy</source>
+        <translation>Globale Skripte › Undeploy</translation>
     </message>
 </context>
 <context>
@@ -13574,192 +13692,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
 </context>
 <context>
-    <name>millrace::ui::HistoryCheckView</name>
-    <message>
-        <source>The raw content was not stored, or was removed or pruned</source>
-        <translation>Die Rohdaten wurden nicht gespeichert, entfernt oder bereinigt</translation>
-    </message>
-    <message>
-        <source>Attachments can&apos;t be put back into the input</source>
-        <translation>Anhänge lassen sich nicht wieder in die Eingabe einsetzen</translation>
-    </message>
-    <message>
-        <source>Processing has not finished</source>
-        <translation>Die Verarbeitung ist nicht beendet</translation>
-    </message>
-    <message>
-        <source>The stored message is damaged</source>
-        <translation>Die gespeicherte Nachricht ist beschädigt</translation>
-    </message>
-    <message>
-        <source>Message %1</source>
-        <translation>Nachricht %1</translation>
-    </message>
-    <message>
-        <source>Differences by field</source>
-        <translation>Unterschiede nach Feld</translation>
-    </message>
-    <message>
-        <source>Field</source>
-        <translation>Feld</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>Nachrichten</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>Nachher</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Ort</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
-    <message>
-        <source>See what your changes do before you deploy them.</source>
-        <translation>Die Wirkung von Änderungen vor dem Bereitstellen sehen.</translation>
-    </message>
-    <message>
-        <source>The check runs the channel, with its unsaved changes, over stored messages and compares the results. Nothing is sent or stored.</source>
-        <translation>Die Prüfung führt den Kanal samt ungespeicherten Änderungen mit gespeicherten Nachrichten aus und vergleicht die Ergebnisse. Nichts wird gesendet oder gespeichert.</translation>
-    </message>
-    <message>
-        <source>Check</source>
-        <translation>Prüfen</translation>
-    </message>
-    <message>
-        <source>Number of messages</source>
-        <translation>Anzahl der Nachrichten</translation>
-    </message>
-    <message>
-        <source>Ignored fields</source>
-        <translation>Ignorierte Felder</translation>
-    </message>
-    <message>
-        <source>Ignore, such as MSH-7, OBX[*]-14</source>
-        <translation>Ignorieren, etwa MSH-7, OBX[*]-14</translation>
-    </message>
-    <message>
-        <source>Ignore field</source>
-        <translation>Feld ignorieren</translation>
-    </message>
-    <message>
-        <source>Open message</source>
-        <translation>Nachricht öffnen</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>Wird geprüft…</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Canceled.</source>
-        <translation>Abgebrochen.</translation>
-    </message>
-    <message>
-        <source>The channel has changed since this check.</source>
-        <translation>Der Kanal wurde seit dieser Prüfung geändert.</translation>
-    </message>
-    <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
-        <source>The check could not run.</source>
-        <translation>Die Prüfung konnte nicht ausgeführt werden.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) could not be checked.</source>
-        <translation>
-            <numerusform>%n Nachricht konnte nicht geprüft werden.</numerusform>
-            <numerusform>%n Nachrichten konnten nicht geprüft werden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>There are no stored messages to check.</source>
-        <translation>Es gibt keine gespeicherten Nachrichten zum Prüfen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Differences in %1 of %n message(s).</source>
-        <translation>
-            <numerusform>Unterschiede in %1 von %n Nachricht.</numerusform>
-            <numerusform>Unterschiede in %1 von %n Nachrichten.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No differences in %n message(s).</source>
-        <translation>
-            <numerusform>Keine Unterschiede in %n Nachricht.</numerusform>
-            <numerusform>Keine Unterschiede in %n Nachrichten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ignored: %1</source>
-        <translation>Ignoriert: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) not checked: %1</source>
-        <translation>
-            <numerusform>%n Nachricht nicht geprüft: %1</numerusform>
-            <numerusform>%n Nachrichten nicht geprüft: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: before (-) and after (+)</source>
-        <translation>%1: vorher (-) und nachher (+)</translation>
-    </message>
-    <message>
-        <source>A script made a call that is not recorded or not allowed</source>
-        <translation>Ein Aufruf eines Skripts ist nicht aufgezeichnet oder nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>Recording repeats the queries and HTTP requests of every message.</source>
-        <translation>Das Aufzeichnen wiederholt die Abfragen und HTTP-Anfragen jeder Nachricht.</translation>
-    </message>
-    <message>
-        <source>A script did not finish in time</source>
-        <translation>Ein Skript wurde nicht rechtzeitig fertig</translation>
-    </message>
-    <message>
-        <source>Not all edits were checked.</source>
-        <translation>Nicht alle Änderungen wurden geprüft.</translation>
-    </message>
-    <message>
-        <source>Repaired: %1. Newly failing: %2. With other output: %3.</source>
-        <translation>Repariert: %1. Neu fehlgeschlagen: %2. Mit anderer Ausgabe: %3.</translation>
-    </message>
-    <message numerus="yes">
-        <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
-        <translation>
-            <numerusform>Bei %n Nachricht wurden einige oder alle Ergebnisse nicht gespeichert und daher nicht verglichen.</numerusform>
-            <numerusform>Bei %n Nachrichten wurden einige oder alle Ergebnisse nicht gespeichert und daher nicht verglichen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A script needs a reply that is not stored</source>
-        <translation>Ein Skript braucht eine Antwort, die nicht gespeichert ist</translation>
-    </message>
-    <message>
-        <source>A query followed a write that was skipped</source>
-        <translation>Eine Abfrage folgte auf einen übersprungenen Schreibzugriff</translation>
-    </message>
-    <message>
-        <source>Not checked.</source>
-        <translation>Nicht geprüft.</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::HistoryPage</name>
     <message>
         <source>Imported</source>
@@ -14618,6 +14550,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Search these fields in all stages, not only Raw</source>
         <translation>Diese Felder in allen Stufen suchen, nicht nur in den Rohdaten</translation>
+    </message>
+    <message>
+        <source>Search for a patient with these words, with or without accents</source>
+        <translation>Mit diesen Wörtern nach einem Patienten suchen, mit oder ohne Akzente</translation>
     </message>
 </context>
 <context>
@@ -16505,6 +16441,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Reprocessed by %1</source>
         <translation>Neu verarbeitet von %1</translation>
     </message>
+    <message>
+        <source>No errors in this channel.</source>
+        <translation>Keine Fehler in diesem Kanal.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
@@ -17037,6 +16977,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>off</source>
         <translation>aus</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
     </message>
 </context>
 <context>
@@ -19619,6 +19563,405 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::ResultComparison</name>
+    <message>
+        <source>The sender gets no reply.</source>
+        <translation>Der Absender erhält keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Not sent: filtered at the source.</source>
+        <translation>Nicht gesendet: an der Quelle gefiltert.</translation>
+    </message>
+    <message>
+        <source>Not sent: filtered at this destination.</source>
+        <translation>Nicht gesendet: an diesem Ziel gefiltert.</translation>
+    </message>
+    <message>
+        <source>Not sent: the message does not reach this destination.</source>
+        <translation>Nicht gesendet: Die Nachricht erreicht dieses Ziel nicht.</translation>
+    </message>
+    <message>
+        <source>There is no such result.</source>
+        <translation>Dieses Ergebnis gibt es nicht.</translation>
+    </message>
+    <message>
+        <source>Differences by field</source>
+        <translation>Unterschiede nach Feld</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Ort</translation>
+    </message>
+    <message>
+        <source>Expected</source>
+        <translation>Erwartet</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>Actual</source>
+        <translation>Tatsächlich</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Danach</translation>
+    </message>
+    <message>
+        <source>Changed by</source>
+        <translation>Geändert von</translation>
+    </message>
+    <message>
+        <source>Changes %1</source>
+        <translation>Änderungen %1</translation>
+    </message>
+    <message>
+        <source>Results</source>
+        <translation>Ergebnisse</translation>
+    </message>
+    <message>
+        <source>(none)</source>
+        <translation>(nichts)</translation>
+    </message>
+    <message>
+        <source>Input</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>The content of this message is not available.</source>
+        <translation>Der Inhalt dieser Nachricht ist nicht verfügbar.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::Review</name>
+    <message>
+        <source>Variable %1</source>
+        <translation>Variable %1</translation>
+    </message>
+    <message>
+        <source>Column %1</source>
+        <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) would fail at %1.</source>
+        <translation>
+            <numerusform>%n Nachricht würde bei %1 fehlschlagen.</numerusform>
+            <numerusform>%n Nachrichten würden bei %1 fehlschlagen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The sender would get no reply to %n message(s).</source>
+        <translation>
+            <numerusform>Der Absender bekäme auf %n Nachricht keine Antwort.</numerusform>
+            <numerusform>Der Absender bekäme auf %n Nachrichten keine Antwort.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 would no longer get %2 of these messages.</source>
+        <translation>%1 bekäme %2 dieser Nachrichten nicht mehr.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would get %n message(s) that it does not get now.</source>
+        <translation>
+            <numerusform>%1 bekäme %n Nachricht, die bisher nicht dorthin geht.</numerusform>
+            <numerusform>%1 bekäme %n Nachrichten, die bisher nicht dorthin gehen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n saved test(s) expect another value of %1.</source>
+        <translation>
+            <numerusform>%n gespeicherter Test erwartet in %1 einen anderen Wert.</numerusform>
+            <numerusform>%n gespeicherte Tests erwarten in %1 einen anderen Wert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) not checked</source>
+        <translation>
+            <numerusform>%n Nachricht nicht geprüft</numerusform>
+            <numerusform>%n Nachrichten nicht geprüft</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No change in %n message(s)</source>
+        <translation>
+            <numerusform>Keine Änderung bei %n Nachricht</numerusform>
+            <numerusform>Keine Änderung bei %n Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n message(s) %2</source>
+        <translation>
+            <numerusform>%1 von %n Nachricht %2</numerusform>
+            <numerusform>%1 von %n Nachrichten %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Input</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>Message %1 · %2</source>
+        <translation>Nachricht %1 · %2</translation>
+    </message>
+    <message>
+        <source>Deploy script</source>
+        <translation>Deploy-Skript</translation>
+    </message>
+    <message>
+        <source>Attachment %1</source>
+        <translation>Anhang %1</translation>
+    </message>
+    <message>
+        <source>Write %1 · %2</source>
+        <translation>Schreibzugriff %1 · %2</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>Aufruf</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>The edit has a problem</source>
+        <translation>Die Änderung hat ein Problem</translation>
+    </message>
+    <message>
+        <source>Another type of source</source>
+        <translation>Andere Art von Quelle</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect another result</source>
+        <translation>
+            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
+            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No messages to check</source>
+        <translation>Keine Nachrichten zu prüfen</translation>
+    </message>
+    <message>
+        <source>The source would change from %1 to %2.</source>
+        <translation>Die Quelle würde von %1 zu %2 wechseln.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReviewPage</name>
+    <message>
+        <source>Review of all edits</source>
+        <translation>Prüfung aller Änderungen</translation>
+    </message>
+    <message>
+        <source>The %1 newest messages</source>
+        <translation>Die %1 neuesten Nachrichten</translation>
+    </message>
+    <message>
+        <source>The list has more.</source>
+        <translation>Die Liste enthält mehr.</translation>
+    </message>
+    <message>
+        <source>Not deployed yet: %1</source>
+        <translation>Noch nicht bereitgestellt: %1</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Open message</source>
+        <translation>Nachricht öffnen</translation>
+    </message>
+    <message>
+        <source>Open in the editor</source>
+        <translation>Im Editor öffnen</translation>
+    </message>
+    <message>
+        <source>Accept the new result</source>
+        <translation>Neues Ergebnis übernehmen</translation>
+    </message>
+    <message>
+        <source>Ignore this field</source>
+        <translation>Dieses Feld ignorieren</translation>
+    </message>
+    <message>
+        <source>Check all</source>
+        <translation>Alle prüfen</translation>
+    </message>
+    <message>
+        <source>Check each of these messages, however long that takes</source>
+        <translation>Jede dieser Nachrichten prüfen, auch wenn es lange dauert</translation>
+    </message>
+    <message>
+        <source>Ignored fields</source>
+        <translation>Ignorierte Felder</translation>
+    </message>
+    <message>
+        <source>Ignore, such as MSH-7, OBX[*]-14</source>
+        <translation>Ignorieren, etwa MSH-7, OBX[*]-14</translation>
+    </message>
+    <message>
+        <source>Back to editing</source>
+        <translation>Weiter bearbeiten</translation>
+    </message>
+    <message>
+        <source>Deploy anyway</source>
+        <translation>Trotzdem bereitstellen</translation>
+    </message>
+    <message>
+        <source>%1 · Review</source>
+        <translation>%1 · Prüfung</translation>
+    </message>
+    <message>
+        <source>the saved version against the deployed one</source>
+        <translation>die gespeicherte Version im Vergleich zur bereitgestellten</translation>
+    </message>
+    <message>
+        <source>what the last deployment has changed</source>
+        <translation>was die letzte Bereitstellung geändert hat</translation>
+    </message>
+    <message>
+        <source>the channel has no edits since its deployment</source>
+        <translation>der Kanal wurde seit der Bereitstellung nicht geändert</translation>
+    </message>
+    <message>
+        <source>the channel is not deployed</source>
+        <translation>der Kanal ist nicht bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>your edit against deployed revision %1</source>
+        <translation>Änderung gegenüber der bereitgestellten Revision %1</translation>
+    </message>
+    <message>
+        <source>the channel against its stored messages</source>
+        <translation>der Kanal mit seinen gespeicherten Nachrichten</translation>
+    </message>
+    <message>
+        <source>no deployed channel has edits, or uses edited code</source>
+        <translation>kein bereitgestellter Kanal ist geändert oder nutzt geänderten Code</translation>
+    </message>
+    <message numerus="yes">
+        <source>your edits against %n deployed channel(s)</source>
+        <translation>
+            <numerusform>Änderungen gegenüber %n bereitgestelltem Kanal</numerusform>
+            <numerusform>Änderungen gegenüber %n bereitgestellten Kanälen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking channel %1 of %2…</source>
+        <translation>Kanal %1 von %2 wird geprüft…</translation>
+    </message>
+    <message>
+        <source>The channel has changed since the last full check.</source>
+        <translation>Der Kanal wurde seit der letzten vollständigen Prüfung geändert.</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Checking: %1%</source>
+        <translation>Prüfung: %1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Scripts were kept from making some calls.</source>
+        <translation>Einige Aufrufe von Skripten wurden verhindert.</translation>
+    </message>
+    <message>
+        <source>If you allow or record them, they really happen for every message.</source>
+        <translation>Werden sie erlaubt oder aufgezeichnet, finden sie für jede Nachricht wirklich statt.</translation>
+    </message>
+    <message>
+        <source>Accept the %1 new results</source>
+        <translation>Die %1 neuen Ergebnisse übernehmen</translation>
+    </message>
+    <message>
+        <source>The test was not saved.</source>
+        <translation>Der Test wurde nicht gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReviewView</name>
+    <message>
+        <source>Sample</source>
+        <translation>Beispiel</translation>
+    </message>
+    <message>
+        <source>Edits and messages</source>
+        <translation>Änderungen und Nachrichten</translation>
+    </message>
+    <message>
+        <source>Edits</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Settings and scripts</source>
+        <translation>Einstellungen und Skripte</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>%1 older ones are not listed.</source>
+        <translation>%1 ältere sind nicht aufgeführt.</translation>
+    </message>
+    <message>
+        <source>the run does not show what would happen</source>
+        <translation>der Lauf zeigt nicht, was geschehen würde</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Notes on this check</source>
+        <translation>Hinweise zu dieser Prüfung</translation>
+    </message>
+    <message>
+        <source>%1: before (-) and after (+)</source>
+        <translation>%1: vorher (-) und nachher (+)</translation>
+    </message>
+    <message>
+        <source>Partly checked: %1</source>
+        <translation>Teilweise geprüft: %1</translation>
+    </message>
+    <message>
+        <source>%1 has no value here, but may have one on the server.</source>
+        <translation>%1 hat hier keinen Wert, auf dem Server aber vielleicht schon.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RouteNode</name>
     <message>
         <source>%1 waiting</source>
@@ -19977,24 +20320,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Schlägt jetzt fehl</translation>
     </message>
     <message>
-        <source>Now filtered by %1</source>
-        <translation>Jetzt gefiltert durch %1</translation>
+        <source>The test expects another result</source>
+        <translation>Der Test erwartet ein anderes Ergebnis</translation>
     </message>
     <message>
-        <source>Now filtered for %1</source>
-        <translation>Jetzt gefiltert für %1</translation>
-    </message>
-    <message>
-        <source>Now sent to %1</source>
-        <translation>Jetzt gesendet an %1</translation>
-    </message>
-    <message>
-        <source>Changes %1</source>
-        <translation>Ändert %1</translation>
-    </message>
-    <message>
-        <source>Same</source>
-        <translation>Unverändert</translation>
+        <source>No longer sent, because of %1</source>
+        <translation>Nicht mehr gesendet, wegen %1</translation>
     </message>
 </context>
 <context>
@@ -20401,6 +20732,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The channel has no stored messages with Raw content.</source>
         <translation>Der Kanal hat keine gespeicherten Nachrichten mit Rohinhalt.</translation>
     </message>
+    <message>
+        <source>The edit could not be checked: %1</source>
+        <translation>Die Änderung konnte nicht geprüft werden: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleSetup</name>
@@ -20426,10 +20761,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show the samples and their results</source>
         <translation>Die Beispiele und ihre Ergebnisse anzeigen</translation>
-    </message>
-    <message>
-        <source>%1 of %2 ran</source>
-        <translation>%1 von %2 gelaufen</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 fail</source>
@@ -20457,20 +20788,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beispiele: %1</translation>
     </message>
     <message>
-        <source>%1 now filtered</source>
-        <translation>%1 jetzt gefiltert</translation>
-    </message>
-    <message>
-        <source>%1 now failing</source>
-        <translation>%1 jetzt fehlerhaft</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>%1 geändert</translation>
-    </message>
-    <message>
         <source>%1 of %2 filtered</source>
         <translation>%1 von %2 gefiltert</translation>
+    </message>
+    <message>
+        <source>Review the edit</source>
+        <translation>Änderung prüfen</translation>
+    </message>
+    <message>
+        <source>Review: %1</source>
+        <translation>Prüfung: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n sample(s) ran</source>
+        <translation>
+            <numerusform>%1 von %n Beispiel lief</numerusform>
+            <numerusform>%1 von %n Beispielen liefen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect another result</source>
+        <translation>
+            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
+            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20497,6 +20838,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Review the effect on channels</source>
+        <translation>Wirkung auf Kanäle prüfen</translation>
     </message>
 </context>
 <context>
@@ -20623,6 +20968,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Delete the test %1?</source>
         <translation>Den Test %1 löschen?</translation>
+    </message>
+    <message>
+        <source>The test expects another result.</source>
+        <translation>Der Test erwartet ein anderes Ergebnis.</translation>
     </message>
 </context>
 <context>
@@ -21459,6 +21808,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>if this destination were enabled</source>
         <translation>wenn dieses Ziel aktiviert wäre</translation>
     </message>
+    <message>
+        <source>A message that is filtered gets no reply, or an empty one.</source>
+        <translation>Eine gefilterte Nachricht erhält keine oder eine leere Antwort.</translation>
+    </message>
+    <message>
+        <source>What the sender gets</source>
+        <translation>Was der Absender erhält</translation>
+    </message>
+    <message>
+        <source>The channel makes no reply.</source>
+        <translation>Der Kanal erzeugt keine Antwort.</translation>
+    </message>
+    <message>
+        <source>The reply is empty.</source>
+        <translation>Die Antwort ist leer.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SentSettings</name>
@@ -21812,20 +22177,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Warnungen</translation>
     </message>
     <message>
-        <source>Checks</source>
-        <translation>Prüfungen</translation>
-    </message>
-    <message>
         <source>This channel cannot be pushed now.</source>
         <translation>Dieser Kanal kann jetzt nicht übertragen werden.</translation>
     </message>
     <message>
         <source>No setting or script differs from the server&apos;s.</source>
         <translation>Keine Einstellung und kein Skript weicht vom Server ab.</translation>
-    </message>
-    <message>
-        <source>The server&apos;s version (-) will be replaced with yours (+). It keeps running the old one until you deploy.</source>
-        <translation>Die Version des Servers (-) wird durch Ihre (+) ersetzt. Bis Sie bereitstellen, läuft die alte weiter.</translation>
     </message>
     <message>
         <source>Push %1 to %2</source>
@@ -21850,6 +22207,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Enter it again for the new workspace</source>
         <translation>Für den neuen Arbeitsbereich erneut eingeben</translation>
+    </message>
+    <message>
+        <source>The server&apos;s version will be replaced with yours. It keeps running the old one until you deploy.</source>
+        <translation>Die Version des Servers wird durch die hiesige ersetzt. Bis zur Bereitstellung läuft dort die alte.</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Prüfungen</translation>
     </message>
 </context>
 <context>
@@ -22889,6 +23254,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Show the queues</source>
         <translation>Warteschlangen anzeigen</translation>
     </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepDelegate</name>
@@ -23809,10 +24178,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nicht ausgeführt</translation>
     </message>
     <message>
-        <source>Compared after saving</source>
-        <translation>Wird nach dem Speichern verglichen</translation>
-    </message>
-    <message>
         <source>This version is deployed</source>
         <translation>Diese Version ist bereitgestellt</translation>
     </message>
@@ -23823,30 +24188,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Not checked: %1</source>
         <translation>Nicht geprüft: %1</translation>
-    </message>
-    <message>
-        <source>%1 now failing</source>
-        <translation>%1 jetzt fehlerhaft</translation>
-    </message>
-    <message>
-        <source>%1 now filtered</source>
-        <translation>%1 jetzt gefiltert</translation>
-    </message>
-    <message>
-        <source>%1 now sent</source>
-        <translation>%1 jetzt gesendet</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>%1 geändert</translation>
-    </message>
-    <message>
-        <source>%1 same</source>
-        <translation>%1 unverändert</translation>
-    </message>
-    <message>
-        <source>%1 not checked</source>
-        <translation>%1 nicht geprüft</translation>
     </message>
 </context>
 <context>
@@ -24564,37 +24905,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::TestResultView</name>
-    <message>
-        <source>Differences by field</source>
-        <translation>Unterschiede nach Feld</translation>
-    </message>
-    <message>
-        <source>Field</source>
-        <translation>Feld</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Ort</translation>
-    </message>
-    <message>
-        <source>Expected</source>
-        <translation>Erwartet</translation>
-    </message>
-    <message>
-        <source>Actual</source>
-        <translation>Tatsächlich</translation>
-    </message>
-    <message>
-        <source>Input</source>
-        <translation>Eingabe</translation>
-    </message>
-    <message>
-        <source>%1: expected (-) and actual (+)</source>
-        <translation>%1: erwartet (-) und tatsächlich (+)</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::TestsPage</name>
     <message>
         <source>Tests</source>
@@ -24623,14 +24933,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show tests</source>
         <translation>Tests anzeigen</translation>
-    </message>
-    <message>
-        <source>Kind of test</source>
-        <translation>Art des Tests</translation>
-    </message>
-    <message>
-        <source>Saved tests</source>
-        <translation>Gespeicherte Tests</translation>
     </message>
     <message>
         <source>%1 · Tests</source>

@@ -138,44 +138,6 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::HistoryCheckView</name>
-    <message numerus="yes">
-        <source>%n message(s) could not be checked.</source>
-        <translation>
-            <numerusform>%n message could not be checked.</numerusform>
-            <numerusform>%n messages could not be checked.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Differences in %1 of %n message(s).</source>
-        <translation>
-            <numerusform>Differences in %1 of %n message.</numerusform>
-            <numerusform>Differences in %1 of %n messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No differences in %n message(s).</source>
-        <translation>
-            <numerusform>No differences in %n message.</numerusform>
-            <numerusform>No differences in %n messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message(s) not checked: %1</source>
-        <translation>
-            <numerusform>%n message not checked: %1</numerusform>
-            <numerusform>%n messages not checked: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>For %n message(s), some or all results were not stored, and so were not compared.</source>
-        <translation>
-            <numerusform>For %n message, some or all results were not stored, and so were not compared.</numerusform>
-            <numerusform>For %n messages, some or all results were not stored, and so were not compared.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::PreviewPane</name>
     <message numerus="yes">
         <source>%1 (%n more in the log)</source>
@@ -216,6 +178,75 @@
         <translation>
             <numerusform>%n warning</numerusform>
             <numerusform>%n warnings</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::Review</name>
+    <message numerus="yes">
+        <source>%n message(s) would fail at %1.</source>
+        <translation>
+            <numerusform>%n message would fail at %1.</numerusform>
+            <numerusform>%n messages would fail at %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The sender would get no reply to %n message(s).</source>
+        <translation>
+            <numerusform>The sender would get no reply to %n message.</numerusform>
+            <numerusform>The sender would get no reply to %n messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 would get %n message(s) that it does not get now.</source>
+        <translation>
+            <numerusform>%1 would get %n message that it does not get now.</numerusform>
+            <numerusform>%1 would get %n messages that it does not get now.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n saved test(s) expect another value of %1.</source>
+        <translation>
+            <numerusform>%n saved test expects another value of %1.</numerusform>
+            <numerusform>%n saved tests expect another value of %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message(s) not checked</source>
+        <translation>
+            <numerusform>%n message not checked</numerusform>
+            <numerusform>%n messages not checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No change in %n message(s)</source>
+        <translation>
+            <numerusform>No change in %n message</numerusform>
+            <numerusform>No change in %n messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n message(s) %2</source>
+        <translation>
+            <numerusform>%1 of %n message %2</numerusform>
+            <numerusform>%1 of %n messages %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect another result</source>
+        <translation>
+            <numerusform>%n test expects another result</numerusform>
+            <numerusform>%n tests expect another result</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ReviewPage</name>
+    <message numerus="yes">
+        <source>your edits against %n deployed channel(s)</source>
+        <translation>
+            <numerusform>your edits against %n deployed channel</numerusform>
+            <numerusform>your edits against %n deployed channels</numerusform>
         </translation>
     </message>
 </context>
@@ -287,6 +318,20 @@
         <translation>
             <numerusform>%n of %1 warns</numerusform>
             <numerusform>%n of %1 warn</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n sample(s) ran</source>
+        <translation>
+            <numerusform>%1 of %n sample ran</numerusform>
+            <numerusform>%1 of %n samples ran</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect another result</source>
+        <translation>
+            <numerusform>%n test expects another result</numerusform>
+            <numerusform>%n tests expect another result</numerusform>
         </translation>
     </message>
 </context>

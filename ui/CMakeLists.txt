@@ -32,6 +32,7 @@ add_subdirectory(problems)
 add_subdirectory(messages/filter)
 add_subdirectory(viewer)
 add_subdirectory(messages/browser)
+add_subdirectory(effects)
 add_subdirectory(preview)
 add_subdirectory(messages/send)
 add_subdirectory(scripts)
@@ -59,7 +60,8 @@ millrace_group_modules(ui_basics ui_theme ui_widgets ui_core ui_help ui_document
     ui_commands ui_code ui_forms ui_problems)
 millrace_group_modules(ui_content ui_hl7 ui_viewer_content)
 millrace_group_modules(ui_messages ui_messages_filter ui_viewer ui_messages_browser)
-millrace_group_modules(ui_editors ui_preview ui_messages_send ui_scripts ui_steps ui_channel)
+millrace_group_modules(ui_editors ui_effects ui_preview ui_messages_send ui_scripts ui_steps
+    ui_channel)
 millrace_group_modules(ui_pages ui_lookup ui_dashboard ui_settings ui_alerts ui_monitor ui_test_peer
     ui_admin ui_broker ui_as4 ui_servers ui_endpoints)
 millrace_group_modules(ui_window ui_history ui_search ui_start ui_testing ui_shell)

@@ -18,6 +18,7 @@ millrace_add_module(millrace_channel_tests
         channel_runner.cpp
         code_units.cpp
         deidentification.cpp
+        effect_collector.cpp
         effect_count.cpp
         global_dependencies.cpp
         history_aggregator.cpp

@@ -53,6 +53,17 @@ struct ChannelRun
     bool isComparable() const { return !isBlocked() && !hasTimedOut && !output.messages.empty(); }
 };
 
+/// What has become of a message, when it was stored or in a replay.
+struct ReplayedMessage
+{
+    Message message;
+    TimeSpan span = {}; ///< When it was processed.
+    /// For a stored message, only those that its Sent content refers to, and only if the observer
+    /// needsAttachments().
+    std::vector<Attachment> attachments = {};
+    RunNotes notes = {}; ///< Empty for a stored message.
+};
+
 /// Runs samples, tests and stored messages through one version of a channel, which it compiles
 /// once. The inputs between two calls of deploy() share their global maps, and no others do.
 ///

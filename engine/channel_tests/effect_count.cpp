@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel_tests/effect_count.h"
 
-#include "engine/authoring/connector_types.h"
+#include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel_tests/message_results.h"
 #include "engine/model/run_record.h"
-#include "engine/preview/simulated_connectors.h"
 
 namespace millrace {
 
@@ -31,94 +30,185 @@ bool isAcceptedBy(const Message &message, MetaDataId id)
     return connectorAt(message, id) && !hasStatusAt(message, id, MessageStatus::Filtered);
 }
 
-struct RouteChanges
-{
-    std::set<MetaDataId> lost = {};
-    std::set<MetaDataId> gained = {};
-    bool hasNewFailure = false;
-};
+using Effects = std::vector<MessageEffect>;
+using EffectKind = MessageEffect::Kind;
 
-RouteChanges routeChangesOf(const ChannelConfig &channel, const Message &before,
-                            const Message &after, const RunEvidence &evidence)
+// A changed template can change hundreds of fields, and the names of JSON members can be data.
+constexpr size_t maxEffectsOfMessage = 30;
+
+void addEffect(Effects &effects, const MessageEffect &effect)
+{
+    if (effects.size() < maxEffectsOfMessage && std::ranges::count(effects, effect) == 0)
+        effects.push_back(effect);
+}
+
+// Returns the part with what a destination passes on. A script is given the Encoded content.
+QString outputPartOf(const ConnectorConfig &destination)
+{
+    return connectorPart(destination.metaDataId)
+        + (isScriptDestination(destination) ? u"/encoded"_s : u"/sent"_s);
+}
+
+bool isEnabledIn(const ChannelConfig &channel, MetaDataId id)
+{
+    return channel.connector(id) && channel.connector(id)->enabled;
+}
+
+// Returns why `destination` gets a message that did not arrive there before.
+EffectKind kindOfGain(const VersionResult &before, const Message &after, MetaDataId destination)
 {
     using enum MessageStatus;
-    RouteChanges changes;
-    // An error of the source has hidden those of the destinations.
-    const auto failsOnlyNow = [&, failed = failingConnectorsOf(before),
-                               failing = failingConnectorsOf(after)](MetaDataId id) {
-        return failing.contains(id) && !failed.contains(id)
-            && !hasStatusAt(before, sourceMetaDataId, Error);
-    };
-    const bool isUncertain = evidence.isPostprocessorDoubtful || !evidence.doubtful.empty();
-    changes.hasNewFailure = failsOnlyNow(sourceMetaDataId)
-        && (!isUncertain || hasStatusAt(after, sourceMetaDataId, Error));
+    if (!isEnabledIn(before.channel, destination))
+        return EffectKind::DestinationAdded;
+    if (connectorAt(before.message, destination)) {
+        return hasStatusAt(before.message, destination, Filtered) ? EffectKind::NoLongerFiltered
+                                                                  : EffectKind::Repaired;
+    }
 
-    // A destination without a row may lie behind one that has failed in its chain.
-    bool hasChainFailed = false;
+    // Without a row, it was either left out of the destination set or behind a failure.
+    std::vector<MetaDataId> earlier = precedingInChain(before.channel, destination);
+    earlier.push_back(sourceMetaDataId);
+    const bool isUnblocked = std::ranges::any_of(earlier, [&](MetaDataId id) {
+        return hasStatusAt(before.message, id, Error)
+            && (id == sourceMetaDataId || !isHandedTo(before.message, id))
+            && (!hasStatusAt(after, id, Error) || isHandedTo(after, id));
+    });
+    return isUnblocked ? EffectKind::Repaired : EffectKind::NoLongerFiltered;
+}
+
+Effects routeEffectsOf(const VersionResult &former, const VersionResult &edited,
+                       const RunEvidence &evidence)
+{
+    using enum MessageStatus;
+    const Message &before = former.message;
+    const Message &after = edited.message;
+    const std::set<MetaDataId> failed = failingConnectorsOf(before);
+    const std::set<MetaDataId> failing = failingConnectorsOf(after);
+    const bool failedAtSource = hasStatusAt(before, sourceMetaDataId, Error);
+    const bool failsAtSource = hasStatusAt(after, sourceMetaDataId, Error);
+    // An error of the source has hidden those of the destinations.
+    const auto failsOnlyNow = [&](MetaDataId id) {
+        return failing.contains(id) && !failed.contains(id) && !failedAtSource;
+    };
+
+    Effects effects;
+    const bool isUncertain = evidence.isPostprocessorDoubtful || !evidence.doubtful.empty();
+    if (failsAtSource ? !failedAtSource : failsOnlyNow(sourceMetaDataId) && !isUncertain)
+        effects.push_back({EffectKind::Failing, u"source/encoded"_s});
+    if (failsAtSource)
+        return effects;
+
     bool isDoubtful = false;
-    for (const ConnectorConfig &destination : channel.destinations) {
+    for (const ConnectorConfig &destination : edited.channel.destinations) {
         const MetaDataId id = destination.metaDataId;
-        hasChainFailed = hasChainFailed && destination.waitForPrevious;
         isDoubtful = (isDoubtful && destination.waitForPrevious) || evidence.doubtful.contains(id);
         if (!destination.enabled)
             continue;
 
-        const bool fails = hasStatusAt(after, id, Error)
-            || hasStatusAt(after, sourceMetaDataId, Error)
-            || (hasChainFailed && !connectorAt(after, id));
         const bool wasHanded = isHandedTo(before, id);
         const bool isHanded = isHandedTo(after, id);
+        const bool fails = hasStatusAt(after, id, Error);
+        const bool staysQueued = hasStatusAt(before, id, Sent) && hasStatusAt(after, id, Queued);
+        const bool nowFails = failsOnlyNow(id) || (wasHanded && !isHanded && fails) || staysQueued;
         // Without its blocked call, the destination would presumably have sent the message.
         const bool wasMeant = wasHanded || (evidence.wasBlocked && isAcceptedBy(before, id));
         // A connector that has replaced the script writes by itself.
-        const ConnectorTypeInfo *type = findConnectorType(
-            authoring::connectorTypes(), destination.transportName, destination.mode);
-        const bool writesNothing = evidence.noLongerWriting.contains(id) && type
-            && sendsByScript(*type, destination.properties) && hasStatusAt(after, id, Sent);
-        if (wasMeant && (!isHanded || writesNothing) && !fails && !isDoubtful)
-            changes.lost.insert(id);
-        if (isHanded
-            && (!wasHanded || (hasStatusAt(before, id, Error) && hasStatusAt(after, id, Sent))))
-            changes.gained.insert(id);
+        const bool writesNothing = evidence.noLongerWriting.contains(id)
+            && isScriptDestination(destination) && hasStatusAt(after, id, Sent);
+        const bool isLost = wasMeant && (!isHanded || writesNothing) && !fails;
+        const bool isGained = isHanded
+            && (!wasHanded || (hasStatusAt(before, id, Error) && hasStatusAt(after, id, Sent)));
 
-        const bool staysQueued = hasStatusAt(before, id, Sent) && hasStatusAt(after, id, Queued);
-        changes.hasNewFailure |= !isDoubtful
-            && (failsOnlyNow(id) || (wasHanded && !isHanded && fails) || staysQueued);
-        hasChainFailed |= fails && !isHanded;
+        if (nowFails && !isDoubtful)
+            effects.push_back({EffectKind::Failing, outputPartOf(destination)});
+        else if (isLost && !isDoubtful)
+            effects.push_back({EffectKind::NoLongerSent, outputPartOf(destination)});
+        else if (isGained && !evidence.hasOtherBlockedCalls)
+            effects.push_back({kindOfGain(former, after, id), outputPartOf(destination)});
     }
-    return changes;
+
+    for (const ConnectorConfig &destination : former.channel.destinations) {
+        const MetaDataId id = destination.metaDataId;
+        if (isHandedTo(before, id) && !isEnabledIn(edited.channel, id))
+            effects.push_back({EffectKind::DestinationGone, outputPartOf(destination)});
+    }
+    if (failed.contains(sourceMetaDataId) && !failedAtSource && failing.empty() && !isUncertain)
+        effects.push_back({EffectKind::Repaired, u"source/encoded"_s}); // In the postprocessor.
+    return effects;
 }
 
-// The fields of the message come first, since they matter more than maps and settings.
-QStringList changedFieldsIn(const std::vector<TestDifference> &differences)
+// A source that polls has nobody to reply to, whatever its response is set to.
+bool hasSender(const ChannelConfig &channel)
 {
-    QStringList fields;
-    QStringList others;
+    return !channel.source.properties.child("pollConnectorProperties");
+}
+
+bool repliesToSender(const VersionResult &result)
+{
+    const ConnectorMessage *source = connectorAt(result.message, sourceMetaDataId);
+    return source && source->response && !source->response->message.isEmpty();
+}
+
+// Returns whether the sender gets the reply of a receiver that the message has not reached before.
+// Nobody knows that reply yet.
+bool passesOnNewReply(const VersionResult &before, const VersionResult &after)
+{
+    const QString response = after.channel.source.properties.string(
+        "sourceConnectorProperties/responseVariable");
+    return std::ranges::any_of(after.channel.destinations, [&](const ConnectorConfig &each) {
+        const MetaDataId id = each.metaDataId;
+        return (response == connectorPart(id) || response == each.name)
+            && isHandedTo(after.message, id) && !isHandedTo(before.message, id);
+    });
+}
+
+// What stays inside the channel, such as a variable, matters only if nothing else changes.
+void addValueEffects(const ChannelConfig &channel, const std::vector<TestDifference> &differences,
+                     Effects &effects)
+{
+    const bool losesReply = std::ranges::count(effects, EffectKind::NoReply, &MessageEffect::kind)
+        > 0;
+    Effects inside;
     for (const TestDifference &difference : differences) {
-        const bool isMessage = difference.part.endsWith(u"/encoded")
-            || difference.part.endsWith(u"/sent");
         // A filter and the destination set are two ways to send nothing.
+        const QString &part = difference.part;
         const QString filtered = statusName(MessageStatus::Filtered);
-        const bool staysUnsent = difference.part.endsWith(u"/status")
+        const bool staysUnsent = part.endsWith(u"/status")
             && difference.expected.value_or(filtered) == difference.actual.value_or(filtered);
-        if (!difference.isIgnored && !staysUnsent)
-            (isMessage ? fields : others) << groupName(difference);
+        if (difference.isIgnored || staysUnsent)
+            continue;
+
+        const ConnectorConfig *owner = channel.connector(connectorOfPart(part));
+        const bool isContent = owner && !owner->isSource() && part == outputPartOf(*owner);
+        const bool isReply = part == u"source/response" && hasSender(channel);
+        const bool leavesChannel = part.contains(u"/settings/") || part.startsWith(writePartPrefix)
+            || part.startsWith(u"attachment") || part.startsWith(u"deploy/");
+        const bool isMessage = part.endsWith(u"/encoded") || part.endsWith(u"/content");
+        const MessageEffect other{EffectKind::OtherChange, part,
+                                  isMessage ? effectField(difference) : QString()};
+        if (isContent)
+            addEffect(effects, {EffectKind::ContentChanges, part, effectField(difference)});
+        else if (isReply && !losesReply)
+            addEffect(effects, {EffectKind::ReplyChanges, part, effectField(difference)});
+        else
+            addEffect(leavesChannel ? effects : inside, other);
     }
-    return fields + others;
+
+    if (effects.empty())
+        effects = inside;
 }
 
-QStringList partsWithNewWarnings(const Message &before, const Message &after)
+void addNewWarnings(const Message &before, const Message &after, Effects &effects)
 {
-    QStringList parts;
     for (const ConnectorMessage &row : after.connectorMessages) {
         const ConnectorMessage *was = connectorAt(before, row.metaDataId);
         const auto isNew = [was](const Diagnostic &warning) {
             return std::ranges::count(was->warnings, warning.code, &Diagnostic::code) == 0;
         };
         if (was && std::ranges::any_of(row.warnings, isNew))
-            parts << connectorPart(row.metaDataId) + u"/warnings"_s;
+            addEffect(effects,
+                      {EffectKind::OtherChange, connectorPart(row.metaDataId) + u"/warnings"_s});
     }
-    return parts;
 }
 
 bool isRefusedCall(const BlockedCall &call)
@@ -238,45 +328,47 @@ RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &befor
     return evidence;
 }
 
-void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message &before,
-                 const Message &after, const std::vector<TestDifference> &differences,
-                 const RunEvidence &evidence)
+std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const VersionResult &after,
+                                         const std::vector<TestDifference> &differences,
+                                         const RunEvidence &evidence)
 {
     if (evidence.doubtful.contains(sourceMetaDataId))
-        return;
-    const RouteChanges routes = routeChangesOf(channel, before, after, evidence);
-    if (routes.hasNewFailure) {
-        ++effect.nowFailing;
-        return;
-    }
-    if (!routes.lost.empty()) {
-        ++effect.nowFiltered;
-        effect.losing.insert(routes.lost.begin(), routes.lost.end());
-        return;
-    }
-    if (evidence.hasOtherBlockedCalls)
-        return;
+        return {};
 
-    QStringList fields = changedFieldsIn(differences) + partsWithNewWarnings(before, after);
-    if (!routes.gained.empty()) {
-        ++effect.nowSent;
-        effect.gaining.insert(routes.gained.begin(), routes.gained.end());
-        fields.removeIf([](const QString &name) {
-            return name.endsWith(u"/status") || name.endsWith(u"/error");
-        });
-    } else if (!evidence.doubtful.empty()
-               && failingConnectorsOf(before) != failingConnectorsOf(after)) {
-        return;
-    } else if (!fields.isEmpty()) {
-        ++effect.changed;
-    } else if (!evidence.isPartial) {
-        ++effect.same;
-    }
+    Effects effects = routeEffectsOf(before, after, evidence);
+    const bool hasBothRuns = !before.message.connectorMessages.empty()
+        && !after.message.connectorMessages.empty();
+    const bool isReplyCertain = hasBothRuns && !evidence.isPostprocessorDoubtful
+        && evidence.doubtful.empty() && hasSender(before.channel) && hasSender(after.channel);
+    if (isReplyCertain && passesOnNewReply(before, after))
+        effects.push_back({EffectKind::ReplyChanges, u"source/response"_s});
+    else if (isReplyCertain && repliesToSender(before) && !repliesToSender(after))
+        effects.push_back({EffectKind::NoReply, u"source/response"_s});
 
-    constexpr qsizetype maxFields = 20;
-    effect.fields += fields;
-    effect.fields.removeDuplicates();
-    effect.fields = effect.fields.mid(0, maxFields);
+    const bool hasDoubtfulFailure = !evidence.doubtful.empty()
+        && failingConnectorsOf(before.message) != failingConnectorsOf(after.message);
+    if (!evidence.hasOtherBlockedCalls && !hasDoubtfulFailure) {
+        addValueEffects(after.channel, differences, effects);
+        addNewWarnings(before.message, after.message, effects);
+        if (effects.empty() && !evidence.isPartial)
+            effects.push_back({EffectKind::Same});
+    }
+    std::ranges::stable_sort(effects, {}, &MessageEffect::kind);
+    return effects;
+}
+
+std::vector<MessageEffect> effectsOfReplay(const std::vector<TestDifference> &differences)
+{
+    // A field differs again at each later stage, so only its first one counts.
+    Effects effects;
+    for (const TestDifference &difference : differences) {
+        const QString field = effectField(difference);
+        const bool isKnown = !field.isEmpty()
+            && std::ranges::count(effects, field, &MessageEffect::field) > 0;
+        if (!difference.isIgnored && !isKnown)
+            addEffect(effects, {EffectKind::NotReproduced, difference.part, field});
+    }
+    return effects.empty() ? Effects{{EffectKind::Same}} : effects;
 }
 
 } // namespace millrace

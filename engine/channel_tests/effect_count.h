@@ -33,11 +33,21 @@ RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after);
 RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &before,
                              const ReplayedMessage &after);
 
-/// Counts a message in `effect`, given what has become of it `before` an edit and `after` it, in
-/// `channel`. One of the two is empty if a batch now has more or fewer messages.
-void countEffect(EditEffect &effect, const ChannelConfig &channel, const Message &before,
-                 const Message &after, const std::vector<TestDifference> &differences,
-                 const RunEvidence &evidence);
+/// What has become of a message in one version of a channel.
+struct VersionResult
+{
+    const ChannelConfig &channel;
+    const Message &message; ///< Empty if a batch has this message only in the other version.
+};
+
+/// Returns what an edit does to a message, the worst first. `differences` are those of the results.
+/// It is empty if the runs show nothing for certain.
+std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const VersionResult &after,
+                                         const std::vector<TestDifference> &differences,
+                                         const RunEvidence &evidence);
+/// Returns the effects of a message whose channel has no edit, given its `differences` from the
+/// stored result.
+std::vector<MessageEffect> effectsOfReplay(const std::vector<TestDifference> &differences);
 
 /// Returns the connectors with the status ERROR, and the source if the postprocessor has failed.
 std::set<MetaDataId> failingConnectorsOf(const Message &message);

@@ -84,16 +84,6 @@ void alignWithStored(ConnectorMessage &stored, ConnectorMessage &rerun)
     }
 }
 
-TestDifference shortened(TestDifference difference)
-{
-    constexpr qsizetype longestExample = 10'000;
-    for (std::optional<QString> *value : {&difference.expected, &difference.actual}) {
-        if (*value && (*value)->size() > longestExample)
-            *value = (*value)->left(longestExample) + u'…';
-    }
-    return difference;
-}
-
 // The storage mode is not recorded with a message, so this has to be inferred.
 bool hasStoredResults(const ConnectorMessage &source, const ChannelConfig &channel)
 {
@@ -137,23 +127,6 @@ bool isPureRepair(const Message &before, const Message &after,
         const bool changesSoundOutput = sound.contains(owner) && isOutput;
         return !difference.isIgnored && (owner == u"deploy" || changesSoundOutput);
     });
-}
-
-// A replay has more to compare than a stored message: all maps, and what its scripts write.
-TestResults resultsOfRun(const ReplayedMessage &run, const ChannelConfig &channel)
-{
-    TestResults parts = resultsOf(run.message, channel,
-                                  {comparableMaps, ResultScope::Settings::All});
-    parts.insert(run.notes.writes);
-    for (const ConnectorMessage &row : run.message.connectorMessages) {
-        for (auto column = row.metaData.begin(); column != row.metaData.end(); ++column) {
-            parts.insert(u"%1/metaData/%2"_s.arg(connectorPart(row.metaDataId), column.key()),
-                         column->toText().toUtf8());
-        }
-    }
-    for (size_t at = 0; at < run.attachments.size(); ++at)
-        parts.insert(u"attachment%1/content"_s.arg(at + 1), run.attachments[at].content);
-    return parts;
 }
 
 // An edit moves lines, so only the number of places with a difference of this kind can be compared.
@@ -244,7 +217,8 @@ QString groupName(const TestDifference &difference)
 HistoryAggregator::HistoryAggregator(const ChannelConfig &channel, const QStringList &ignored,
                                      const Baseline *baseline, Version version)
     : m_channel(channel), m_rules(ignored, channel), m_baseline(baseline), m_version(version),
-      m_formerCode(baseline ? textOf(baseline->code) : QByteArray())
+      m_formerCode(baseline ? textOf(baseline->code) : QByteArray()),
+      m_effects(baseline ? baseline->code.channel : channel, channel)
 {}
 
 void HistoryAggregator::ignoreRandomValues(RandomValues before, RandomValues after)
@@ -318,14 +292,29 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
 
     const bool missesReply = rerun.notes.lacksReply && !(before && before->notes.lacksReply);
     const bool isKnownUnedited = m_baseline && m_version == Version::Unedited;
+    const bool differsFromOie = isImported && !isReproduced && !isOlder;
+
+    // The edit may remove code that behaves differently in OIE. Two replays in Millrace would not
+    // show that change, so the new run is then compared with OIE's stored results.
+    const bool curesOie = differsFromOie && before
+        && avoidsOieDifference(before->notes, rerun.notes);
+    const bool comparesTwoRuns = before && !curesOie;
+    if (curesOie)
+        differences = compareWithStored(stored, rerun, m_channel);
+
+    const ReplayedMessage &former = comparesTwoRuns ? *before : stored;
+    const std::vector<TestDifference> &shown = comparesTwoRuns ? ofEdit : differences.list;
     if (isKnownUnedited) {
-        ++m_report.effect.same;
-    } else if (std::ranges::any_of(ofEdit, isFailedDeployment)) {
-        ++m_report.effect.nowFailing;
+        m_effects.add(message.messageId, effectsOfReplay(shown), former, rerun, shown);
+    } else if (const auto failure = std::ranges::find_if(ofEdit, isFailedDeployment);
+               failure != ofEdit.end()) {
+        addFailure(message.messageId, *failure);
     } else if (!(before && m_isDeploymentBlocked && missesNewKey(before->notes, rerun.notes))) {
-        countEffect(m_report.effect, m_channel, before ? before->message : message, rerun.message,
-                    before ? ofEdit : differences.list,
-                    evidenceOfReplay(message, before ? *before : stored, rerun));
+        const ChannelConfig &formerChannel = m_baseline ? m_baseline->code.channel : m_channel;
+        m_effects.add(message.messageId,
+                      effectsOfEdit({formerChannel, former.message}, {m_channel, rerun.message},
+                                    shown, evidenceOfReplay(message, former, rerun)),
+                      former, rerun, shown);
     }
     if (missesReply
         && !std::ranges::includes(failingConnectorsOf(message), failingConnectorsOf(rerun.message)))
@@ -341,12 +330,6 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
         noteFormerDifferences(before->notes);
     }
 
-    const bool differsFromOie = isImported && !isReproduced && !isOlder;
-
-    // The edit may remove code that behaves differently in OIE. Two replays in Millrace would not
-    // show that change, so the new run is then compared with OIE's stored results.
-    const bool curesOie = differsFromOie && before
-        && avoidsOieDifference(before->notes, rerun.notes);
     for (const OieDifference &difference : rerun.notes.oieDifferences) {
         RepeatedOieDifference &entry = entryOf(difference);
         entry.messages.push_back(message.messageId);
@@ -369,7 +352,6 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
 
     // Only what an edit has caused may count as repaired, newly failing or other output. Without an
     // edit, a difference says that the replay is not faithful.
-    const bool comparesTwoRuns = before && !curesOie;
     if (comparesTwoRuns) {
         m_report.notReproduced += isReproduced ? 0 : 1;
         excuse(u"It differs from the stored result without the edit too"_s);
@@ -384,8 +366,6 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
         if (isOlder)
             excuse(u"Another version has processed the message"_s);
     } else {
-        if (curesOie)
-            differences = compareWithStored(stored, rerun, m_channel);
         countDirection(message, message, rerun.message, differences);
     }
     count(message.messageId, differences);
@@ -460,7 +440,16 @@ std::vector<TestDifference> HistoryAggregator::compareRuns(MessageId messageId,
     std::vector<TestDifference> differences = compareResults(
         resultsOfRun(former, m_baseline->code.channel), resultsOfRun(edited, m_channel), m_channel,
         m_rules);
+
+    // The sender sees its reply change, whether or not that follows from another status.
+    const auto isOfReply = [](const TestDifference &each) {
+        return each.part == u"source/response";
+    };
+    std::vector<TestDifference> ofReply;
+    std::ranges::copy_if(differences, std::back_inserter(ofReply), isOfReply);
+    std::erase_if(differences, isOfReply);
     removeConsequences(differences);
+    std::ranges::move(ofReply, std::back_inserter(differences));
 
     const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
     for (TestDifference &difference : differences) {
@@ -485,8 +474,8 @@ void HistoryAggregator::countDirection(const Message &stored, const Message &bef
     const bool endsRealFailure = failed != fails && !failingConnectorsOf(stored).empty();
 
     if (differences.isEqual())
-        ++m_report.unchanged;
-    else if (hasNewFailure)
+        return;
+    if (hasNewFailure)
         ++m_report.newlyFailing;
     else if (endsRealFailure && isPureRepair(before, after, differences.list))
         ++m_report.repaired;
@@ -569,21 +558,33 @@ void HistoryAggregator::compareBlocked(MessageId messageId, ChannelRun before, C
     const RunEvidence evidence = evidenceOf(before, after);
     const ReplayedMessage was = takeMessage(before, 0);
     const ReplayedMessage is = takeMessage(after, 0);
-    countEffect(m_report.effect, m_channel, was.message, is.message,
-                compareRuns(messageId, was, is), evidence);
+    const std::vector<TestDifference> differences = compareRuns(messageId, was, is);
+    m_effects.add(messageId,
+                  effectsOfEdit({m_baseline->code.channel, was.message}, {m_channel, is.message},
+                                differences, evidence),
+                  was, is, differences);
+}
+
+void HistoryAggregator::addFailure(MessageId messageId, const TestDifference &reason)
+{
+    const MessageEffect failure{MessageEffect::Kind::Failing, u"source/encoded"_s};
+    const bool isOfEdit = m_version == Version::Edited;
+    m_effects.add(messageId, isOfEdit ? std::vector{failure} : effectsOfReplay({reason}), {}, {},
+                  {reason});
 }
 
 void HistoryAggregator::addRefused(MessageId messageId, const QString &error)
 {
     ++m_report.newlyFailing;
-    m_report.effect.nowFailing += m_version == Version::Edited ? 1 : 0;
     Differences differences;
     differences.list.push_back({u"refused"_s, {}, {}, error});
+    addFailure(messageId, differences.list.front());
     count(messageId, differences);
 }
 
 void HistoryAggregator::count(MessageId messageId, const Differences &differences)
 {
+    constexpr qsizetype longestExample = 10'000;
     constexpr size_t maxGroups = 1000; // The names of JSON members can be data.
     ++m_report.checked;
     m_report.changed += differences.isEqual() ? 0 : 1;
@@ -611,7 +612,7 @@ void HistoryAggregator::count(MessageId messageId, const Differences &difference
             continue;
         ++found.count;
         if (found.examples.size() < HistoryDifference::maxExamples)
-            found.examples.push_back({messageId, shortened(difference)});
+            found.examples.push_back({messageId, shortened(difference, longestExample)});
     }
 }
 
@@ -630,6 +631,7 @@ void HistoryAggregator::addUnchecked(MessageId messageId, UncheckedMessages::Rea
 HistoryCheckReport HistoryAggregator::report() const
 {
     HistoryCheckReport report = m_report;
+    report.effect = m_effects.effect();
     if (m_hasImportedMessages && m_hasRunBaseline) {
         std::vector<OieDifference> present;
         for (const RepeatedOieDifference &repeated : report.oieDifferences)

@@ -3,22 +3,12 @@
 
 #include "engine/channel_tests/changing_values.h"
 #include "engine/channel_tests/channel_runner.h"
+#include "engine/channel_tests/effect_collector.h"
 #include "engine/channel_tests/ignore_rules.h"
 #include "engine/model/channel_code.h"
 #include "engine/script/trace/skipped_updates.h"
 
 namespace millrace {
-
-/// What has become of a message, when it was stored or in a replay.
-struct ReplayedMessage
-{
-    Message message;
-    TimeSpan span = {}; ///< When it was processed.
-    /// For a stored message, only those that its Sent content refers to, and only if the observer
-    /// needsAttachments().
-    std::vector<Attachment> attachments = {};
-    RunNotes notes = {}; ///< Empty for a stored message.
-};
 
 /// Moves a message out of `run`. The first gets the notes, which do not tell those of a batch
 /// apart.
@@ -142,6 +132,7 @@ private:
     /// `channel` is the version that has made `run`.
     Differences compareWithStored(const ReplayedMessage &stored, const ReplayedMessage &run,
                                   const ChannelConfig &channel) const;
+    void addFailure(MessageId messageId, const TestDifference &reason);
     void countDirection(const Message &stored, const Message &before, const Message &after,
                         const Differences &differences);
     /// Returns whether a query of this run may lack what it, or an earlier one, would have written.
@@ -158,7 +149,8 @@ private:
     const Baseline *const m_baseline;
     const Version m_version;
     const QByteArray m_formerCode; ///< The Baseline's settings and scripts.
-    HistoryCheckReport m_report;
+    HistoryCheckReport m_report; ///< Lacks the effect, which the next one has.
+    EffectCollector m_effects;
     std::map<std::pair<QString, bool>, Group> m_groups; ///< By field and whether it is ignored.
     std::vector<TestDifference> m_deployDifferences; ///< They count for the next message.
     std::vector<OieDifference> m_formerOieDifferences; ///< Those that the Baseline has met.

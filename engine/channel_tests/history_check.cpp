@@ -10,6 +10,8 @@
 #include "engine/preview/channel_preview.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
+#include <QElapsedTimer>
 
 #include <deque>
 
@@ -27,6 +29,9 @@ constexpr ContentType unusedNewContent[] = {ContentType::ConnectorMap, ContentTy
                                             ContentType::SourceMap};
 constexpr ContentType unusedContentOfTwoRuns[] = {ContentType::SourceMap};
 
+// How many of the newest messages run even if the time for a check is up.
+constexpr size_t alwaysRun = 10;
+
 // A stored message and, once it has run, its new results.
 struct Rerun
 {
@@ -35,6 +40,7 @@ struct Rerun
     std::optional<RawMessage> variant = {}; // If set, the input for `before`.
     ChannelRun after = {};
     ChannelRun before = {}; // In the Baseline.
+    bool isLate = false; // If so, it has not run, because the time was up.
 };
 
 // Returns whether nothing is missing from the results, apart from those of queued messages.
@@ -83,6 +89,10 @@ public:
           m_setup(setupOfReplay(setup)), m_formerSetup(before), m_variant(std::move(variant))
     {}
 
+    // Leaves out the messages that are too large, and those that would begin after `time`. The
+    // newest ones always run, since they say most about the next ones.
+    void limitCost(std::chrono::milliseconds time) { m_allowedTime = time; }
+
     // The tasks refer to this object.
     ~HistoryCheck()
     {
@@ -116,6 +126,10 @@ public:
         if (!obstacle.text.isEmpty() && !m_stop.stop_requested())
             return obstacle;
 
+        if (m_allowedTime)
+            m_deadline.setRemainingTime(*m_allowedTime);
+        m_newest = {ids.end() - std::ptrdiff_t(std::min(ids.size(), alwaysRun)), ids.end()};
+
         constexpr size_t batchesAhead = 3;
         for (auto next = ids.begin(); next != ids.end() && !m_stop.stop_requested();) {
             ASSIGN_OR_RETURN(std::vector<Rerun> batch, read(next, ids.end()));
@@ -136,6 +150,7 @@ public:
     SideEffects blocked() const { return m_blocked; }
     SideEffects unrecorded() const { return m_unrecorded; }
     bool hasImportedMessages() const { return m_hasImportedMessages; }
+    const std::vector<MessageId> &idsThatRan() const { return m_ran; }
     /// These require that run() has succeeded.
     QByteArray recording() const { return m_after->preview().calls().recording().text(); }
     EditCoverage coverage() const
@@ -156,9 +171,14 @@ private:
         std::future<void> done = {};
     };
 
+    bool isLate(MessageId id) const { return m_deadline.hasExpired() && !m_newest.contains(id); }
+
     // Batches keep the threads from waking each other for every message.
     Result<std::vector<Rerun>> read(IdIterator &next, IdIterator end)
     {
+        for (; isLate(*next); ++next, ++m_done)
+            m_observer.addUnchecked(*next, UncheckedReason::TooSlow, {});
+
         constexpr std::ptrdiff_t maxMessages = 32;
         constexpr qsizetype maxBytes = 1 << 20;
         ASSIGN_OR_RETURN(std::vector<Result<Message>> batch,
@@ -173,6 +193,14 @@ private:
             const MessageId id = *next++;
             Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
+            const bool isTooLarge = input && m_allowedTime
+                && input->content.size() > HistoryCheckRequest::affordableSize;
+            if (isTooLarge) { // Its attachments have made it so.
+                bytes += input->content.size();
+                m_observer.addUnchecked(id, UncheckedReason::TooLarge, {});
+                ++m_done;
+                continue;
+            }
             if (input && isFinished(*stored)) {
                 keepChosenDestinations(*stored, *input);
                 bytes += input->content.size();
@@ -231,6 +259,10 @@ private:
         for (Rerun &rerun : reruns) {
             if (m_stop.stop_requested())
                 return;
+            rerun.isLate = isLate(rerun.stored.message.messageId);
+            if (rerun.isLate)
+                continue;
+
             rerun.after = m_after->replay(rerun.stored.message, rerun.input, omitted);
             if (!m_before)
                 continue;
@@ -278,6 +310,13 @@ private:
             m_progress(m_done);
         for (Rerun &rerun : batch.reruns) {
             const MessageId id = rerun.stored.message.messageId;
+            ++m_done;
+            if (rerun.isLate) {
+                m_observer.addUnchecked(id, UncheckedReason::TooSlow, {});
+                continue;
+            }
+
+            m_ran.push_back(id);
             const ChannelRun &run = rerun.after;
             m_hasImportedMessages |= rerun.stored.message.importId.has_value();
             m_blocked |= run.notes.obstacle.blocked;
@@ -295,7 +334,6 @@ private:
                 m_observer.addRefused(id, run.output.error);
             else
                 compare(rerun);
-            ++m_done;
         }
 
         m_running.pop_front();
@@ -312,6 +350,11 @@ private:
     std::set<int> m_reachedBefore;
     std::set<int> m_reachedAfter;
     qint64 m_done = 0;
+    std::vector<MessageId> m_ran;
+    std::optional<std::chrono::milliseconds> m_allowedTime;
+    // The next two are set before the first message goes to m_thread.
+    QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
+    std::set<MessageId> m_newest;
     bool m_hasImportedMessages = false;
     const PreviewSetup m_setup;
     const std::optional<PreviewSetup> m_formerSetup;
@@ -321,6 +364,59 @@ private:
     std::deque<Batch> m_running;
     SideThread m_thread{u"History Check Preview Thread"_s};
 };
+
+// Returns those of `ids` that an automatic check can afford, by their stored sizes. The newest are
+// preferred. The others go to `observer`.
+Result<std::vector<MessageId>> affordableIds(MessageReader &reader, const ChannelId &channel,
+                                             std::vector<MessageId> ids, ReplayObserver &observer)
+{
+    constexpr qint64 affordableTotal = 6'000'000;
+    if (ids.empty())
+        return ids;
+
+    MessageQuery query;
+    query.channelId = channel;
+    query.ids = ids;
+    query.limit = int(ids.size());
+    ASSIGN_OR_RETURN(const MessagePage newestFirst, reader.find(query));
+    qint64 total = 0;
+    for (const MessageSummary &message : newestFirst.messages) {
+        const bool isTooLarge = message.rawSize > HistoryCheckRequest::affordableSize;
+        total += isTooLarge ? 0 : std::max<qint64>(message.rawSize, 0);
+        if (!isTooLarge && total <= affordableTotal)
+            continue;
+        std::erase(ids, message.messageId);
+        observer.addUnchecked(message.messageId,
+                              isTooLarge ? UncheckedReason::TooLarge : UncheckedReason::TooSlow,
+                              {});
+    }
+    return ids;
+}
+
+// Returns the newest of the messages that `ran` within `milliseconds`, as many as can run several
+// more times. `aggregator` is told of all others, including those that `first` has left out.
+std::vector<MessageId> affordableAgain(std::vector<MessageId> ran, qint64 milliseconds,
+                                       const HistoryCheckReport &first,
+                                       HistoryAggregator &aggregator)
+{
+    for (const UncheckedMessages &each : first.unchecked) {
+        using enum UncheckedMessages::Reason;
+        const bool hasRun = each.reason == Blocked || each.reason == TimedOut
+            || each.reason == NoReply || each.reason == SkippedWrite;
+        for (qint64 at = 0; !hasRun && at < each.count; ++at)
+            aggregator.addUnchecked(each.examples[std::min(size_t(at), each.examples.size() - 1)],
+                                    each.reason, {});
+    }
+
+    constexpr qint64 millisecondsPerPass = 400;
+    const auto fitting = size_t(std::ssize(ran) * millisecondsPerPass
+                                / std::max<qint64>(milliseconds, 1));
+    const auto firstKept = ran.end()
+        - std::ptrdiff_t(std::min(ran.size(), std::max(fitting, alwaysRun)));
+    for (auto id = ran.begin(); id != firstKept; ++id)
+        aggregator.addUnchecked(*id, UncheckedReason::TooSlow, {});
+    return {firstKept, ran.end()};
+}
 
 // Returns a few messages with a value that differs for no known reason, and so may be random.
 std::vector<MessageId> messagesWithOtherValues(const HistoryCheckReport &report)
@@ -415,7 +511,16 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                : HistoryAggregator::Version::Edited);
     HistoryAggregator secondAggregator = aggregator;
     HistoryCheck check(setup, before, reader, aggregator, stop, progress);
-    ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(ids, open));
+    const bool isLimited = request.extent == HistoryCheckRequest::Extent::Affordable;
+    std::vector<MessageId> chosen = ids;
+    if (isLimited) {
+        ASSIGN_OR_RETURN(chosen, affordableIds(reader, setup.channel.id, ids, aggregator));
+        check.limitCost(std::chrono::milliseconds(1500));
+    }
+
+    QElapsedTimer timer;
+    timer.start();
+    ASSIGN_OR_RETURN(const TestObstacle obstacle, check.run(chosen, open));
     HistoryCheckReport report = aggregator.report();
     if (!setup.allowed) {
         if (std::exchange(setup.recorded, {}))
@@ -425,10 +530,15 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                     auto &observer) {
             return HistoryCheck(version, former, reader, observer, stop, atEnd).run(some, open);
         };
+
+        // Telling random values from changed ones takes three more passes.
+        if (isLimited)
+            chosen = affordableAgain(check.idsThatRan(), timer.elapsed(), report, secondAggregator);
         ASSIGN_OR_RETURN(report,
-                         withoutRandomValues(report, secondAggregator, setup, before, ids, run));
+                         withoutRandomValues(report, secondAggregator, setup, before, chosen, run));
     }
 
+    report.effect.total = std::ssize(ids);
     report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
                        obstacle.unrecorded | check.unrecorded()};
     if (request.setup.recorded)

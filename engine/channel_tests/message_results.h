@@ -21,12 +21,6 @@ struct ResultScope
     Settings settings = Settings::Templates;
 };
 
-/// Returns "source", "d1" and so on.
-inline QString connectorPart(MetaDataId id)
-{
-    return id == sourceMetaDataId ? u"source"_s : u'd' + QString::number(id);
-}
-
 /// Returns the results of a message that `channel` processed. Attachment tokens lose their IDs.
 TestResults resultsOf(const Message &message, const ChannelConfig &channel,
                       const ResultScope &scope);

@@ -115,8 +115,8 @@ public:
             && outcome.verdict.front().kind != SampleProblem::Kind::Filtered)
             outcome.quoted = contentsOfRun(sample, run);
 
-        if (m_isUnedited)
-            outcome.effect.same = std::ssize(run.message.output.messages);
+        for (size_t at = 0; m_isUnedited && at < run.message.output.messages.size(); ++at)
+            outcome.effect.add({{MessageEffect()}});
         if (m_comparison)
             RETURN_IF_ERROR(compare(sample, run, outcome));
         return outcome;
@@ -146,12 +146,23 @@ private:
         const auto wasProcessed = [](const SampleRun &run) { return run.message.span.to > 0; };
         if (!wasProcessed(before) || !wasProcessed(after))
             return {};
+        outcome.effect.total = std::ssize(after.message.output.messages);
         if (after.deployment.isBlocked() && missesNewKey(before.message.notes, after.message.notes))
             return {};
 
+        // The input of a test is not in `message`, so a test is always compared in full.
+        if (sample.message.content.size() > HistoryCheckRequest::affordableSize) {
+            outcome.effect = effectOf(before.message, after.message, Depth::Routes);
+            return {};
+        }
+
         m_comparison->ignoreRandomValues({}, {});
         outcome.effect = effectOf(before.message, after.message);
-        const QSet<QString> fields(outcome.effect.fields.begin(), outcome.effect.fields.end());
+        QSet<QString> fields;
+        for (const ReviewedMessage &message : outcome.effect.messages) {
+            for (const TestDifference &difference : message.differences)
+                fields += groupName(difference);
+        }
         if (m_steadyFields.contains(fields))
             return {};
 
@@ -170,22 +181,31 @@ private:
         return {};
     }
 
-    EditEffect effectOf(ChannelRun before, ChannelRun after) const
+    enum class Depth { Routes, Fields };
+
+    EditEffect effectOf(ChannelRun before, ChannelRun after, Depth depth = Depth::Fields) const
     {
-        const RunEvidence evidence = evidenceOf(before, after);
+        RunEvidence evidence = evidenceOf(before, after);
+        evidence.isPartial |= depth == Depth::Routes;
         const size_t formerCount = before.output.messages.size();
         const size_t count = after.output.messages.size();
 
-        EditEffect effect;
+        EffectCollector collector(m_formerSetup.channel, m_setup.channel);
         for (size_t at = 0; at < std::max(formerCount, count); ++at) {
             const ReplayedMessage was = at < formerCount ? takeMessage(before, at)
                                                          : ReplayedMessage();
             const ReplayedMessage is = at < count ? takeMessage(after, at) : ReplayedMessage();
             std::vector<TestDifference> differences;
-            if (at < std::min(formerCount, count))
+            if (at < std::min(formerCount, count) && depth == Depth::Fields)
                 differences = m_comparison->compareRuns(was.message.messageId, was, is);
-            countEffect(effect, m_setup.channel, was.message, is.message, differences, evidence);
+            collector.add(0,
+                          effectsOfEdit({m_formerSetup.channel, was.message},
+                                        {m_setup.channel, is.message}, differences, evidence),
+                          was, is, differences);
         }
+
+        EditEffect effect = collector.effect();
+        effect.total = qint64(std::max(formerCount, count));
         return effect;
     }
 

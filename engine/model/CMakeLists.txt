@@ -21,6 +21,7 @@ millrace_add_module(millrace_model
         credential_mask.cpp
         credentials.cpp
         earlier_runs.cpp
+        edit_effect.cpp
         endpoint.cpp
         endpoint_gate.cpp
         endpoint_table.cpp

@@ -41,4 +41,23 @@ QString ruleForBatch(const QString &path)
     return u'*' + (path.startsWith(u"message") ? path.mid(path.indexOf(u'/') + 1) : path);
 }
 
+QString UncheckedMessages::reasonText() const
+{
+    using enum Reason;
+    switch (reason) {
+    case NoContent:
+        return EffectText::tr("the raw content was not stored, or was removed or pruned");
+    case Attachments: return EffectText::tr("attachments cannot be put back into the input");
+    case Unfinished: return EffectText::tr("processing has not finished");
+    case Damaged: return EffectText::tr("the stored message is damaged");
+    case Blocked: return EffectText::tr("a script made a call that is not recorded or not allowed");
+    case TimedOut: return EffectText::tr("a script did not finish in time");
+    case NoReply: return EffectText::tr("a script needs a reply that is not stored");
+    case SkippedWrite: return EffectText::tr("a query followed a write that was skipped");
+    case TooLarge: return EffectText::tr("too large");
+    case TooSlow: return EffectText::tr("it would take too long");
+    }
+    return {};
+}
+
 } // namespace millrace

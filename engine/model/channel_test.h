@@ -13,10 +13,6 @@
 
 namespace millrace {
 
-/// What a channel made of a message, by part. Parts have names such as "source/status",
-/// "d1/sent", "source/channelMap/mrn" and "write1/content".
-using TestResults = QMap<QString, QByteArray>;
-
 /// The maps whose entries a test can compare, named as in scripts.
 inline const QStringList comparableMaps{u"channelMap"_s, u"connectorMap"_s, u"responseMap"_s};
 
@@ -70,23 +66,6 @@ struct Deidentified
     QStringList unverified = {}; ///< The fields with free text, which may still identify someone.
 };
 
-/// A result that is not as expected.
-struct TestDifference
-{
-    QString part; ///< A key of TestResults.
-    QString field; ///< Such as "PID-5.1". Empty if the part differs as a whole.
-    std::optional<QString> expected; ///< Unset if there was no such value.
-    std::optional<QString> actual;
-    bool isIgnored = false;
-
-    /// Returns the name of the value. It is also the rule that ignores it.
-    QString path() const
-    {
-        return field.isEmpty() || field.startsWith(u'/') ? QString(part + field)
-                                                         : QString(part + u'/' + field);
-    }
-};
-
 /// Why a channel could not be run as it would run when deployed.
 struct TestObstacle
 {
@@ -131,9 +110,15 @@ struct TestRecording
 /// Runs a channel over its latest stored messages.
 struct HistoryCheckRequest
 {
+    /// A check that nobody has asked for must neither take long nor endanger the engine.
+    enum class Extent { All, Affordable };
+    /// The largest message, in bytes, that is Affordable.
+    static constexpr qsizetype affordableSize = 1'500'000;
+
     PreviewSetup setup; ///< Its replies are not used; destinations reply as they did.
     int count = 1000;
     QStringList ignored = {};
+    Extent extent = Extent::All;
 };
 
 /// The messages in which one field changed.
@@ -170,11 +155,16 @@ struct UncheckedMessages
         TimedOut, ///< A script did not finish. After three in a row, the others are not run.
         NoReply, ///< No reply of a destination is stored, and the message fails without one.
         SkippedWrite, ///< It has another result, after a query that a skipped update can affect.
+        TooLarge, ///< For HistoryCheckRequest::Extent::Affordable, like the next one.
+        TooSlow,
     };
     Reason reason = Reason::NoContent;
     qint64 count = 0;
     std::vector<MessageId> examples = {}; ///< At most HistoryDifference::maxExamples.
     QString detail = {}; ///< What the first of them has tried, if known. It may quote the message.
+
+    /// Returns the reason in English. The UI translates it as EffectText.
+    QString reasonText() const;
 };
 
 /// Imported messages whose script has failed again, at the same place. Only this tells the place,
@@ -223,13 +213,12 @@ struct HistoryCheckReport
     QByteArray recording = {}; ///< See PreviewResult::recording.
     std::vector<RepeatedFailure> failures = {};
     std::vector<RepeatedOieDifference> oieDifferences = {}; ///< They change no count.
-    EditEffect effect = {}; ///< The summary for the list of samples.
+    EditEffect effect = {}; ///< What the user is shown.
 
-    // The next four are the directions. A message that is not reproduced may have none.
+    // The next three decide the verdict.
     qint64 repaired = 0; ///< Fewer connectors fail, and the others send the same.
     qint64 newlyFailing = 0;
     qint64 otherOutput = 0;
-    qint64 unchanged = 0;
     /// The messages for which the version before the edit has another result than the stored one.
     qint64 notReproduced = 0;
     qint64 succeeded = 0; ///< Of those checked, the ones that were stored without a failure.

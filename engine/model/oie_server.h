@@ -145,7 +145,9 @@ struct ChannelProof
     ChannelId id = {};
     QString name = {};
     ReplayVerdict verdict = {};
-    HistoryCheckReport report = {}; ///< It has the server's message IDs.
+    /// It has the server's message IDs, and patient data only on request. Its `effect` is for the
+    /// window, and always has the content.
+    HistoryCheckReport report = {};
 };
 
 struct Proof
@@ -167,9 +169,11 @@ struct PushReview
     std::vector<PushDifference> differences = {};
     QStringList refusals = {}; ///< Why it cannot be pushed.
     QStringList warnings = {};
-    QStringList checks = {}; ///< The results of the saved tests and of the pulled messages.
+    QStringList checks = {}; ///< The results of the saved tests, and what was not checked.
     QString token = {}; ///< Identifies both versions, so that only what was reviewed is pushed.
     QStringList harm = {}; ///< What the checks have found that the user must consent to.
+    /// Of the channel, and then of those that share an edited code template.
+    std::vector<ChannelProof> proofs = {};
 };
 
 /// What a server has made of a message that it was asked to reprocess.

@@ -4,28 +4,6 @@
 namespace millrace {
 namespace {
 
-QString uncheckedMessagesText(const UncheckedMessages &unchecked)
-{
-    const auto reason = [&unchecked]() -> QString {
-        using enum UncheckedMessages::Reason;
-        switch (unchecked.reason) {
-        case NoContent: return u"the raw content was not stored, or was removed or pruned"_s;
-        case Attachments: return u"attachments cannot be put back into the input"_s;
-        case Unfinished: return u"processing has not finished"_s;
-        case Damaged: return u"the stored message is damaged"_s;
-        case Blocked: return u"a script made a call that is not recorded or not allowed"_s;
-        case TimedOut: return u"a script did not finish in time"_s;
-        case NoReply: return u"a script needs a reply that is not stored"_s;
-        case SkippedWrite: return u"a query followed a write that was skipped"_s;
-        }
-        return {};
-    };
-    const QString text = u"%1 not checked, such as message %2: %3."_s.arg(unchecked.count)
-                             .arg(unchecked.examples.front())
-                             .arg(reason());
-    return unchecked.detail.isEmpty() ? text : QString(text + u' ' + unchecked.detail);
-}
-
 // One of the edits that ran has repaired the messages, and a replay cannot tell which.
 bool mayBeTheFix(const UncheckedEdit &edit, const HistoryCheckReport &report)
 {
@@ -111,33 +89,20 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
     return notes;
 }
 
-QString summaryOfReplay(const HistoryCheckReport &report, ReplayVerdict::Kind kind)
+QString summaryOfReplay(const HistoryCheckReport &report)
 {
     if (!report.obstacle.text.isEmpty())
         return report.obstacle.text;
 
     QStringList counts;
-    const auto add = [&counts](qint64 count, const QString &text) {
-        if (count > 0)
-            counts += u"%1 %2"_s.arg(count).arg(text);
-    };
-
-    if (report.repaired + report.newlyFailing + report.otherOutput > 0) {
-        counts += u"%1 repaired, %2 newly failing, %3 with other output, %4 unchanged"_s
-                      .arg(report.repaired)
-                      .arg(report.newlyFailing)
-                      .arg(report.otherOutput)
-                      .arg(report.unchanged);
-    } else {
-        add(report.unchanged, kind == ReplayVerdict::Kind::Equal ? u"equal"_s : u"unchanged"_s);
-    }
-
-    add(report.notReproduced, u"not reproduced"_s);
-    qint64 unchecked = 0;
-    for (const UncheckedMessages &each : report.unchecked)
-        unchecked += each.count;
-    add(unchecked, u"not checked"_s);
+    for (const auto &[count, words] : effectCounts(report.effect))
+        counts += u"%1 %2"_s.arg(count).arg(words);
     return counts.isEmpty() ? u"there are no messages"_s : counts.join(u", "_s);
+}
+
+QString countedMessages(qint64 count)
+{
+    return count == 1 ? u"1 message"_s : u"%1 messages"_s.arg(count);
 }
 
 bool hasDifferenceThatMatters(const HistoryCheckReport &report)
@@ -172,20 +137,35 @@ ReplayVerdict verdictOn(const HistoryCheckReport &report, const ChannelConfig &c
         : !limits.isEmpty()                                        ? Kind::PartlyChecked
         : report.repaired > 0                                      ? Kind::Repaired
                                                                    : Kind::Equal;
-    return {kind, summaryOfReplay(report, kind), limits + observationsOfReplay(report, channel)};
+    return {kind, summaryOfReplay(report), limits + observationsOfReplay(report, channel)};
+}
+
+QStringList routeLines(const EditEffect &effect)
+{
+    QStringList lines;
+    for (const EffectGroup &group : effect.groups) {
+        if (group.effect.kind >= MessageEffect::Kind::ContentChanges)
+            break;
+        const MetaDataId id = connectorOfPart(group.effect.part);
+        const QString connector = id == sourceMetaDataId ? u"Source"_s : u"D%1"_s.arg(id);
+        lines += effectTitle(group.effect).replace(u"%1"_s, connector) + u": "_s
+            + countedMessages(group.count);
+    }
+    return lines;
 }
 
 QStringList verdictLines(const QString &name, const ReplayVerdict &verdict,
                          const HistoryCheckReport &report)
 {
     QStringList lines{u"%1 %2: %3"_s.arg(verdict.title().toUpper(), name, verdict.summary)};
+    for (const QString &line : routeLines(report.effect))
+        lines += u"  "_s + line;
     int room = 10;
     for (const HistoryDifference &difference : report.differences) {
         if ((difference.isIgnored && difference.explanation.isEmpty()) || --room < 0)
             continue;
         lines += u"  %1: %2, such as %3"_s.arg(
-            difference.field,
-            difference.count == 1 ? u"1 message"_s : u"%1 messages"_s.arg(difference.count),
+            difference.field, countedMessages(difference.count),
             QString::number(difference.examples.front().messageId));
         if (difference.isIgnored)
             lines.last() += u" (%1)"_s.arg(difference.explanation);
@@ -201,12 +181,20 @@ QStringList harmOf(const HistoryCheckReport &report)
 {
     QStringList harm;
     if (report.newlyFailing > 0)
-        harm += u"%1 of the messages would newly fail."_s.arg(report.newlyFailing);
+        harm += u"%1 of the messages would now fail."_s.arg(report.newlyFailing);
     if (report.otherOutput > 0)
-        harm += u"%1 of the messages would have other output."_s.arg(report.otherOutput);
+        harm += u"%1 of the messages would have another result."_s.arg(report.otherOutput);
     if (hasDifferenceThatMatters(report))
         harm += u"A script has another result on OIE than it has here."_s;
     return harm;
+}
+
+QString uncheckedMessagesText(const UncheckedMessages &unchecked)
+{
+    const QString text = u"%1 not checked, such as message %2: %3."_s.arg(unchecked.count)
+                             .arg(unchecked.examples.front())
+                             .arg(unchecked.reasonText());
+    return unchecked.detail.isEmpty() ? text : QString(text + u' ' + unchecked.detail);
 }
 
 QString uncheckedEditText(const UncheckedEdit &edit)

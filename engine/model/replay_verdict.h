@@ -22,7 +22,7 @@ struct ReplayVerdict
     };
 
     Kind kind = Kind::NotCheckable;
-    QString summary = {}; ///< Such as "48 equal", or the counts by direction.
+    QString summary = {}; ///< The effectCounts(), such as "2 repaired, 48 same".
     QStringList notes = {}; ///< What was not checked, and then what was assumed or noticed.
 
     /// Returns whether a command fails because of it.
@@ -35,14 +35,20 @@ struct ReplayVerdict
 ReplayVerdict verdictOn(const HistoryCheckReport &report, const ChannelConfig &channel,
                         QStringList limits = {});
 
-/// Returns a line such as "EQUAL name: 48 equal", followed by indented ones with the first fields
-/// that differ and with the notes.
+/// Returns a line such as "No longer sent to D1: 12 messages" for each group of messages that fail
+/// or go elsewhere. It quotes nothing.
+QStringList routeLines(const EditEffect &effect);
+
+/// Returns a line such as "EQUAL name: 48 same", followed by indented ones with the routeLines(),
+/// the first fields that differ and the notes.
 QStringList verdictLines(const QString &name, const ReplayVerdict &verdict,
                          const HistoryCheckReport &report);
 
 /// Returns a sentence for each kind of harm that the edit does.
 QStringList harmOf(const HistoryCheckReport &report);
 
+/// Returns a sentence such as "3 not checked, such as message 7: …". It may quote that message.
+QString uncheckedMessagesText(const UncheckedMessages &unchecked);
 /// Returns a sentence such as "Not checked: Source, step 1, line 3. …"
 QString uncheckedEditText(const UncheckedEdit &edit);
 

@@ -71,6 +71,8 @@ void useServerIds(HistoryCheckReport &report, const std::vector<ImportedMessage>
         for (MessageId &id : unchecked.examples)
             id = serverIds[id];
     }
+    for (ReviewedMessage &message : report.effect.messages)
+        message.id = serverIds[message.id];
     for (RepeatedFailure &failure : report.failures)
         failure.example = serverIds[failure.example];
     for (RepeatedOieDifference &repeated : report.oieDifferences) {

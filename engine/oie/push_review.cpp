@@ -168,7 +168,7 @@ Result<void> proveOtherUsers(const PushPlan &plan, const ServerState &server,
     if (!versions.empty()) {
         ASSIGN_OR_RETURN(const Proof proof, prove(request, record, workbench, control, versions));
         for (const ChannelProof &other : proof.channels) {
-            review.checks += verdictLines(other.name, other.verdict, other.report);
+            review.proofs.push_back(other);
             for (const QString &harm : harmOf(other.report))
                 review.harm += u"In the channel \"%1\": %2"_s.arg(other.name, harm);
         }
@@ -239,7 +239,7 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
     ASSIGN_OR_RETURN(const Proof proof,
                      prove({client.name(), {id}}, present, workbench, control, pushed));
     const ChannelProof &own = proof.channels.front();
-    review.checks += verdictLines(own.name, own.verdict, own.report);
+    review.proofs.push_back(own);
     review.harm += harmOf(own.report);
     if (own.report.checked == 0 && !own.report.uncheckedEdits.empty())
         review.harm += u"None of the pulled messages could be run through the edit."_s;

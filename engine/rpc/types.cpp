@@ -321,7 +321,11 @@ ENUM(TestReply::Kind, Ack, Nack, Reject, Text, Silence, Drop);
 ENUM(TraceGap::Kind, SenderNotStored, SenderRemoved, TargetNotStored, TargetMissing, ScriptTargets,
      TooMany, Broker, As4);
 ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blocked, TimedOut,
-     NoReply, SkippedWrite);
+     NoReply, SkippedWrite, TooLarge, TooSlow);
+ENUM(HistoryCheckRequest::Extent, All, Affordable);
+ENUM(MessageEffect::Kind, Failing, NoReply, NoLongerSent, NoLongerFiltered, TestDiffers,
+     DestinationGone, Repaired, DestinationAdded, ContentChanges, ReplyChanges, OtherChange,
+     NotReproduced, Same);
 ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(ExportRequest::PatientData, Kept, Deidentified);
@@ -593,15 +597,18 @@ STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences,
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
 STRUCT(UncheckedMessages, reason, count, examples, detail);
-STRUCT(EditEffect, nowFailing, nowFiltered, nowSent, changed, same, losing, gaining, fields);
+STRUCT(MessageEffect, kind, part, field);
+STRUCT(ReviewedMessage, effects, id, name, type, differences, before, after, test);
+STRUCT(EffectGroup, effect, count, worstCount);
+STRUCT(EditEffect, total, groups, messages);
 STRUCT(RepeatedFailure, connector, location, count, example);
 STRUCT(RepeatedOieDifference, difference, messages, matters);
 STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
-       recording, failures, oieDifferences, effect, repaired, newlyFailing, otherOutput, unchanged,
+       recording, failures, oieDifferences, effect, repaired, newlyFailing, otherOutput,
        notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys,
        scriptsNotRun);
-STRUCT(HistoryCheckRequest, setup, count, ignored);
+STRUCT(HistoryCheckRequest, setup, count, ignored, extent);
 STRUCT(SampleProblem, kind, position, text, cause, code);
 STRUCT(SampleInput, kind, test, message, replies);
 STRUCT(SampleRequest, setup, samples, baseline);
@@ -700,7 +707,7 @@ STRUCT(ReplayVerdict, kind, summary, notes);
 STRUCT(ChannelProof, id, name, verdict, report);
 STRUCT(Proof, channels, html);
 STRUCT(PushDifference, title, lines);
-STRUCT(PushReview, differences, refusals, warnings, checks, token, harm);
+STRUCT(PushReview, differences, refusals, warnings, checks, token, harm, proofs);
 STRUCT(ServerReprocessing, id, outcome, text);
 
 } // namespace millrace::rpc

@@ -307,9 +307,12 @@ QFuture<Result<HistoryCheckReport>> LocalTestService::checkHistory(
     const HistoryCheckRequest &request)
 {
     auditSideEffects(m_runner, request.setup);
+    // The window checks after each edit, which is recorded like its other repeated reads.
+    const bool isAutomatic = request.extent == HistoryCheckRequest::Extent::Affordable;
     return m_runner.job(
         u"History Check Thread"_s,
-        {u"Check against history"_s, {{u"channelId"_s, request.setup.channel.id}}},
+        {isAutomatic ? QString() : u"Check against history"_s,
+         {{u"channelId"_s, request.setup.channel.id}}},
         [this, request](const JobControl &control) { return runHistoryCheck(request, control); });
 }
 
@@ -321,6 +324,16 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
                      latestIds(*reader, request.setup.channel.id, request.count));
     control.annotate(u"messageIds"_s, messageIdRanges(ids));
     control.setCount(qint64(ids.size()));
+    if (request.extent == HistoryCheckRequest::Extent::Affordable && !ids.empty()) {
+        std::vector<MessageId> viewed = ids;
+        std::ranges::sort(viewed);
+        m_reader.read([&audit = m_audit, actor = Actor::current(), id = request.setup.channel.id,
+                       viewed](MessageReader &) -> Result<void> {
+            audit.viewed(actor, id, viewed);
+            return {};
+        });
+    }
+
     HistoryCheckRequest complete = request;
     complete.setup = m_previews.withSharedCode(request.setup);
     ASSIGN_OR_RETURN(const std::optional<ChannelCode> pulled,

@@ -106,7 +106,8 @@ public:
         return promise.future();
     }
 
-    /// Runs `work` with a JobControl that is tied to the future, and logs its outcome.
+    /// Runs `work` with a JobControl that is tied to the future, and logs its outcome unless
+    /// `audit` has no name.
     template<typename Work, typename T = std::invoke_result_t<Work, JobControl>>
     QFuture<T> job(const QString &threadName, const Audit &audit, Work work)
     {
@@ -126,7 +127,8 @@ public:
                 entry.attributes.insert(key, value);
             };
             T outcome = work(JobControl{stop.get_token(), report, annotate});
-            record(entry, outcome);
+            if (!entry.name.isEmpty())
+                record(entry, outcome);
             promise(std::move(outcome));
         };
         if (!m_pool.run(task).valid())

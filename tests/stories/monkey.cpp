@@ -310,7 +310,7 @@ void Monkey::goSomewhere()
         targetAt(u"steps"_s, {}, {u"0"_s, u"transformer"_s, u"0"_s}),
         targetAt(u"steps"_s, {}, {u"0"_s, u"filter"_s}),
         targetAt(u"tests"_s, {}, {u"saved"_s}),
-        targetAt(u"tests"_s, {}, {u"history"_s, u"check"_s}),
+        {PageId::Review, {}, HistoryCheckPlace()},
         targetAt(u"connectorText"_s, {}, {u"1"_s}),
         targetAt(u"steps"_s, {}, {u"1"_s, u"response"_s})};
     const auto channels = m_workspace.engine().channels().snapshots();

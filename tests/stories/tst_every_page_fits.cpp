@@ -317,14 +317,13 @@ class EveryPageFitsTest : public QObject
     Screens screens() const
     {
         const ChannelId id = m_ids[0];
-        Screens all{
-            {u"summary"_s, {PageId::Channel, id, SummaryPlace()}},
-            {u"source"_s, {PageId::Channel, id, ConnectorPlace{sourceMetaDataId}}},
-            {u"scripts"_s, {PageId::Channel, id, ScriptPlace()}},
-            {u"channel messages"_s, {PageId::Messages, id}},
-            {u"history check"_s, {PageId::Tests, id, TestsPlace{TestsPlace::View::HistoryCheck}}},
-            {u"channel revisions"_s, {PageId::History, id}},
-            {u"new channel"_s, {PageId::Start, {}, TemplatePlace{0}}}};
+        Screens all{{u"summary"_s, {PageId::Channel, id, SummaryPlace()}},
+                    {u"source"_s, {PageId::Channel, id, ConnectorPlace{sourceMetaDataId}}},
+                    {u"scripts"_s, {PageId::Channel, id, ScriptPlace()}},
+                    {u"channel messages"_s, {PageId::Messages, id}},
+                    {u"history check"_s, {PageId::Review, id, HistoryCheckPlace{20}}},
+                    {u"channel revisions"_s, {PageId::History, id}},
+                    {u"new channel"_s, {PageId::Start, {}, TemplatePlace{0}}}};
         if (m_site == Site::Twelve) {
             all.insert(all.begin() + 4, {u"failed messages"_s, {PageId::Messages, m_ids[1]}});
             all.insert(all.end() - 1,
@@ -699,10 +698,6 @@ private Q_SLOTS:
             if (extent == Extent::PagesOfChannel && !isOfChannel)
                 continue;
             m_window->navigateTo(target);
-            // Checking hundreds of large messages looks the same, and takes minutes.
-            if (auto *count = page()->findChild<QSpinBox *>(u"historyCount"_s);
-                count && site == Site::Overfull)
-                count->setValue(20);
             inspectWindow(screen);
             if (site == Site::Twelve) {
                 QVERIFY2(page()->location().isSamePage(target), qPrintable(screen));

@@ -208,8 +208,8 @@ class TestShareAScreen : public QObject
         }
         (*m_window)->navigateTo(targetAt(u"trace"_s, id, {u"2"_s}));
         look(u"trace"_s);
-        (*m_window)->navigateTo(targetAt(u"tests"_s, id, {u"history"_s, u"check"_s}));
-        look(u"tests"_s);
+        (*m_window)->navigateTo({PageId::Review, id, HistoryCheckPlace()});
+        look(u"review"_s);
         QVERIFY(m_window->open(u"broker"_s));
         auto *queue = m_window->find<RowTable>("brokerMessages");
         QTRY_VERIFY_WITH_TIMEOUT(queue->model()->rowCount() > 0, pollTimeoutMs);

@@ -49,6 +49,10 @@ private:
         const auto *label = m_user->see<QLabel>("testSummary");
         return label ? label->text() : QString();
     }
+    QString reviewSubject() const
+    {
+        return waitForIdle() ? m_user->see<QLabel>("reviewSubject")->text() : QString();
+    }
     QString textOf(const char *edit) const
     {
         const auto *widget = m_user->see<QPlainTextEdit>(edit);
@@ -161,17 +165,19 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     QCOMPARE(summary(), u"4 passed, 0 failed"_s);
     m_user->keepScreen("tests-3-passed");
 
-    // Only "Probanda" is short enough. The fifth sample is the shown message.
+    // Only "Probanda" is short enough.
     breakTheStep();
-    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("sampleStatus")->text(),
-                              u"3 of 5 fail"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("reviewCount")->text(),
+                              u"2 of 5 messages changed · 3 tests expect another result"_s,
+                              pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
     auto *list = m_user->see<QTreeWidget>("testList");
     QVERIFY(m_user->clickItem(list, list->model()->index(0, 0)));
-    QCOMPARE(m_user->cell("testDifferences", u"PID-5.1"_s, u"Expected"_s), u"SAMPLESON"_s);
-    QCOMPARE(m_user->cell("testDifferences", u"PID-5.1"_s, u"Actual"_s), u"SAMPLESO"_s);
-    QCOMPARE(barText("testBar").trimmed(), u"1 difference."_s);
+    QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"Expected"_s),
+             u"SAMPLESON"_s);
+    QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"Actual"_s), u"SAMPLESO"_s);
+    QCOMPARE(barText("testBar").trimmed(), u"The test expects another result. 1 difference."_s);
     m_user->keepScreen("tests-4-failed");
     QVERIFY(m_user->clickLink(u"Accept the new result"_s));
     QCOMPARE(summary(), u"2 passed, 2 failed"_s);
@@ -192,19 +198,21 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
 void tst_TestAChannel::catchesARegressionInHistory()
 {
     m_user->window()->navigateTo({PageId::Channel, m_channel});
-    QVERIFY(m_user->openSection({u"Tests"_s}));
-    QVERIFY(m_user->clickSegment("testsSwitch", u"Check against history"_s));
-    QVERIFY(m_user->click("tool.tests.checkHistory"));
-    QCOMPARE(barText("historyBar"), u"No differences in 5 messages."_s);
+    m_user->press(Qt::Key_Y, Qt::ControlModifier | Qt::ShiftModifier);
+    QCOMPARE(reviewSubject(),
+             u"the channel against its stored messages · No change in 5 messages"_s);
 
     breakTheStep();
     m_user->press(Qt::Key_Y, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(barText("historyBar"), u"Differences in 2 of 5 messages."_s);
-    QCOMPARE(m_user->cell("historyDifferences", u"PID-5.1"_s, u"Messages"_s), u"2"_s);
-    QCOMPARE(m_user->cell("historyDifferences", u"Message 3"_s, u"After"_s), u"MUSTERMA"_s);
+    QVERIFY2(reviewSubject().contains(u"2 of 5 messages changed"), qPrintable(reviewSubject()));
+    auto *list = m_user->see<QTreeWidget>("reviewList");
+    const QModelIndex group = SimulatedUser::row(list, u"PID-5.1 Family Name changes"_s,
+                                                 Qt::MatchEndsWith);
+    QCOMPARE(group.siblingAtColumn(1).data().toString(), u"2"_s);
+    list->expand(group);
+    QVERIFY(m_user->clickItem(list, SimulatedUser::row(list, u"3 "_s, Qt::MatchStartsWith)));
+    QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"After"_s), u"MUSTERMA"_s);
     m_user->keepScreen("tests-6-history");
-    auto *table = m_user->see<QTreeWidget>("historyDifferences");
-    QVERIFY(m_user->clickItem(table, SimulatedUser::row(table, u"Message 3"_s)));
     m_user->press(Qt::Key_Return);
     QVERIFY(waitForIdle());
     auto *messages = qobject_cast<MessagesPage *>(m_user->page());
@@ -214,9 +222,10 @@ void tst_TestAChannel::catchesARegressionInHistory()
     setMasking(Masking::On);
     m_user->press(Qt::Key_Left, Qt::AltModifier);
     QVERIFY(waitForIdle());
-    QCOMPARE(m_user->cell("historyDifferences", u"Message 3"_s, u"After"_s), QString(8, u'•'));
-    QVERIFY(m_user->click("tool.tests.ignoreInHistory"));
-    QCOMPARE(barText("historyBar"), u"No differences in 5 messages. Not all edits were checked."_s);
+    QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"After"_s),
+             QString(8, u'•'));
+    m_user->page()->findChild<QAction *>(u"review.ignore"_s)->trigger();
+    QVERIFY2(reviewSubject().contains(u"No change in 5 messages"), qPrintable(reviewSubject()));
     QCOMPARE(m_workspace->engine().channels().snapshots().front().statistics.lifetime.received, 5);
 }
 
@@ -225,19 +234,17 @@ void tst_TestAChannel::usesEditedCodeTemplates()
     QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries({datesLibrary()},
                                                                                   Unconditional()))
                 .ok());
-    m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s, u"check"_s}));
-    QCOMPARE(barText("historyBar"), u"No differences in 5 messages. Not all edits were checked."_s);
+    m_user->window()->navigateTo({PageId::Review, m_channel, HistoryCheckPlace()});
+    QVERIFY2(reviewSubject().contains(u"No change in 5 messages"), qPrintable(reviewSubject()));
 
     m_user->window()->navigateTo(targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}));
     QVERIFY(waitForIdle());
     m_user->type(u"if (typeof msg != 'undefined') throw 'edited'; "_s);
     QVERIFY(m_user->page()->isModified());
-    m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"history"_s}));
-    QVERIFY2(barText("historyBar").contains(u"has changed"), qPrintable(barText("historyBar")));
+    m_user->window()->navigateTo({PageId::Review, m_channel});
+    QVERIFY2(barText("reviewBar").contains(u"has changed"), qPrintable(barText("reviewBar")));
     QVERIFY(m_user->clickLink(u"Check again"_s));
-    QCOMPARE(
-        barText("historyBar"),
-        u"Differences in 5 of 5 messages. Repaired: 0. Newly failing: 5. With other output: 0. Not all edits were checked."_s);
+    QVERIFY2(reviewSubject().contains(u"8 of 8 messages now failing"), qPrintable(reviewSubject()));
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"saved"_s}));
     QCOMPARE(summary(), u"0 passed, 3 failed"_s);
 }

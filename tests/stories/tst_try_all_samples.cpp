@@ -14,6 +14,7 @@
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_setup.h"
+#include "ui/viewer/content_pane.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -85,14 +86,21 @@ class tst_TryAllSamples : public QObject
         auto *table = m_user->see<QTreeWidget>("sampleTable");
         return m_user->clickItem(table, SimulatedUser::row(table, name)) && waitForIdle();
     }
+    QString count() { return m_user->see<QAbstractButton>("reviewCount")->text(); }
+    QString review() { return waitForIdle() ? m_user->rows("reviewList") : QString(); }
+    QString pane(const char *name)
+    {
+        waitForIdle();
+        const auto *pane = m_user->see<ContentPane>(name);
+        return pane->notice() + pane->text()->content().text;
+    }
     // Returns the question that deploying raises, if any.
     QString deploy()
     {
         m_user->window()->registry()->run(u"channel.deploy"_s);
-        waitForIdle();
-        const auto *bar = m_user->find<MessageBar>("question");
-        return bar ? bar->text() : QString();
+        return m_user->label("reviewQuestion");
     }
+    bool deployAnyway() { return m_user->click("reviewDeployAnyway") && isDeployed(); }
     bool isDeployed()
     {
         return waitForIdle() && !engine().channels().snapshots().front().isChangedSinceDeployed();
@@ -126,7 +134,7 @@ class tst_TryAllSamples : public QObject
         QStringList rows;
         for (const SampleEntry &entry : list.entries())
             rows << (entry.isCurrent ? entry.resultText(document().channel()) : u"Outdated"_s);
-        rows << list.storedMessages().resultText(document().channel(), list.storedCount());
+        rows << list.storedMessages().resultText(list.storedCount());
         return rows.join(u'\n');
     }
 
@@ -206,7 +214,7 @@ private Q_SLOTS:
         session().samples().invalidate();
         session().run();
         QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
-        QCOMPARE(summary(), u"2 of 2 ran"_s);
+        QCOMPARE(summary(), u"2 of 2 samples ran"_s);
         QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{u"Shown"_s});
         QCOMPARE(QFileInfo(folder.filePath(u"Shown"_s)).size(), 1);
     }
@@ -216,7 +224,7 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", "")}));
         setScript("if (");
         VERIFY_CONTAINS(deploy(), u"Not deployed yet"_s);
-        QVERIFY(m_user->closeNotice());
+        QVERIFY(m_user->click("reviewBack"));
 
         QVERIFY(paste(withoutVisit()) && paste(admission("Fine")));
         setScript("FileUtil.read('/no/such/file');");
@@ -224,10 +232,11 @@ private Q_SLOTS:
         QVERIFY(isDeployed());
 
         setScript(needsVisit);
-        VERIFY_CONTAINS(deploy(), u"No visit"_s);
+        VERIFY_CONTAINS(deploy(), u"1 message would fail at Source."_s);
+        VERIFY_CONTAINS(pane("comparedAfter"), u"No visit"_s);
         m_user->keepScreen("samples-question");
         QVERIFY(!isDeployed());
-        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && isDeployed());
+        QVERIFY(deployAnyway());
 
         // Neither a failure that is already deployed nor that of a variation asks.
         setScript(needsVisit + "\nif (msg['NK1'].length() == 0) throw 'No kin';");
@@ -250,23 +259,25 @@ private Q_SLOTS:
         setScript(losing + ifNamed("Failing", "throw 'Broken'"));
         const QStringList rows = resultsIn(session().samples()).split(u'\n');
         const QStringList starts{
-            u"Same"_s,           u"Changes PID-8"_s, u"Now filtered for D1"_s,
-            u"Now sent to D1"_s, u"Now failing"_s,   u"Compared after saving"_s};
+            u"Same"_s,
+            u"D1 Lab: PID-8"_s,
+            u"No longer sent to D1"_s,
+            u"No longer filtered for D1"_s,
+            u"Now failing"_s,
+            u"1 of 5 messages now failing, 1 no longer sent, 1 no longer filtered, 1 changed"_s};
         for (qsizetype at = 0; at < starts.size(); ++at)
             QCOMPARE(rows.value(at).left(starts[at].size()), starts[at]);
 
-        document().save();
-        for (const char *count :
-             {"1 now failing", "1 now filtered", "1 now sent", "1 changed", "1 same"})
-            VERIFY_CONTAINS(resultsIn(session().samples()), QString::fromUtf8(count));
-
         QVERIFY(m_user->click("sampleStatus") && chooseRow(u"The 5 newest messages"_s));
-        QVERIFY(m_user->find("tool.tests.checkHistory"));
+        VERIFY_CONTAINS(review(), u"Now failing at Source|2\n5   Failing, Robin"_s);
+        m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
 
         setScript(losing);
-        VERIFY_CONTAINS(deploy(), u"fewer messages"_s);
+        VERIFY_CONTAINS(deploy(), u"would no longer get 2 of these messages"_s);
         m_user->keepScreen("samples-fewer");
         setScript(harmless);
+        VERIFY_CONTAINS(deploy(), u"would get 2 messages that it does not get now"_s);
+        setScript(harmless + ifNamed("Sent", "destinationSet.removeAll()"));
         QCOMPARE(deploy(), QString());
         QVERIFY(isDeployed());
     }
@@ -278,12 +289,118 @@ private Q_SLOTS:
         QVERIFY(paste(admission("Fine")));
         setScript(needsVisit);
         document().save();
-        VERIFY_CONTAINS(resultsIn(session().samples()), u"1 same"_s);
+        VERIFY_CONTAINS(resultsIn(session().samples()), u"No change in 1 message"_s);
 
         receive(withoutVisit());
-        VERIFY_CONTAINS(deploy(), u"1 now failing"_s);
-        QVERIFY(m_user->clickLink(u"Show the failure"_s) && !isDeployed());
-        QVERIFY(m_user->find("tool.tests.checkHistory"));
+        VERIFY_CONTAINS(deploy(), u"1 message would fail"_s);
+        QVERIFY(m_user->click("review.openEditor.button") && !isDeployed());
+        QCOMPARE(session().sample().message.messageId, 2);
+    }
+
+    void theEffectIsShownBeforeAndAfterDeploying()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        for (const char *name : {"One", "Two", "Three"})
+            receive(admission(name));
+        m_user->window()->navigateTo({PageId::Channel, m_channel, SummaryPlace()});
+        QVERIFY(waitForIdle() && !m_user->find("reviewCount"));
+
+        setScript("var unused;\n" + ifNamed("Two", "msg['PID']['PID.8']['PID.8.1'] = 'F'"));
+        QCOMPARE(count(), u"1 of 3 messages changed"_s);
+        QVERIFY(m_user->click("reviewCount"));
+        VERIFY_CONTAINS(review(), u"Source › Transformer › Visit"_s);
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1\n2   Two, Robin"_s);
+        VERIFY_CONTAINS(review(), u"Same|2"_s);
+        VERIFY_CONTAINS(pane("comparedBefore"), u"19440211|M"_s);
+        VERIFY_CONTAINS(pane("comparedAfter"), u"19440211|F"_s);
+        VERIFY_CONTAINS(m_user->rows("comparedFields"), u"|M|F|Source step 1, line 2"_s);
+        m_user->keepScreen("review-changed");
+
+        m_user->window()->registry()->run(u"view.mask"_s);
+        QVERIFY(!QString(review() + pane("comparedAfter")).contains(u"Two"));
+        m_user->window()->registry()->run(u"view.mask"_s);
+
+        m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
+        QCOMPARE(deploy(), QString());
+        VERIFY_CONTAINS(m_user->label("statusText"), u"is deployed. 1 of 3 messages changed."_s);
+        QVERIFY(m_user->click("statusDetails"));
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1"_s);
+    }
+
+    void theSenderCountsToo()
+    {
+        const auto setResponse = [](PropertyTree &tree, const char *response) {
+            tree.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                     response);
+        };
+        PropertyTree tree = channelWith({scriptStep("Visit", "")});
+        setResponse(tree, "Auto-generate (After source transformer)");
+        start(tree);
+        receive(admission("One"));
+        m_user->window()->navigateTo(
+            {PageId::Channel, m_channel, ConnectorPlace{sourceMetaDataId}});
+        QVERIFY(waitForIdle());
+        VERIFY_CONTAINS(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(), u"MSA|AA"_s);
+        m_user->keepScreen("review-sender");
+
+        QVERIFY(document()
+                    .edit(u"Edit"_s, [&](PropertyTree &each) { setResponse(each, "None"); })
+                    .ok());
+        QVERIFY(waitForIdle());
+        QCOMPARE(count(), u"1 of 1 message without a reply"_s);
+        QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
+                 u"The channel makes no reply."_s);
+        VERIFY_CONTAINS(deploy(), u"The sender would get no reply to 1 message."_s);
+        QVERIFY(m_user->click("reviewBack") && !isDeployed());
+    }
+
+    void aLargeMessageIsCheckedOnRequest()
+    {
+        start(channelWith({scriptStep("Visit", "")}));
+        receive(admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r');
+        receive(admission("Small"));
+        setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
+        QCOMPARE(count(), u"1 of 2 messages changed, 1 not checked"_s);
+        QVERIFY(m_user->click("reviewCount"));
+        VERIFY_CONTAINS(review(), u"Not checked: too large|1"_s);
+        QVERIFY(m_user->click("reviewCheckAll"));
+        VERIFY_CONTAINS(review(), u"changes|2"_s);
+    }
+
+    void aBatchAndALargeSampleCountToo()
+    {
+        PropertyTree tree = channelWith({scriptStep("Visit", "")});
+        tree.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "true");
+        start(tree);
+        QVERIFY(paste(admission("First") + admission("Second")));
+        setScript(ifNamed("First", "throw 'Broken'"));
+        QCOMPARE(count(), u"1 of 2 messages now failing"_s);
+
+        const QByteArray large = admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r';
+        session().samples().addFiles({m_workspace->file(u"large.hl7"_s, large)});
+        setScript("var unused;");
+        QCOMPARE(count(), u"2 of 3 messages same, 1 not checked"_s);
+        setScript(ifNamed("Large", "destinationSet.removeAll()"));
+        VERIFY_CONTAINS(deploy(), u"would no longer get 1"_s);
+    }
+
+    void sharedCodeIsReviewedWithItsChannels()
+    {
+        const auto saveTemplate = [this](const QByteArray &sex) {
+            CodeTemplateLibrary library = datesLibrary();
+            library.templates.front().code = "function sex() { return '" + sex + "'; }";
+            QVERIFY(await(engine().configuration().saveCodeTemplateLibraries({library},
+                                                                             Unconditional()))
+                        .ok());
+        };
+        saveTemplate("M");
+        start(channelWith({scriptStep("Visit", "msg['PID']['PID.8']['PID.8.1'] = sex();")}));
+        receive(admission("One"));
+        saveTemplate("F");
+        m_user->window()->navigateTo({PageId::CodeTemplates});
+        QVERIFY(m_user->click("reviewSharedCode"));
+        VERIFY_CONTAINS(review(), u"Code template › "_s);
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1"_s);
     }
 
     void anAcceptedResultIsDeployed()
@@ -291,12 +408,13 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", "")}));
         acceptResult();
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        VERIFY_CONTAINS(deploy(), u"not as expected"_s);
-        QVERIFY(m_user->clickLink(u"Show the failure"_s) && waitForIdle());
-        acceptResult();
+        QCOMPARE(count(), u"1 test expects another result"_s);
+        VERIFY_CONTAINS(deploy(), u"1 saved test expects another value of PID-8"_s);
+        m_user->keepScreen("review-test");
+        QVERIFY(m_user->click("review.accept.button") && !isDeployed());
 
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'Damaged';");
-        VERIFY_CONTAINS(deploy(), u"not as expected"_s);
+        VERIFY_CONTAINS(deploy(), u"expects another value"_s);
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
         QCOMPARE(deploy(), QString());
         QVERIFY(isDeployed());
@@ -340,8 +458,8 @@ private Q_SLOTS:
 
         QCOMPARE(deploy(), QString());
         QVERIFY(m_user->click("reviewDeploy") && !isDeployed());
-        VERIFY_CONTAINS(m_user->see<MessageBar>("question")->text(), u"1 now failing"_s);
-        QVERIFY(m_user->clickLink(u"Deploy anyway"_s) && isDeployed());
+        VERIFY_CONTAINS(m_user->label("reviewQuestion"), u"would fail"_s);
+        QVERIFY(deployAnyway());
     }
 
     // The oracle is a new list, which has no earlier results. MILLRACE_SEED chooses the sequence.
@@ -380,8 +498,7 @@ private Q_SLOTS:
             },
             [&] {
                 if (!deploy().isEmpty())
-                    QVERIFY(random.bounded(2) ? m_user->clickLink(u"Deploy anyway"_s)
-                                              : m_user->closeNotice());
+                    QVERIFY(m_user->click(random.bounded(2) ? "reviewDeployAnyway" : "reviewBack"));
             }};
 
         for (int step = 0; step < (isNightly() ? 150 : 16); ++step) {
@@ -400,13 +517,15 @@ private Q_SLOTS:
     {
         start(channelWith({scriptStep("Visit", "")}));
         setScript("throw 'Checked';");
-        VERIFY_CONTAINS(deploy(), u"Checked"_s);
+        QVERIFY(!deploy().isEmpty());
+        VERIFY_CONTAINS(pane("comparedAfter"), u"Checked"_s);
         setScript("throw 'Half written';");
         document().save();
-        QVERIFY(!isDeployed() && !m_user->find("question"));
+        QVERIFY(!isDeployed() && !m_user->find("reviewQuestion"));
 
         // The click comes before the notification.
-        VERIFY_CONTAINS(deploy(), u"Half written"_s);
+        QVERIFY(!deploy().isEmpty());
+        VERIFY_CONTAINS(pane("comparedAfter"), u"Half written"_s);
         setScript("throw 'Unchecked';");
         QVERIFY(
             engine().channels().saveChannel(document().channel(), Unconditional()).result().ok());
@@ -436,8 +555,9 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", caught)}));
         QVERIFY(paste(admission("Fine")));
         setScript(caught + " misspelled();");
-        VERIFY_CONTAINS(deploy(), u"misspelled"_s);
-        QVERIFY(m_user->closeNotice());
+        QVERIFY(!deploy().isEmpty());
+        VERIFY_CONTAINS(m_user->rows("comparedFields"), u"misspelled"_s);
+        QVERIFY(m_user->click("reviewBack"));
         setScript("FileUtil.read('/no/such/file');");
         QCOMPARE(deploy(), QString());
     }

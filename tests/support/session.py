@@ -117,10 +117,14 @@ class EditorSession(Session):
         super().__init__(data)
         self._channels = {}
 
+    def saved_channel(self, channel_id):
+        """Returns the ChannelConfig that is saved now."""
+        self.call("state.refresh")
+        return self._channels[channel_id]
+
     def replace_in_channel(self, channel_id, old, new):
         """Replaces a text in the saved channel, and saves it as the editor does."""
-        self.call("state.refresh")
-        saved = self._channels[channel_id]
+        saved = self.saved_channel(channel_id)
         assert old in json.dumps(saved)
         self.call("channels.saveChannel", json.loads(json.dumps(saved).replace(old, new)), None)
 

@@ -266,7 +266,7 @@ void tst_German::screens_data()
     QTest::newRow("pages of a channel")
         << u"channel/summary channel/source channel/destinations/1 channel/scripts steps/0/filter "
            "steps/0/transformer steps/1/response connectorText/1/template tests/saved "
-           "tests/history trace/1"_s.split(u' ');
+           "review trace/1"_s.split(u' ');
     for (const char *screen :
          {"start", "messages", "reprocess", "compare", "export", "panel/log", "panel/problems",
           "send", "channel/summary/dataTypes", "channel/summary/attachments"})
@@ -291,8 +291,8 @@ void tst_German::showScreen(const QString &screen, const ChannelId &id)
         if (page != QLatin1String("messages"))
             m_window->registry()->run(u"messages."_s + page);
     } else {
-        const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s, u"tests"_s,
-                                             u"connectorText"_s, u"trace"_s}
+        const bool isOfChannel = QStringList{u"channel"_s, u"steps"_s,         u"tests"_s,
+                                             u"review"_s,  u"connectorText"_s, u"trace"_s}
                                      .contains(page);
         m_window->navigateTo(targetAt(page, isOfChannel ? id : QString(), parts.mid(1)));
     }

@@ -220,7 +220,7 @@ void ChannelHeader::setPage(PageId page)
     if (m_sampleChooser)
         m_sampleChooser->setVisible(!showsMessages);
     if (m_sampleStatus)
-        m_sampleStatus->setVisible(!showsMessages && page != PageId::Tests);
+        m_sampleStatus->setVisible(!showsMessages);
     m_showsMessages = showsMessages;
     refresh();
 }
@@ -271,13 +271,18 @@ void ChannelHeader::showState(const ChannelSnapshot &snapshot)
     m_state->setIcon(channelStateIcon(snapshot.state, *this));
     const bool isEdited = snapshot.isEditedSinceDeployed()
         || (m_channel.document() && m_channel.document()->isModified());
+    // The count of the edit's effect needs the room.
+    const bool isBrief = m_sampleStatus && !m_showsMessages;
     if (snapshot.deployedRevision > 0 && isEdited)
-        m_edited->setText(tr("Edited since deployment"));
+        m_edited->setText(isBrief ? tr("Edited") : tr("Edited since deployment"));
+    else if (snapshot.isChangedSinceDeployed() && isBrief)
+        m_edited->setText(tr("Code changed"));
     else if (snapshot.isChangedSinceDeployed())
         m_edited->setText(tr("Code changed since deployment: %1", "names of code templates")
                               .arg(snapshot.changedCode.join(u", "_s)));
     else
         m_edited->clear();
+    m_edited->setMinimumWidth(isBrief ? m_edited->sizeHint().width() : 0);
     m_edited->setToolTip(changeText(snapshot));
     m_send->setEnabled(snapshot.state == ChannelState::Started
                        || snapshot.state == ChannelState::Paused);

@@ -66,7 +66,7 @@ bool isChannelSection(const NavigationTarget &target)
 {
     using enum PageId;
     static const QList<PageId> pages{Channel, Steps, ConnectorText, Messages,
-                                     Trace,   Tests, History};
+                                     Trace,   Tests, Review,        History};
     return !target.subject.isEmpty() && pages.contains(target.page);
 }
 
@@ -106,6 +106,7 @@ std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelLi
     rows.push_back(
         {.text = OutlineTr::tr("Messages"), .target = {PageId::Messages, id}, .startsGroup = true});
     rows.push_back({OutlineTr::tr("Tests"), {PageId::Tests, id}});
+    rows.push_back({OutlineTr::tr("Review"), {PageId::Review, id}});
     rows.push_back({OutlineTr::tr("Revisions"),
                     {PageId::History, id},
                     0,

@@ -25,7 +25,7 @@ struct OutlineRow
 /// Returns whether `target` is one of the pages that share a channel's tab.
 bool isChannelSection(const NavigationTarget &target);
 /// Returns the sections of `channel` in the order in which messages pass through them, followed by
-/// its messages, tests and revisions.
+/// its messages, tests, review and revisions.
 std::vector<OutlineRow> outlineRows(const EditedChannel &edited, const ChannelList &channels);
 /// Returns the indexes of the row that contains `target` and of its ancestors, outermost first.
 /// The list is empty if there is no such row.

@@ -442,7 +442,7 @@ void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done
 
         const int count = int(std::ssize(ids) - disabled.size());
         if (action == ChannelAction::Deploy && count > 0)
-            Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count));
+            Q_EMIT deployed(tr("%n channels are deployed.", nullptr, count), ids);
         if (!disabled.isEmpty())
             Q_EMIT noticeRaised(skipped, disabled.join(u", "_s));
     });
@@ -509,7 +509,7 @@ void ChannelCommands::deployOne(const ChannelId &id, const QStringList &accepted
                   if (!done)
                       reportNotRunning(id, tr("%1 could not be deployed.").arg(name), done.error());
                   else if (!wasReported)
-                      Q_EMIT deployed(tr("%1 is deployed.").arg(name));
+                      Q_EMIT deployed(tr("%1 is deployed.").arg(name), {id});
                   if (done)
                       checkQueueAddresses({id});
               });

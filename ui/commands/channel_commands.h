@@ -117,7 +117,7 @@ Q_SIGNALS:
     /// Reports a failed command. `lead` is a headline and `reason` is the engine's error message.
     void failed(const QString &lead, const QString &reason);
     /// Reports a successful deployment with a headline for the user.
-    void deployed(const QString &lead);
+    void deployed(const QString &lead, const std::vector<QString> &ids);
     /// Reports a consequence that the user should know about, such as messages left in a queue.
     void noticeRaised(const QString &lead, const QString &text);
     /// Follows a failed() or noticeRaised() that is true only for a while. `isOver` tells from the

@@ -24,6 +24,7 @@ constexpr std::array pageNames{"",
                                "trace",
                                "compare",
                                "tests",
+                               "review",
                                "testPeer",
                                "history",
                                "files",
@@ -82,8 +83,12 @@ struct PlaceWriter
 
     QStringList operator()(std::monostate) const { return {}; }
     QStringList operator()(const PushPlace &) const { return {}; }
+    QStringList operator()(const HistoryCheckPlace &) const { return {}; }
     QStringList operator()(const EndpointPlace &) const { return {}; }
-    QStringList operator()(const ItemPlace &place) const { return {place.id}; }
+    QStringList operator()(const ItemPlace &place) const
+    {
+        return page == PageId::Tests ? QStringList{u"saved"_s, place.id} : QStringList{place.id};
+    }
     QStringList operator()(const TemplatePlace &place) const
     {
         return {u"template"_s, place.index ? QString::number(*place.index) : QString()};
@@ -127,12 +132,6 @@ struct PlaceWriter
     {
         return {place.first.channel, QString::number(place.first.id), place.second.channel,
                 QString::number(place.second.id)};
-    }
-    QStringList operator()(const TestsPlace &place) const
-    {
-        if (place.view == TestsPlace::View::Saved)
-            return {u"saved"_s, place.test};
-        return {u"history"_s, place.view == TestsPlace::View::History ? QString() : u"check"_s};
     }
     QStringList operator()(const HistoryPlace &place) const
     {
@@ -202,11 +201,7 @@ Place readPlace(PageId page, const QStringList &segments)
     case PageId::Compare:
         return ComparePlace{{first, second.toLongLong()},
                             {segments.value(2), segments.value(3).toLongLong()}};
-    case PageId::Tests:
-        if (first == u"saved")
-            return TestsPlace{TestsPlace::View::Saved, second};
-        return TestsPlace{second == u"check" ? TestsPlace::View::HistoryCheck
-                                             : TestsPlace::View::History};
+    case PageId::Tests: return first == u"saved" ? ItemPlace{second} : Place();
     case PageId::History:
         return HistoryPlace{{HistorySubject::Kind(first.toInt()), second},
                             segments.value(2) == u"editor" ? HistoryComparison::Editor

@@ -27,7 +27,8 @@ enum class PageId {
     Messages, ///< MessagesPlace.
     Trace, ///< MessagesPlace with a message.
     Compare, ///< ComparePlace.
-    Tests, ///< TestsPlace.
+    Tests, ///< ItemPlace with the folder of a saved test.
+    Review, ///< HistoryCheckPlace.
     TestPeer,
     History, ///< HistoryPlace.
     Files,
@@ -146,14 +147,11 @@ struct ComparePlace
     bool operator==(const ComparePlace &) const = default;
 };
 
-/// The saved tests, or the check against history.
-struct TestsPlace
+/// Starts a check against history in Review. It is not saved.
+struct HistoryCheckPlace
 {
-    /// HistoryCheck shows the same as History, and also starts the check.
-    enum class View { Saved, History, HistoryCheck };
-    View view = View::Saved;
-    QString test = {}; ///< The folder of a saved test, or empty.
-    bool operator==(const TestsPlace &) const = default;
+    int count = 1000; ///< Of the newest stored messages.
+    bool operator==(const HistoryCheckPlace &) const = default;
 };
 
 /// What the Revisions page compares the newest revision with.
@@ -210,7 +208,7 @@ struct EndpointPlace
 /// A place in a page. std::monostate leaves the page where it is.
 using Place = std::variant<std::monostate, ItemPlace, TemplatePlace, HelpPlace, SummaryPlace,
                            ConnectorPlace, ScriptPlace, StepPlace, MessagesPlace, ComparePlace,
-                           TestsPlace, HistoryPlace, TabPlace, PushPlace, EndpointPlace>;
+                           HistoryCheckPlace, HistoryPlace, TabPlace, PushPlace, EndpointPlace>;
 
 /// Identifies a position in the UI, much like a URL. Links, the locator, the history and the saved
 /// session all use it, so pages need not know each other. For example,

@@ -7,6 +7,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/focus_target.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
@@ -40,6 +41,19 @@ SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
                                scaled(6, this));
     layout->addWidget(text, 1);
     layout->addWidget(save);
+}
+
+void SaveBar::addReviewLink()
+{
+    auto *page = static_cast<Page *>(parentWidget());
+    auto *link = new LinkButton(tr("Review the effect on channels"), this);
+    link->setObjectName(u"reviewSharedCode"_s);
+    connect(link, &LinkButton::clicked, page,
+            [page] { Q_EMIT page->navigationRequested({PageId::Review}); });
+
+    auto *row = static_cast<QHBoxLayout *>(layout());
+    row->insertWidget(row->count() - 1, link);
+    row->insertSpacing(row->count() - 1, scaled(8, this));
 }
 
 void SaveBar::paintEvent(QPaintEvent *)

@@ -18,6 +18,9 @@ public:
     /// `page` becomes the parent and must not be modified yet.
     SaveBar(const QString &hint, Page *page);
 
+    /// Adds a link to the review of all channels, for a page that edits their shared code.
+    void addReviewLink();
+
 protected:
     void paintEvent(QPaintEvent *event) override;
 };

@@ -20,6 +20,7 @@ QString headingOf(const NavigationTarget &location)
     case PageId::Compare: return u"Comparing messages"_s;
     case PageId::Files: return u"Files for git"_s;
     case PageId::Tests: return u"Saved tests"_s;
+    case PageId::Review: return u"Reviewing a change"_s;
     case PageId::Channel:
         if (location.at<ScriptPlace>())
             return u"Scripting"_s;

@@ -15,6 +15,7 @@ millrace_add_module(millrace_ui_preview AUTOMOC COLD
         millrace_ui_code
         millrace_ui_problems
         millrace_ui_viewer
+        millrace_ui_effects
     SOURCES
         breakpoints.cpp
         content_changes.cpp

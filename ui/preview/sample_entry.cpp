@@ -1,31 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/sample_entry.h"
 
-#include "engine/authoring/connector_types.h"
 #include "ui/core/message_text.h"
+#include "ui/effects/effect_text.h"
 #include "ui/preview/script_texts.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
-#include <QRegularExpression>
-
 namespace millrace::ui {
 
 namespace {
 
-// Outside HL7, the name of a part may be data.
-QString shownPartName(const QString &name)
-{
-    static const QRegularExpression harmless(
-        uR"(^([A-Z][A-Z0-9]{2}(\[\*\])?(\^[A-Z0-9]{0,3}|-[\d.*\[\]]+)?)?$)"_s);
-    return isMaskOn() && !name.contains(harmless) ? masked(name) : name;
-}
-
 QString storedSampleName(const KeptSample &kept)
 {
-    QStringList parts{kept.name == u"?" ? SampleEntry::tr("Malformed") : shownPartName(kept.name),
-                      authoring::traitText({kept.trait.kind, shownPartName(kept.trait.part)})};
+    QStringList parts{kept.name == u"?" ? SampleEntry::tr("Malformed") : shownFieldName(kept.name),
+                      authoring::traitText({kept.trait.kind, shownFieldName(kept.trait.part)})};
     parts.removeAll(QString());
     if (parts.isEmpty())
         parts << SampleEntry::tr("A usual message");
@@ -83,83 +73,27 @@ QString mainProblemText(const SampleResult &result, const ChannelConfig &channel
 
 QString sampleEffectText(const SampleResult &result, const ChannelConfig &channel)
 {
-    const EditEffect &effect = result.effect;
-    if (result.newFailure || effect.nowFailing > 0)
+    constexpr qsizetype maxEffects = 3;
+    if (result.expectsOther())
+        return SampleEntry::tr("The test expects another result");
+    if (result.newFailure || result.effect.countOf(MessageEffect::Kind::Failing) > 0)
         return SampleEntry::tr("Now failing");
     if (const SampleProblem *filter = result.newFilter())
-        return SampleEntry::tr("Now filtered by %1").arg(shortPlaceOf(*filter, channel));
-    if (effect.nowFiltered > 0)
-        return SampleEntry::tr("Now filtered for %1").arg(destinationsText(channel, effect.losing));
+        return SampleEntry::tr("No longer sent, because of %1").arg(shortPlaceOf(*filter, channel));
 
     QStringList parts;
-    if (effect.nowSent > 0)
-        parts << SampleEntry::tr("Now sent to %1").arg(destinationsText(channel, effect.gaining));
-    if (!effect.fields.isEmpty())
-        parts << SampleEntry::tr("Changes %1").arg(changedFieldsText(effect));
-    if (parts.isEmpty() && effect.same > 0 && !result.isUnchecked())
-        parts << SampleEntry::tr("Same");
+    for (const EffectGroup &group : result.effect.groups) {
+        const bool saysLittle = group.effect.kind == MessageEffect::Kind::Same
+            && (result.isUnchecked() || result.effect.different() > 0);
+        if (!saysLittle)
+            parts << effectText(group.effect, {{channel}});
+    }
+    if (parts.size() > maxEffects)
+        parts = parts.first(maxEffects) << u"…"_s;
     return parts.join(u" · "_s);
 }
 
-// Returns an empty string unless all destinations that have the setting `key` call it the same.
-QString settingLabelOf(const QString &key)
-{
-    const QByteArray wanted = key.toUtf8();
-    std::set<QString> labels;
-    for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
-        const auto spec = std::ranges::find(type.properties, wanted, &PropertySpec::key);
-        if (type.mode == ConnectorMode::Destination && spec != type.properties.end())
-            labels.insert(spec->label);
-    }
-    return labels.size() == 1
-        ? QCoreApplication::translate("PropertySpec", qUtf8Printable(*labels.begin()))
-        : QString();
-}
-
-// Turns "d2/settings/remotePort" into "D2 Remote port", and "source/channelMap/id/line 2" into
-// "id".
-QString changedFieldName(const QString &field)
-{
-    if (const QString label = settingLabelOf(field.section(u"/settings/"_s, 1)); !label.isEmpty())
-        return field.section(u'/', 0, 0).toUpper() + u' ' + label;
-
-    static const QRegularExpression part(uR"(^(?:source|(d\d+))/(?:settings/|\w+Map/)?([^/]+))"_s);
-    const QRegularExpressionMatch match = part.match(field);
-    if (!match.hasMatch())
-        return shownPartName(field);
-    const QString label = resultPartLabel(match.captured(2));
-    const bool isVariable = match.captured().contains(u"Map/");
-    const QString name = label.isEmpty() || isVariable ? shownPartName(match.captured(2)) : label;
-    return u"%1 %2"_s.arg(match.captured(1).toUpper(), name).trimmed();
-}
-
-QString firstFewOf(QStringList names)
-{
-    constexpr qsizetype maxNames = 4;
-    if (names.size() > maxNames)
-        names = names.first(maxNames) << u"…"_s;
-    return names.join(u", "_s);
-}
-
 } // namespace
-
-QString changedFieldsText(const EditEffect &effect)
-{
-    QStringList names;
-    std::ranges::transform(effect.fields, std::back_inserter(names), changedFieldName);
-    names.removeDuplicates();
-    return firstFewOf(names);
-}
-
-QString destinationsText(const ChannelConfig &channel, const std::set<MetaDataId> &ids)
-{
-    QStringList names;
-    for (const ConnectorConfig &destination : channel.destinations) {
-        if (ids.contains(destination.metaDataId))
-            names << connectorLabel(destination.metaDataId, destination.name);
-    }
-    return firstFewOf(names);
-}
 
 const SampleProblem *SampleResult::mainProblem() const
 {
@@ -170,12 +104,17 @@ const SampleProblem *SampleResult::mainProblem() const
 
 const SampleProblem *SampleResult::newFilter() const
 {
-    const auto found = std::ranges::find_if(verdict, [this](const SampleProblem &each) {
-        const MetaDataId id = each.position.connector;
-        return each.kind == SampleProblem::Kind::Filtered
-            && (id == sourceMetaDataId || effect.losing.contains(id));
-    });
-    return effect.nowFiltered > 0 && found != verdict.end() ? &*found : nullptr;
+    for (const EffectGroup &group : effect.groups) {
+        const auto isCause = [&group](const SampleProblem &each) {
+            const MetaDataId id = each.position.connector;
+            return each.kind == SampleProblem::Kind::Filtered
+                && (id == sourceMetaDataId || id == connectorOfPart(group.effect.part));
+        };
+        const auto found = std::ranges::find_if(verdict, isCause);
+        if (group.effect.kind == MessageEffect::Kind::NoLongerSent && found != verdict.end())
+            return &*found;
+    }
+    return nullptr;
 }
 
 QString SampleEntry::name(const ChannelConfig &channel) const

@@ -29,7 +29,13 @@ struct SampleResult : SampleOutcome
     bool fails() const
     {
         return (mainProblem() && mainProblem()->isFailure())
-            || (isHarmful() && effect.nowFailing > 0);
+            || (isHarmful() && effect.countOf(MessageEffect::Kind::Failing) > 0);
+    }
+    /// Returns whether it is a test that has run, and merely expects something else.
+    bool expectsOther() const
+    {
+        return test && test->obstacle.text.isEmpty() && mainProblem()
+            && mainProblem()->kind == SampleProblem::Kind::Difference;
     }
     bool warns() const { return !verdict.empty() && verdict.front().isWarning(); }
     bool isUnchecked() const
@@ -59,10 +65,5 @@ public:
     /// Returns what the edit changes, and the most serious problem with its place. Mask applies.
     QString resultText(const ChannelConfig &channel) const;
 };
-
-/// Returns text such as "PID-5.1, PID-8, …" for the fields of `effect`. Mask applies.
-QString changedFieldsText(const EditEffect &effect);
-/// Returns text such as "D1 Lab, D2 Archive".
-QString destinationsText(const ChannelConfig &channel, const std::set<MetaDataId> &ids);
 
 } // namespace millrace::ui

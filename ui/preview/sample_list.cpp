@@ -31,7 +31,7 @@ std::pair<QString, Token> symbolOfSample(const SampleEntry &entry)
     if (!entry.result)
         return {u"info"_s, Token::Text2};
     const SampleResult &result = *entry.result;
-    if (result.fails())
+    if (result.fails() && !result.expectsOther())
         return {u"error"_s, Token::Error};
     if (result.warns() || result.isHarmful())
         return {u"warning"_s, Token::Warning};
@@ -46,13 +46,13 @@ std::pair<QString, Token> symbolOfSample(const SampleEntry &entry)
 
 std::pair<QString, Token> symbolOfStoredMessages(const EditEffect &effect, int count)
 {
-    if (effect.nowFailing > 0)
+    if (effect.countOf(MessageEffect::Kind::Failing) > 0)
         return {u"error"_s, Token::Error};
-    if (effect.nowFiltered > 0)
+    if (effect.isHarmful())
         return {u"warning"_s, Token::Warning};
     if (effect.different() > 0)
         return {u"info"_s, Token::Accent};
-    if (effect.same < count)
+    if (effect.compared() < count)
         return {u"info"_s, Token::Text2};
     return {u"check"_s, Token::Good};
 }
@@ -215,15 +215,14 @@ void SampleList::fillRow(QTreeWidgetItem *row, const QStringList &texts, const Q
     row->setForeground(Outcome, Tokens::of(palette())[isPlain ? Token::Text : color]);
 }
 
-void SampleList::addStoredRow(const ChannelConfig &channel)
+void SampleList::addStoredRow()
 {
     const int count = m_session.samples().storedCount();
     const StoredMessageCheck &check = m_session.samples().storedMessages();
-    const auto [symbol, color] = symbolOfStoredMessages(check.effect(), count);
+    const auto [symbol, color] = symbolOfStoredMessages(check.report().effect, count);
     m_storedRow = int(m_rows.size());
     fillRow(nextRow(SampleEntry()),
-            {tr("The %n newest messages", nullptr, count), tr("Stored"),
-             check.resultText(channel, count)},
+            {tr("The %n newest messages", nullptr, count), tr("Stored"), check.resultText(count)},
             symbol, color);
 }
 
@@ -255,7 +254,7 @@ void SampleList::refresh()
         addRow(entry, edited);
     m_storedRow = -1;
     if (hasStoredRow)
-        addStoredRow(edited);
+        addStoredRow();
     if (const std::optional<SampleSet::Variations> &variations = set.variations()) {
         const bool isDone = variations->aggregator && variations->done == variations->all.size();
         const QString state = isDone

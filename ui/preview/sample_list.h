@@ -42,7 +42,7 @@ private:
     QTreeWidgetItem *nextRow(const std::optional<SampleEntry> &entry);
     void fillRow(QTreeWidgetItem *row, const QStringList &texts, const QString &symbol,
                  Token color);
-    void addStoredRow(const ChannelConfig &channel);
+    void addStoredRow();
     void addRow(const SampleEntry &entry, const ChannelConfig &channel);
     void place();
     void activate(int row, Column column);

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/channel_code.h"
+#include "engine/model/problem_groups.h"
 #include "engine/model/test_equality.h"
 #include "ui/core/script_target.h"
 #include "ui/document/channel_document.h"
@@ -37,8 +38,7 @@ NavigationTarget placeOfSampleProblem(const PreviewSetup &setup, const SampleEnt
 
     const SampleProblem &problem = *shown;
     if (problem.kind == SampleProblem::Kind::Difference && entry.sample.test)
-        return {PageId::Tests, channel.id,
-                TestsPlace{TestsPlace::View::Saved, entry.sample.test->folder}};
+        return {PageId::Tests, channel.id, ItemPlace{entry.sample.test->folder}};
 
     const MetaDataId id = problem.position.connector;
     const NavigationTarget script = scriptTarget(channel, *setup.libraries, id,
@@ -197,8 +197,14 @@ SampleSet::SampleSet(PreviewSession &session)
                     return;
                 const bool isNowChanged = own->isChangedSinceDeployed()
                     && m_stored.state() == StoredMessageCheck::State::Unchanged;
-                if (dateOfDeployment(*own) == m_deployedDate && !isNowChanged)
+                const bool hadMessages = std::exchange(m_hasReceived, hasReceivedMessages(*own));
+                const bool hasFirstMessage = m_hasReceived && !hadMessages && storedCount() == 0;
+                if (dateOfDeployment(*own) == m_deployedDate && !isNowChanged && !hasFirstMessage)
                     return;
+                const bool isReviewedOneRunning = m_deployedDate != 0
+                    && m_deployedDate != m_dateBeforeReview;
+                if (isReviewedOneRunning && dateOfDeployment(*own) != m_deployedDate)
+                    m_reviewOfDeployment.reset();
                 m_deployedDate = dateOfDeployment(*own);
                 discardResults();
                 reload();
@@ -224,6 +230,21 @@ void SampleSet::removeView()
     schedule();
 }
 
+void SampleSet::addReader()
+{
+    // Unlike addView(), this keeps the results of the same code. Several channels take turns.
+    ++m_views;
+    ++m_readers;
+    followCode();
+    reload();
+}
+
+void SampleSet::removeReader()
+{
+    --m_readers;
+    removeView();
+}
+
 void SampleSet::setListed(bool isListed)
 {
     m_isListed = isListed;
@@ -238,6 +259,7 @@ void SampleSet::invalidate()
     if (m_deployments > 0)
         return; // Edits do not change the version that is about to be deployed.
     discardResults();
+    m_isLoaded &= m_deployedDate == 0 || !m_latestMessages.empty(); // The first may have arrived.
     schedule();
     Q_EMIT changed();
 }
@@ -290,9 +312,125 @@ void SampleSet::endDeployment()
 bool SampleSet::isComplete() const
 {
     using State = StoredMessageCheck::State;
-    const bool hasStoredResult = storedCount() == 0 || m_stored.state() == State::Done;
+    const bool hasStoredResult = storedCount() == 0 || m_stored.state() == State::Done
+        || (m_stored.state() == State::Unchanged && m_deployments == 0);
     return m_isLoaded && m_deploymentResult && hasStoredResult
         && std::ranges::none_of(m_entries, needsSampleRun);
+}
+
+bool SampleSet::isEdited() const
+{
+    const ChannelSnapshot channel = snapshotOfSession(m_session);
+    if (channel.deployedRevision == 0)
+        return false;
+    if (channel.isChangedSinceDeployed())
+        return true;
+
+    // An edit of a library that the channel does not get changes nothing for it.
+    PreviewSetup edited = setupForSamples(m_session);
+    const PreviewSetup saved = savedSetupForSamples(m_session);
+    if (codeTemplatesOf(channel.id, *edited.libraries)
+        == codeTemplatesOf(channel.id, *saved.libraries))
+        edited.libraries = saved.libraries;
+    return !hasSameCode(edited, saved);
+}
+
+// Review
+
+EditReview SampleSet::review(const StoredMessageCheck &stored) const
+{
+    EditReview review{m_setup, m_deployed};
+    if (stored.state() == StoredMessageCheck::State::Done)
+        review.setReport(stored.report());
+    else if (stored.state() != StoredMessageCheck::State::Unchanged)
+        review.effect.total = storedCount(); // They have not been checked yet.
+
+    QString error = stored.error().isEmpty() ? m_loadError : stored.error();
+    for (const SampleEntry &entry : m_entries) {
+        if (entry.isCurrent && entry.result->isUnanswered)
+            error = entry.result->verdict.front().text;
+        else if (entry.isCurrent && m_deployed)
+            addToReview(entry, review);
+    }
+    if (m_deploymentResult && m_deploymentResult->isUnanswered)
+        error = m_deploymentResult->verdict.front().text;
+
+    if (m_deploymentResult && m_deploymentResult->newFailure) {
+        const SampleEntry deployment{.sample = {}, .result = m_deploymentResult};
+        review.problem = deployment.resultText(m_setup.channel);
+        review.problemPlace = placeOfSampleProblem(m_setup, deployment);
+    } else if (!error.isEmpty()) {
+        review.problem = tr("The edit could not be checked: %1").arg(error);
+    }
+    return review;
+}
+
+// A placeholder need not resemble the traffic. It counts only if the user could see it fail.
+bool SampleSet::isAskedAbout(const SampleEntry &entry) const
+{
+    const bool isPlaceholder = entry.isTemporary && m_session.hasDefaultSample();
+    if (isPlaceholder)
+        return m_session.lastRun() && entry.result->newFailure;
+    return !entry.sample.test || entry.result->isHarmful();
+}
+
+void SampleSet::addToReview(const SampleEntry &entry, EditReview &review) const
+{
+    if (!isAskedAbout(entry))
+        return;
+    const SampleResult &result = *entry.result;
+    if (result.expectsOther())
+        return review.effect.add(reviewedTest(*entry.sample.test, result.test));
+
+    // Invalid FHIR, for example, fails a sample without changing a status.
+    std::vector<ReviewedMessage> messages = result.effect.messages;
+    if (result.newFailure) {
+        const QString connector = connectorPart(result.newFailure->position.connector);
+        const auto isFailing = [](const ReviewedMessage &message) {
+            return message.effects.front().kind == MessageEffect::Kind::Failing;
+        };
+        auto failing = std::ranges::find_if(messages, isFailing);
+        if (failing == messages.end()) {
+            if (messages.empty())
+                messages.emplace_back();
+            failing = messages.begin();
+            std::erase(failing->effects, MessageEffect());
+            failing->effects.insert(failing->effects.begin(),
+                                    {MessageEffect::Kind::Failing, connector + u"/encoded"_s});
+        }
+        failing->differences.insert(
+            failing->differences.begin(),
+            {connector + u"/error"_s, {}, {}, entry.resultText(m_setup.channel)});
+    }
+
+    const bool isStored = entry.sample.kind == PreviewSample::Kind::Stored;
+    if (!isStored) // Those of its messages that could not be compared.
+        review.effect.total += std::max<qint64>(0, result.effect.total - std::ssize(messages));
+    for (ReviewedMessage &message : messages) {
+        message.id = isStored ? entry.sample.message.messageId : 0;
+        if (!isStored)
+            message.name = entry.name(m_setup.channel);
+        const auto isCounted = [&message](const ReviewedMessage &other) {
+            return other.id == message.id
+                && other.effects.front().kind <= message.effects.front().kind;
+        };
+        if (!isStored || std::ranges::none_of(review.effect.messages, isCounted))
+            review.effect.add(std::move(message));
+    }
+}
+
+void SampleSet::setReviewOfDeployment(std::optional<EditReview> review)
+{
+    m_reviewOfDeployment = std::move(review);
+    m_dateBeforeReview = dateOfDeployment(snapshotOfSession(m_session));
+}
+
+const EditReview *SampleSet::reviewOfDeployment() const
+{
+    const ChannelSnapshot channel = snapshotOfSession(m_session);
+    const bool isDeployed = m_reviewOfDeployment && dateOfDeployment(channel) != m_dateBeforeReview
+        && channel.deployedRevision == m_reviewOfDeployment->edited.channel.revision;
+    return isDeployed ? &*m_reviewOfDeployment : nullptr;
 }
 
 void SampleSet::reload()
@@ -340,7 +478,7 @@ void SampleSet::schedule()
     m_latest.discard();
     std::exchange(m_running, {}).cancel();
 
-    if (m_deployments > 0 || (m_views > 0 && m_isListed))
+    if (m_deployments > 0 || m_readers > 0 || (m_views > 0 && m_isListed))
         m_timer.start(0);
     else if (m_views > 0)
         m_timer.start(PreviewSession::typingPause);
@@ -355,7 +493,7 @@ void SampleSet::proceed()
     if (!m_isLoaded && (!mustWait || m_isListed))
         return load();
 
-    const bool isAwaited = m_isListed || isDeploying;
+    const bool isAwaited = m_isListed || isDeploying || m_readers > 0;
     const bool followsEdits = m_session.previews().isOn(Previews::Option::AutoRun)
         || m_session.isFresh();
     if (mustWait || !(isAwaited || followsEdits))
@@ -372,10 +510,11 @@ void SampleSet::proceed()
         return;
     }
 
-    // A set of only the shown sample has nothing to add to the preview.
+    // A set of only the shown sample has nothing to add to the preview, unless that sample is all
+    // that shows the effect of an edit.
     const bool hasOthers = !std::ranges::all_of(m_entries, &SampleEntry::isTemporary);
     const bool isOutdated = !m_deploymentResult || std::ranges::any_of(m_entries, needsSampleRun);
-    if (isOutdated && (isAwaited || hasOthers))
+    if (isOutdated && (isAwaited || hasOthers || (storedCount() == 0 && isEdited())))
         return runEntries();
     runVariations();
     checkStoredMessages();
@@ -474,13 +613,13 @@ void SampleSet::checkStoredMessages()
     if (storedCount() == 0 || m_stored.state() == State::Running || m_stored.state() == State::Done)
         return;
 
-    const bool isUnsaved = !hasSameCode(savedSetupForSamples(m_session), m_setup);
-    if (isUnsaved && m_deployments == 0)
-        m_stored.reset(State::Unsaved);
-    else if (m_deployments == 0 && !snapshotOfSession(m_session).isChangedSinceDeployed())
+    if (m_deployments == 0 && !isEdited())
         m_stored.reset(State::Unchanged);
     else
-        m_stored.start(m_setup);
+        m_stored.start({m_setup,
+                        StoredMessageCheck::maxMessages,
+                        {},
+                        HistoryCheckRequest::Extent::Affordable});
     Q_EMIT changed();
 }
 
@@ -706,8 +845,7 @@ void SampleSet::show(const SampleEntry &entry)
 
 void SampleSet::showStoredMessages()
 {
-    Q_EMIT m_session.previews().navigationRequested(
-        {PageId::Tests, m_session.channelId(), TestsPlace{TestsPlace::View::HistoryCheck}});
+    Q_EMIT m_session.previews().navigationRequested({PageId::Review, m_session.channelId()});
 }
 
 } // namespace millrace::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/effects/edit_review.h"
 #include "ui/preview/sample_loader.h"
 #include "ui/preview/stored_message_check.h"
 
@@ -40,6 +41,10 @@ public:
     void addView();
     void removeView();
     bool hasView() const { return m_views > 0; }
+    /// Like a view, but the user waits for all results, so they are made even if the preview does
+    /// not run automatically. Each call must be paired with a call of removeReader().
+    void addReader();
+    void removeReader();
     /// Says whether the list is open. Variations run only then.
     void setListed(bool isListed);
     /// Reports that the code may have changed.
@@ -56,6 +61,16 @@ public:
     void endDeployment();
     /// Returns whether every row has its current result.
     bool isComplete() const;
+    /// Returns whether the channel is deployed, and differs from that version or its shared code
+    /// does. Unsaved edits count.
+    bool isEdited() const;
+    /// Returns what the current results say about the edit. `stored` replaces storedMessages().
+    EditReview review(const StoredMessageCheck &stored) const;
+    EditReview review() const { return review(m_stored); }
+    /// Keeps the review of a version that is about to be deployed, or forgets the last one.
+    void setReviewOfDeployment(std::optional<EditReview> review);
+    /// Returns that review once its version is deployed, until the next deployment, or else null.
+    const EditReview *reviewOfDeployment() const;
     /// Returns the result of compiling the channel and running its deploy scripts, if it is
     /// current.
     const std::optional<SampleResult> &deploymentResult() const { return m_deploymentResult; }
@@ -86,7 +101,7 @@ public:
     void tryVariations();
     /// Makes `entry` the shown sample, and opens the place of its problem, if it has one.
     void show(const SampleEntry &entry);
-    /// Opens the check against history, and starts it.
+    /// Opens Review.
     void showStoredMessages();
 
 Q_SIGNALS:
@@ -102,6 +117,8 @@ private:
     void take(std::vector<SampleEntry> entries);
     void discardResults();
     void followCode();
+    bool isAskedAbout(const SampleEntry &entry) const;
+    void addToReview(const SampleEntry &entry, EditReview &review) const;
     void runEntries();
     void checkStoredMessages();
     void runVariations();
@@ -114,6 +131,7 @@ private:
     LatestRequest m_latest;
     QTimer m_timer{this};
     int m_views = 0;
+    int m_readers = 0; ///< They are among the views.
     bool m_isListed = false;
     bool m_isLoaded = false;
     std::vector<SampleEntry> m_entries;
@@ -125,9 +143,12 @@ private:
     std::optional<PreviewSetup> m_deployed;
     Timestamp m_deployedDate = 0;
     std::vector<MessageId> m_latestMessages;
+    bool m_hasReceived = false;
 
     int m_deployments = 0;
     PreviewSetup m_toDeploy; ///< Replaces the edited version while there are deployments.
+    std::optional<EditReview> m_reviewOfDeployment;
+    Timestamp m_dateBeforeReview = 0; ///< When the version that it replaces was deployed.
     QString m_notice;
     QString m_loadError;
 };

@@ -7,19 +7,18 @@
 
 namespace millrace::ui {
 
-/// The last row of the list of samples: what the saved version of a channel changes for its newest
-/// stored messages. UI thread only.
+/// Runs a channel over its stored messages in the background, and holds the result. UI thread only.
 class StoredMessageCheck : public QObject
 {
     Q_OBJECT
 
 public:
+    /// How many messages are checked without being asked for.
     static constexpr int maxMessages = 200;
 
     enum class State {
         Waiting,
-        Unsaved, ///< It waits for the edit to be saved.
-        Unchanged, ///< The saved version is the deployed one.
+        Unchanged, ///< The edited version is the deployed one.
         Running,
         Done,
     };
@@ -28,21 +27,21 @@ public:
     explicit StoredMessageCheck(TestService &service) : m_service(service) {}
     ~StoredMessageCheck() override { reset(); }
 
-    /// Starts the check in the background, without side effects.
-    void start(const PreviewSetup &setup);
+    /// Starts a check in place of the current one.
+    void start(const HistoryCheckRequest &request);
     /// Cancels the check and discards its result.
     void reset(State state = State::Waiting);
 
     State state() const { return m_state; }
-    /// Returns an empty effect unless the check is done.
-    const EditEffect &effect() const { return m_report.effect; }
+    /// Returns an empty report unless the check is done.
+    const HistoryCheckReport &report() const { return m_report; }
     /// Returns why the engine gave no result, or an empty string.
     const QString &error() const { return m_error; }
     /// Returns how many of the `total` messages a running check has finished.
     qint64 progress(qint64 total) const;
-    /// Returns text such as "28 now filtered (D1 Lab), 172 same", given the number of messages.
+    /// Returns text such as "28 of 200 messages no longer sent", given the number of messages.
     /// Mask applies.
-    QString resultText(const ChannelConfig &channel, qint64 total) const;
+    QString resultText(qint64 total) const;
 
 Q_SIGNALS:
     /// Emitted when the check makes progress or ends.

@@ -92,7 +92,9 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(new SaveBar(tr("Changes apply when a channel is next deployed."), this));
+    auto *saveBar = new SaveBar(tr("Changes apply when a channel is next deployed."), this);
+    saveBar->addReviewLink();
+    layout->addWidget(saveBar);
     layout->addWidget(m_splitter, 1);
     setFocusProxy(m_tree);
 

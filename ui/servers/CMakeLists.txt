@@ -8,6 +8,7 @@ millrace_add_module(millrace_ui_servers AUTOMOC COLD
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_review
+        millrace_ui_effects
         millrace_ui_admin
     SOURCES
         server_channel_table.cpp

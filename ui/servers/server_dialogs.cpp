@@ -5,9 +5,10 @@
 #include "engine/model/error_text.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/core/message_text.h"
-#include "ui/review/diff_view.h"
+#include "ui/effects/review_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -179,31 +180,70 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
         });
 }
 
-void openPushDialog(const QString &channel, const QString &server, const PushReview &review,
-                    QWidget *parent, const std::function<void()> &confirmed)
+EditReview reviewOfProof(const ChannelProof &proof, const ProvedChannelLookup &lookup)
 {
-    auto *view = new DiffView;
-    view->setLineWrapMode(QPlainTextEdit::WidgetWidth);
-    const auto addSection = [view](const QString &title, QStringList lines) {
-        if (!lines.isEmpty())
-            view->addLines(title, lines.replaceInStrings(QRegularExpression(u"^"_s), u"  "_s));
-    };
+    EditReview review{{lookup(proof.id)}};
+    review.edited.channel.name = proof.name;
+    review.setReport(proof.report);
+    review.missingKeys.clear(); // The notes of the verdict have them.
+    review.notes = QStringList(proof.verdict.title() + u": "_s + proof.verdict.summary)
+        + proof.verdict.notes;
+    return review;
+}
 
-    addSection(ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
-    addSection(ServerDialogs::tr("What needs your consent"), review.harm);
-    addSection(ServerDialogs::tr("Warnings"), review.warnings);
-    addSection(ServerDialogs::tr("Checks"), review.checks);
-    for (const PushDifference &difference : review.differences)
-        view->addLines(difference.title, difference.lines);
-    view->moveCursor(QTextCursor::Start);
+void openPushDialog(const QString &channel, const QString &server, const PushReview &review,
+                    const ProvedChannelLookup &lookup, QWidget *parent,
+                    const std::function<void()> &confirmed)
+{
+    std::vector<authoring::SettingDifference> edits;
+    for (const auto &[title, lines] : review.differences)
+        edits.push_back({title, lines});
+    std::vector<EditReview> reviews;
+    for (const ChannelProof &proof : review.proofs)
+        reviews.push_back(reviewOfProof(proof, lookup));
+    auto *effects = new ReviewView;
+    effects->setEdits(std::move(edits));
+    effects->setReviews(std::move(reviews));
+
+    auto *view = new QWidget;
+    auto *rows = new QVBoxLayout(view);
+    rows->setContentsMargins({});
+    const auto addBar = [rows](MessageBar::Kind kind, const QString &lead,
+                               const QStringList &lines) {
+        auto *bar = new MessageBar;
+        bar->setDismissable(false);
+        bar->setRole(MessageBar::Role::Content);
+        rows->addWidget(bar);
+        if (!lines.isEmpty())
+            bar->show(kind, lead, lines.join(u'\n'));
+    };
+    addBar(MessageBar::Kind::Error, ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
+    addBar(MessageBar::Kind::Error, ServerDialogs::tr("What needs your consent"), review.harm);
+    addBar(MessageBar::Kind::Warning, ServerDialogs::tr("Warnings"), review.warnings);
+
+    // What was not checked decides how much the list below is worth.
+    QStringList checks = review.checks;
+    bool isFullyChecked = true;
+    for (const ChannelProof &proof : review.proofs) {
+        const ReplayVerdict &verdict = proof.verdict;
+        checks += u"%1 · %2: %3"_s.arg(proof.name, verdict.title(), verdict.summary);
+        if (verdict.kind == ReplayVerdict::Kind::PartlyChecked)
+            checks += verdict.notes.mid(0, 2);
+        isFullyChecked &= verdict.kind <= ReplayVerdict::Kind::Repaired;
+    }
+    addBar(isFullyChecked ? MessageBar::Kind::Info : MessageBar::Kind::Warning,
+           ServerDialogs::tr("Checks"), checks);
+    rows->addWidget(effects, 1);
+
     const QString text = !review.refusals.isEmpty()
         ? ServerDialogs::tr("This channel cannot be pushed now.")
         : review.differences.empty()
         ? ServerDialogs::tr("No setting or script differs from the server's.")
-        : ServerDialogs::tr("The server's version (-) will be replaced with yours (+). It keeps "
+        : ServerDialogs::tr("The server's version will be replaced with yours. It keeps "
                             "running the old one until you deploy.");
     QPushButton *push = openConfirmation(ServerDialogs::tr("Push %1 to %2").arg(channel, server),
                                          text, view, ServerDialogs::tr("Push"), parent, confirmed);
+    push->window()->resize(parent->window()->size() * 0.9);
     push->setEnabled(review.refusals.isEmpty() && review.harm.isEmpty());
     if (!review.refusals.isEmpty() || review.harm.isEmpty())
         return;

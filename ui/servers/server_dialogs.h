@@ -5,6 +5,7 @@
 /// The dialogs of the Servers page. They delete themselves when closed. UI thread only.
 
 #include "engine/api/server_service.h"
+#include "ui/effects/edit_review.h"
 
 #include <functional>
 
@@ -25,9 +26,15 @@ void openPasswordDialog(ServerService &service, const ServerProfile &original, Q
 void openPullDialog(const PullRequest &request, QWidget *parent,
                     const std::function<void(const PullRequest &)> &chosen);
 
+/// Returns the channel that a proof is about, for the names of its connectors.
+using ProvedChannelLookup = std::function<ChannelConfig(const ChannelId &)>;
+/// Returns what Review shows for `proof`.
+EditReview reviewOfProof(const ChannelProof &proof, const ProvedChannelLookup &lookup);
+
 /// Shows what a push would do. `confirmed` can be reached only if the review has no refusal.
 void openPushDialog(const QString &channel, const QString &server, const PushReview &review,
-                    QWidget *parent, const std::function<void()> &confirmed);
+                    const ProvedChannelLookup &lookup, QWidget *parent,
+                    const std::function<void()> &confirmed);
 
 /// Asks which of the `failures` the server is to send again. `chosen` gets their IDs there.
 void openReprocessDialog(const QString &server, const std::vector<ServerFailure> &failures,

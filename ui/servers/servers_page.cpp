@@ -6,6 +6,7 @@
 #include "ui/core/channel_list.h"
 #include "ui/core/isolation.h"
 #include "ui/core/write_file.h"
+#include "ui/effects/review_view.h"
 #include "ui/review/import_review_dialog.h"
 #include "ui/servers/server_channel_table.h"
 #include "ui/servers/server_dialogs.h"
@@ -35,7 +36,8 @@ ServersPage::ServersPage(ServerService &service, const ConfigurationService &con
     : Page(parent), m_service(service), m_hasUnsavedEdits(std::move(hasUnsavedEdits)),
       m_server(new QComboBox(this)), m_status(new QLabel(this)),
       m_table(new ServerChannelTable(this)), m_details(new QPlainTextEdit(this)),
-      m_progress(new QProgressBar(this)), m_bar(new MessageBar(this))
+      m_proofView(new ReviewView(this)), m_progress(new QProgressBar(this)),
+      m_bar(new MessageBar(this))
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -57,6 +59,7 @@ ServersPage::ServersPage(ServerService &service, const ConfigurationService &con
     layout->addWidget(m_progress);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
+    layout->addWidget(m_proofView, 2);
 
     connect(m_table, &QTreeWidget::itemSelectionChanged, this, &ServersPage::showSelection);
     connect(m_table, &QTreeWidget::itemActivated, this, [this] {
@@ -573,7 +576,7 @@ void ServersPage::reviewPush(const ServerChannel &channel)
                        [this, channel](const PushReview &review) {
                            m_bar->dismiss();
                            openPushDialog(
-                               channel.name, m_current, review, this,
+                               channel.name, m_current, review, m_lookup, this,
                                [this, server = m_current, id = channel.id, token = review.token] {
                                    changeServer(m_service.push(server, id, token));
                                });
@@ -732,13 +735,14 @@ void ServersPage::showSelection()
     m_rollBack->setEnabled(mayChange && channel->push != PushStage::None);
     m_reprocess->setEnabled(mayChange && channel->sync != SyncState::OnlyHere);
 
-    QStringList lines = m_notes;
     const auto proof = std::ranges::find(m_proofs, channel ? channel->id : ChannelId(),
                                          &ChannelProof::id);
-    if (proof != m_proofs.end())
-        lines = verdictLines(proof->name, proof->verdict, proof->report);
-    m_details->setPlainText(lines.join(u'\n'));
-    m_details->setVisible(!lines.isEmpty());
+    const bool hasProof = proof != m_proofs.end();
+    m_proofView->setReviews(hasProof ? std::vector{reviewOfProof(*proof, m_lookup)}
+                                     : std::vector<EditReview>());
+    m_proofView->setVisible(hasProof);
+    m_details->setPlainText(m_notes.join(u'\n'));
+    m_details->setVisible(!hasProof && !m_notes.isEmpty());
 }
 
 } // namespace millrace::ui

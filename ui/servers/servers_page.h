@@ -4,6 +4,7 @@
 #include "engine/api/server_service.h"
 #include "engine/base/latest_request.h"
 #include "ui/core/page.h"
+#include "ui/servers/server_dialogs.h"
 
 #include <functional>
 
@@ -21,6 +22,7 @@ namespace millrace::ui {
 class ChannelList;
 class CompactRow;
 class MessageBar;
+class ReviewView;
 class ServerChannelTable;
 
 /// The page "servers", which shows the channels of an OIE server, and pulls, proves and pushes
@@ -51,6 +53,8 @@ public:
     void setPullGuard(PullGuard guard) { m_pullGuard = std::move(guard); }
     /// Asks for the password of another workspace's server, adds that server, and pulls from it.
     void addAndPull(const ServerProfile &server, const PullRequest &request);
+    /// Lets a proof name the connectors of its channels.
+    void setChannelLookup(ProvedChannelLookup lookup) { m_lookup = std::move(lookup); }
 
 Q_SIGNALS:
     /// The user wants to see where a stored message fails. The channel's editor has been opened.
@@ -112,6 +116,8 @@ private:
     QLabel *m_status;
     ServerChannelTable *m_table;
     QPlainTextEdit *m_details;
+    ReviewView *m_proofView;
+    ProvedChannelLookup m_lookup = [](const ChannelId &) { return ChannelConfig(); };
     QProgressBar *m_progress;
     MessageBar *m_bar;
     QList<QAction *> m_serverActions; ///< Those that need a server.

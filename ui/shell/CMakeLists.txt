@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         millrace_ui_viewer
         millrace_ui_messages_browser
         millrace_ui_messages_send
+        millrace_ui_effects
         millrace_ui_preview
         millrace_ui_scripts
         millrace_ui_steps

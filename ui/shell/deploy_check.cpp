@@ -2,8 +2,12 @@
 #include "ui/shell/deploy_check.h"
 
 #include "engine/base/when_ready.h"
+#include "ui/effects/effect_text.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
+#include "ui/problems/problem_list.h"
+#include "ui/shell/page_area.h"
+#include "ui/testing/review_page.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
@@ -31,18 +35,18 @@ std::function<bool()> watchSituation(Previews &previews, const std::vector<Chann
     return [situation, checked = situation()] { return situation() == checked; };
 }
 
-// Reads the list of samples of each channel, then deploys or asks. It deletes itself once
+// Reviews each channel, then deploys or asks. It deletes itself once
 // that is settled.
 class DeployCheck : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::DeployCheck)
 
 public:
-    DeployCheck(Previews &previews, MessageBar *bar, std::vector<ChannelId> ids,
+    DeployCheck(Previews &previews, PageArea *pages, MessageBar *bar, std::vector<ChannelId> ids,
                 std::vector<ChannelId> replaced, std::function<void()> deploy)
-        : QObject(&previews), m_previews(previews), m_bar(bar), m_ids(std::move(ids)),
-          m_remaining(std::move(replaced)), m_isUnchanged(watchSituation(previews, m_ids)),
-          m_deploy(unlessChanged(std::move(deploy)))
+        : QObject(&previews), m_previews(previews), m_pages(pages), m_bar(bar),
+          m_ids(std::move(ids)), m_remaining(std::move(replaced)),
+          m_isUnchanged(watchSituation(previews, m_ids)), m_deploy(unlessChanged(std::move(deploy)))
     {
         m_patience.setSingleShot(true);
         m_patience.start(std::chrono::milliseconds(1200));
@@ -72,6 +76,8 @@ public:
         m_patience.stop();
         if (!m_shownText.isEmpty() && m_bar->text() == std::exchange(m_shownText, {}))
             m_bar->dismiss();
+        if (const QPointer<ReviewPage> page = std::exchange(m_askingPage, nullptr))
+            page->withdrawQuestion();
         deleteLater();
     }
 
@@ -95,8 +101,6 @@ public:
     }
 
 private:
-    enum class Harm { None, Filtered, Failure };
-
     std::function<void()> unlessChanged(std::function<void()> deploy) const
     {
         return [isUnchanged = m_isUnchanged, bar = m_bar, deploy = std::move(deploy)] {
@@ -120,10 +124,9 @@ private:
         const auto error = std::ranges::find_if(
             problems, [](const ChannelProblem &one) { return one.is("syntax-error"_code); });
         if (error != problems.end()) {
-            SampleResult result;
-            result.verdict.push_back({.text = error->sentence()});
-            result.problem = *error;
-            addChannelFailure(result);
+            m_reviews.push_back({.edited = {m_channel},
+                                 .problem = error->sentence(),
+                                 .problemPlace = ProblemList::targetFor(m_channel.id, *error)});
             return checkNextChannel();
         }
 
@@ -145,7 +148,7 @@ private:
         if (!m_list)
             return;
         if (m_list->isComplete()) {
-            readList();
+            m_reviews.push_back(m_list->review());
             return checkNextChannel();
         }
         if (!m_shownText.isEmpty() && m_bar->text() == m_shownText) {
@@ -164,109 +167,46 @@ private:
             .arg(m_channel.name);
     }
 
-    void readList()
+    bool hasObjection() const
     {
-        const SampleResult &deployment = *m_list->deploymentResult();
-        if (deployment.newFailure)
-            return addChannelFailure(deployment);
-
-        const StoredMessageCheck &stored = m_list->storedMessages();
-        QString error = stored.error().isEmpty() ? m_list->loadError() : stored.error();
-        const SampleEntry *worst = nullptr;
-        for (const SampleEntry &entry : m_list->entries()) {
-            if (entry.result && entry.result->isUnanswered)
-                error = entry.result->verdict.front().text;
-            if (isAskedAbout(entry) && (!worst || entry.result->fails() > worst->result->fails()))
-                worst = &entry;
-        }
-        if (deployment.isUnanswered)
-            error = deployment.verdict.front().text;
-
-        if (worst)
-            addSample(tr("%1, with %2").arg(m_channel.name, worst->name(m_channel)), *worst);
-        if (stored.effect().isHarmful()) {
-            m_failures << tr("%1, with the stored messages: %2")
-                              .arg(m_channel.name,
-                                   stored.resultText(m_channel, m_list->storedCount()));
-            offer(stored.effect().nowFailing > 0 ? Harm::Failure : Harm::Filtered,
-                  [list = m_list] { list->showStoredMessages(); });
-        }
-        if (!error.isEmpty())
-            m_failures << tr("%1 could not be checked: %2").arg(m_channel.name, error);
+        return std::ranges::any_of(m_reviews, &EditReview::stopsDeployment);
     }
 
-    bool isAskedAbout(const SampleEntry &entry) const
+    // Returns a function that deploys, and keeps the reviews for the notice that follows.
+    std::function<void()> deployment() const
     {
-        if (!entry.isCurrent || !entry.result->isHarmful())
-            return false;
-
-        // A placeholder need not resemble the traffic. It counts only if the user could see it
-        // fail.
-        const PreviewSession &session = m_previews.session(m_channel.id);
-        const bool isPlaceholder = entry.isTemporary && session.hasDefaultSample();
-        return !isPlaceholder || (session.lastRun() && entry.result->newFailure);
-    }
-
-    void addChannelFailure(const SampleResult &result)
-    {
-        SampleEntry entry = m_previews.session(m_channel.id).samples().shownEntry();
-        entry.result = result;
-        addSample(m_channel.name, entry);
-    }
-
-    void addSample(const QString &subject, const SampleEntry &entry)
-    {
-        m_failures << subject + u": "_s + entry.resultText(m_channel).left(200);
-        const SampleResult &result = *entry.result;
-        const bool isFiltered = !result.newFailure && result.effect.nowFailing == 0
-            && !result.problem;
-        offer(isFiltered ? Harm::Filtered : Harm::Failure,
-              [&list = m_previews.session(m_channel.id).samples(), entry] { list.show(entry); });
-    }
-
-    void offer(Harm harm, const std::function<void()> &show)
-    {
-        if (harm <= m_harm)
-            return;
-        m_harm = harm;
-        m_showFirst = show;
-    }
-
-    QString questionText() const
-    {
-        switch (m_harm) {
-        case Harm::Failure: return tr("Not deployed yet, because of a new failure.");
-        case Harm::Filtered:
-            return tr("Not deployed yet, because a destination would get fewer messages.");
-        case Harm::None: break;
-        }
-        return tr("Nothing was deployed.");
+        return [&previews = m_previews, reviews = m_reviews, deploy = m_deploy] {
+            for (const EditReview &review : reviews)
+                previews.session(review.edited.channel.id).samples().setReviewOfDeployment(review);
+            deploy();
+        };
     }
 
     void conclude()
     {
-        constexpr qsizetype maxListed = 5;
-        m_patience.stop();
-        if (m_failures.isEmpty()) {
+        if (!hasObjection()) {
             end();
-            return m_deploy();
+            return deployment()();
         }
 
-        QStringList lines = m_failures.mid(0, maxListed);
-        if (m_failures.size() > maxListed)
-            lines << tr("%1 more are not listed.").arg(m_failures.size() - maxListed);
-        std::vector<MessageBar::Link> links{{tr("Deploy anyway"), answer(m_deploy)}};
-        if (m_showFirst)
-            links.insert(
-                links.begin(),
-                {m_harm == Harm::Failure ? tr("Show the failure") : tr("Show the messages"),
-                 answer(m_showFirst)});
-        present(MessageBar::Kind::Warning, questionText(), lines.join(u'\n'), std::move(links));
-        // Enter must not deploy.
-        if (m_showFirst)
-            m_bar->setFocus(Qt::OtherFocusReason);
-        else
-            m_bar->focusCloseButton();
+        m_hasEnded = true;
+        m_patience.stop();
+        if (!m_shownText.isEmpty() && m_bar->text() == std::exchange(m_shownText, {}))
+            m_bar->dismiss();
+        const Page *current = m_pages->current();
+        const NavigationTarget origin = current ? current->location() : NavigationTarget();
+        const ChannelId subject = m_reviews.size() == 1 ? m_reviews.front().edited.channel.id
+                                                        : ChannelId();
+        m_askingPage = qobject_cast<ReviewPage *>(m_pages->open({PageId::Review, subject}));
+        if (!m_askingPage) // The channel has been deleted.
+            return end();
+
+        std::ranges::stable_partition(m_reviews, &EditReview::stopsDeployment);
+        m_askingPage->ask({m_reviews, deployment(), origin});
+        connect(m_askingPage, &ReviewPage::questionEnded, this, [this] {
+            m_askingPage = nullptr;
+            end();
+        });
         // The question may quote a message, and would outlast turning Mask on.
         onMaskChanged(this, [this] { end(); });
 
@@ -283,24 +223,14 @@ private:
     // What has already been found is still asked about.
     std::function<void()> skip()
     {
-        return [self = QPointer(this), deploy = answer(m_deploy)] {
-            if (self && self->m_list && self->m_list->deploymentResult())
-                self->readList();
-            if (!self || self->m_failures.isEmpty())
-                return deploy();
-            self->releaseList();
-            self->m_hasEnded = true;
-            self->conclude();
-        };
-    }
-
-    std::function<void()> answer(const std::function<void()> &action)
-    {
-        return [self = QPointer(this), action] {
-            const std::function<void()> next = action; // Closing the bar destroys this function.
-            if (self)
-                self->end();
-            next();
+        return [self = QPointer(this)] {
+            const QPointer<DeployCheck> check = self; // Closing the bar destroys this function.
+            if (!check)
+                return;
+            if (check->m_list)
+                check->m_reviews.push_back(check->m_list->review());
+            check->releaseList();
+            check->conclude();
         };
     }
 
@@ -312,6 +242,7 @@ private:
     }
 
     Previews &m_previews;
+    PageArea *m_pages;
     MessageBar *m_bar;
     const std::vector<ChannelId> m_ids;
     std::vector<ChannelId> m_remaining;
@@ -325,15 +256,14 @@ private:
     ChannelConfig m_channel;
     SampleSet *m_list = nullptr;
 
-    QStringList m_failures;
-    std::function<void()> m_showFirst;
-    Harm m_harm = Harm::None; // The worst, which m_showFirst is about.
+    std::vector<EditReview> m_reviews;
+    QPointer<ReviewPage> m_askingPage;
 };
 
 } // namespace
 
-void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<ChannelId> &ids,
-                     const std::function<void()> &deploy)
+void whenSamplesPass(Previews &previews, PageArea *pages, MessageBar *bar,
+                     const std::vector<ChannelId> &ids, const std::function<void()> &deploy)
 {
     // An open question about these channels is about an earlier version.
     for (QObject *child : previews.children()) {
@@ -344,12 +274,37 @@ void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<Chan
 
     std::vector<ChannelId> replaced;
     for (const ChannelSnapshot &channel : previews.services().channels.snapshots()) {
-        if (channel.isChangedSinceDeployed() && std::ranges::count(ids, channel.id) > 0)
+        if (std::ranges::count(ids, channel.id) == 0)
+            continue;
+        previews.session(channel.id).samples().setReviewOfDeployment({});
+        if (channel.isChangedSinceDeployed())
             replaced.push_back(channel.id);
     }
     if (replaced.empty())
         return deploy();
-    (new DeployCheck(previews, bar, ids, replaced, deploy))->checkNextChannel();
+    (new DeployCheck(previews, pages, bar, ids, replaced, deploy))->checkNextChannel();
+}
+
+DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelId> &ids)
+{
+    // With several channels, the count is that of all messages, and the link leads to the worst.
+    EditReview all;
+    const EditReview *worst = nullptr;
+    for (const ChannelId &id : ids) {
+        const EditReview *review = previews.session(id).samples().reviewOfDeployment();
+        if (!review || (review->effect.total == 0 && review->effect.groups.empty()))
+            continue;
+        all.effect.total += review->effect.total;
+        std::ranges::copy(review->effect.groups, std::back_inserter(all.effect.groups));
+        if (!worst || review->effect.worstKind() < worst->effect.worstKind())
+            worst = review;
+    }
+    if (!worst)
+        return {};
+
+    std::ranges::stable_sort(all.effect.groups, {},
+                             [](const EffectGroup &group) { return group.effect.kind; });
+    return {reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
 }
 
 } // namespace millrace::ui

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "ui/core/navigation_target.h"
 
 #include <functional>
 #include <vector>
@@ -9,14 +10,25 @@
 namespace millrace::ui {
 
 class MessageBar;
+class PageArea;
 class Previews;
 
-/// Calls `deploy`, unless the list of samples of a deployed channel among `ids` shows a new failure
-/// of its saved version, or messages that a destination would no longer get. Then `bar` asks first.
-/// The saved versions run, so the user must have reviewed those that were imported.
+/// Calls `deploy`, unless the saved version of a deployed channel among `ids` does harm; see
+/// EditReview::stopsDeployment(). Then it opens Review in `pages`, which asks first. `bar` shows
+/// the progress. The saved versions run, so the user must have reviewed those that were imported.
 ///
-/// Nothing is called after `previews` is destroyed, which `bar` must outlive. UI thread only.
-void whenSamplesPass(Previews &previews, MessageBar *bar, const std::vector<ChannelId> &ids,
-                     const std::function<void()> &deploy);
+/// Nothing is called after `previews` is destroyed, which `pages` and `bar` must outlive. UI thread
+/// only.
+void whenSamplesPass(Previews &previews, PageArea *pages, MessageBar *bar,
+                     const std::vector<ChannelId> &ids, const std::function<void()> &deploy);
+
+/// What a deployment has changed for the messages that were checked.
+struct DeployedEffect
+{
+    QString text = {}; ///< Such as "3 of 3 messages changed.", or empty if nothing was checked.
+    NavigationTarget review = {}; ///< Null if there is nothing to show.
+};
+/// Returns the effect of the deployment of `ids`, which has just ended. UI thread only.
+DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelId> &ids);
 
 } // namespace millrace::ui

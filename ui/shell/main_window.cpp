@@ -19,6 +19,7 @@
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/channel_dialogs.h"
 #include "ui/shell/channel_switcher.h"
+#include "ui/shell/deploy_check.h"
 #include "ui/shell/edit_commands.h"
 #include "ui/shell/environment_label.h"
 #include "ui/shell/follow_up_notice.h"
@@ -141,6 +142,11 @@ MainWindow::MainWindow(const EngineServices &services,
     m_status = new StatusLine(statusBar(), m_channels, m_undelivered, m_activity, m_commands,
                               m_theme);
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
+    connect(&m_commands, &ChannelCommands::deployed, m_status,
+            [this](const QString &lead, const std::vector<ChannelId> &ids) {
+                const auto [text, review] = effectOfDeployment(m_previews, ids);
+                m_status->showSuccessWithLink(QString(lead + u' ' + text).trimmed(), review);
+            });
     connect(m_pages, &PageArea::ongoingChanged, m_status, &StatusLine::setOngoing);
 
     // An alert can repeat every few seconds, and must not bury other notices each time.

@@ -57,6 +57,7 @@
 #include "ui/start/start_page.h"
 #include "ui/steps/steps_page.h"
 #include "ui/test_peer/test_peer_page.h"
+#include "ui/testing/review_page.h"
 #include "ui/testing/tests_page.h"
 #include "ui/viewer/message_panes.h"
 #include "ui/widgets/mask_switch.h"
@@ -191,6 +192,13 @@ Page *makeTests(const NavigationTarget &location, const PageContext &context, QW
     onMaskChanged(page, followMask);
     followMask();
     return page;
+}
+
+Page *makeReview(const NavigationTarget &location, const PageContext &context, QWidget *parent)
+{
+    if (!location.subject.isEmpty() && !context.channels.find(location.subject))
+        return nullptr;
+    return new ReviewPage(context.previews, context.channels, location.subject, parent);
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)
@@ -352,6 +360,7 @@ Page *makeServers(const NavigationTarget &, const PageContext &context, QWidget 
 {
     auto *page = new ServersPage(context.services.servers, context.services.configuration,
                                  context.channels, context.hasUnsavedEdits, parent);
+    page->setChannelLookup(std::bind_front(&Previews::editedChannel, &context.previews));
     if (const auto offer = context.offerIsolation) {
         page->setPullGuard([offer](const ServerProfile &server, const PullRequest &request,
                                    const std::function<void()> &proceed) {
@@ -434,6 +443,7 @@ const std::vector<PageType> &pageTypes()
         {PageId::Keys, makeKeys, [] { return KeysPage::tr("Shortcuts"); }},
         {PageId::Channel, makeChannel},
         {PageId::Tests, makeTests, [] { return TestsPage::tr("Tests"); }},
+        {PageId::Review, makeReview, [] { return ReviewPage::tr("Review of all edits"); }},
         {PageId::ConnectorText, makeConnectorText},
         {PageId::ScriptReference, makeScriptReference},
         {PageId::GlobalScripts, makeGlobalScripts,

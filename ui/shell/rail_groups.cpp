@@ -35,7 +35,7 @@ const std::vector<RailGroup> &railGroups()
 const RailGroup *railGroupOf(const NavigationTarget &location)
 {
     PageId page = location.page;
-    if (isChannelSection(location) || page == PageId::Start)
+    if (isChannelSection(location) || page == PageId::Start || page == PageId::Review)
         page = PageId::Dashboard;
     else if (page == PageId::Compare)
         page = PageId::Messages;

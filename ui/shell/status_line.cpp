@@ -8,9 +8,11 @@
 #include "ui/messages/browser/messages_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/text.h"
 
 #include <QAccessible>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QStatusBar>
@@ -22,7 +24,8 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
                        const UndeliveredFeed &undelivered, const Activity &activity,
                        const ChannelCommands &commands, const Theme &theme)
     : QObject(bar), m_bar(bar), m_channels(channels), m_undelivered(undelivered),
-      m_activity(activity), m_theme(theme), m_text(new ElidedLabel(bar)), m_count(new QLabel(bar)),
+      m_activity(activity), m_theme(theme), m_text(new ElidedLabel(bar)),
+      m_showDetails(new LinkButton(tr("Show"))), m_count(new QLabel(bar)),
       m_queued(new QToolButton(bar)), m_warned(new QToolButton(bar)),
       m_failed(new QToolButton(bar)), m_failurePlaces(new QMenu(bar)), m_ongoing(new QLabel(bar))
 {
@@ -30,7 +33,18 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     bar->setFixedHeight(scaled(26, bar));
     m_text->setObjectName(u"statusText"_s);
     m_text->setContentsMargins(scaled(8, bar), 0, 0, 0);
-    bar->addWidget(m_text, 1);
+    m_showDetails->setObjectName(u"statusDetails"_s);
+    auto *left = new QWidget(bar);
+    auto *row = new QHBoxLayout(left);
+    row->setContentsMargins({});
+    row->addWidget(m_text);
+    row->addWidget(m_showDetails);
+    row->addStretch();
+    m_showDetails->hide();
+    bar->addWidget(left, 1);
+    connect(m_showDetails, &LinkButton::clicked, this,
+            [this] { Q_EMIT navigationRequested(NavigationTarget(m_details)); });
+
     m_ongoing->setObjectName(u"statusOngoing"_s);
     bar->addPermanentWidget(m_ongoing);
     m_ongoing->hide();
@@ -56,9 +70,7 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     connect(m_warned, &QToolButton::clicked, this,
             [this] { Q_EMIT navigationRequested(targetForSearch(u"has:warning"_s)); });
     m_successTimer.setSingleShot(true);
-    m_successTimer.setInterval(std::chrono::seconds(6));
     connect(&m_successTimer, &QTimer::timeout, this, [this] { showSuccess({}); });
-    connect(&commands, &ChannelCommands::deployed, this, &StatusLine::showSuccess);
     connect(&commands, &ChannelCommands::failed, this, [this] { showSuccess({}); });
     connect(&undelivered, &UndeliveredFeed::changed, this, &StatusLine::refresh);
     connect(&theme, &Theme::changed, this, &StatusLine::refresh);
@@ -74,13 +86,16 @@ void StatusLine::setPageText(const QString &text)
     refresh();
 }
 
-void StatusLine::showSuccess(const QString &text)
+void StatusLine::showSuccessWithLink(const QString &text, const NavigationTarget &details)
 {
     m_success = text;
+    m_details = details;
+    m_showDetails->setFont(secondaryFont(m_bar->font()));
+    m_showDetails->setVisible(!details.isNull());
     refresh();
     if (text.isEmpty())
         return;
-    m_successTimer.start();
+    m_successTimer.start(std::chrono::seconds(details.isNull() ? 6 : 20));
     QAccessibleEvent event(m_text, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);
 }

@@ -17,6 +17,7 @@ class QToolButton;
 namespace millrace::ui {
 
 class Activity;
+class LinkButton;
 class UndeliveredFeed;
 
 /// Keeps the status bar up to date. The left side shows the current page's status text, and briefly
@@ -35,7 +36,9 @@ public:
     /// Sets the current page's status text.
     void setPageText(const QString &text);
     /// Replaces the left text for a few seconds. Unlike a message bar, this moves nothing.
-    void showSuccess(const QString &text);
+    void showSuccess(const QString &text) { showSuccessWithLink(text, {}); }
+    /// Likewise, but for longer and with a link to `details`, unless that is null.
+    void showSuccessWithLink(const QString &text, const NavigationTarget &details);
     /// Shows what `owner` is doing, whichever page is current, until `text` is empty or `owner` is
     /// destroyed.
     void setOngoing(const QObject *owner, const QString &text);
@@ -57,7 +60,9 @@ private:
     QString m_pageText;
     QString m_success;
     QTimer m_successTimer;
+    NavigationTarget m_details;
     QLabel *m_text;
+    LinkButton *m_showDetails;
     QLabel *m_count;
     QToolButton *m_queued;
     QToolButton *m_warned;

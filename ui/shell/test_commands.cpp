@@ -33,8 +33,7 @@ TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, cons
     QObject::connect(dialog, &TestDialog::saved, bar, [previews, bar, id](const QString &folder) {
         const auto showTests = [previews, bar, id, folder] {
             bar->dismiss();
-            Q_EMIT previews->navigationRequested(
-                {PageId::Tests, id, TestsPlace{TestsPlace::View::Saved, folder}});
+            Q_EMIT previews->navigationRequested({PageId::Tests, id, ItemPlace{folder}});
         };
         bar->show(MessageBar::Kind::Good, TestsPage::tr("The test was saved."), {},
                   {{TestsPage::tr("Show tests"), showTests}});
@@ -86,12 +85,13 @@ TestOrigin shownSampleAsTest(Previews &previews, const ChannelId &id)
 void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *notice)
 {
     ChannelCommands *commands = &context.commands;
-    const auto add = [&](const QString &id, const CommandAppearance &face, TestsPlace::View view) {
+    const auto add = [&](const QString &id, const CommandAppearance &face, PageId page,
+                         const Place &place) {
         QAction *action = context.registry.add(
-            id, face, [commands, pages, view, &folder = context.services.folder] {
+            id, face, [commands, pages, page, place, &folder = context.services.folder] {
                 const ChannelId channel = commands->selection().front();
                 whenSameAsFiles(folder, {channel}, pages,
-                                [=] { pages->open({PageId::Tests, channel, TestsPlace{view}}); });
+                                [=] { pages->open({page, channel, place}); });
             });
         const auto update = [commands, action] {
             action->setEnabled(commands->selection().size() == 1);
@@ -102,11 +102,11 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
     add(u"channel.tests"_s,
         {TestsPage::tr("Run tests"), u"flask"_s, u"Ctrl+Shift+T"_s,
          TestsPage::tr("Run the saved tests of the channel, with its unsaved changes")},
-        TestsPlace::View::Saved);
+        PageId::Tests, ItemPlace());
     add(u"channel.checkHistory"_s,
         {TestsPage::tr("Check against history"), u"difference"_s, u"Ctrl+Shift+Y"_s,
          TestsPage::tr("Run the channel over its stored messages and show what changes")},
-        TestsPlace::View::HistoryCheck);
+        PageId::Review, HistoryCheckPlace());
 
     QObject::connect(&context.previews, &Previews::testRequested, pages,
                      [context, pages, notice](const ChannelId &id) {

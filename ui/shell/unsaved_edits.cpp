@@ -92,7 +92,7 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
 {
     const auto afterReview = [this, channelIds](const std::function<void()> &proceed) {
         const auto runSamples = [this, channelIds, proceed] {
-            whenSamplesPass(m_previews, m_notice, channelIds, proceed);
+            whenSamplesPass(m_previews, m_pages, m_notice, channelIds, proceed);
         };
         if (m_askConsent)
             m_askConsent(channelIds, runSamples);

@@ -12,15 +12,16 @@ millrace_add_module(millrace_ui_testing AUTOMOC COLD
         millrace_ui_review
         millrace_ui_commands
         millrace_ui_viewer
+        millrace_ui_effects
+        millrace_ui_preview
     SOURCES
         content_edit.cpp
         example_tests.cpp
-        history_check_view.cpp
         recorded_calls_dialog.cpp
         replies_form.cpp
+        review_page.cpp
         saved_tests_view.cpp
         test_dialog.cpp
         test_display.cpp
-        test_result_view.cpp
         tests_page.cpp
 )

@@ -4,8 +4,9 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/test_equality.h"
 #include "ui/core/channel_list.h"
+#include "ui/effects/edit_review.h"
+#include "ui/effects/result_comparison.h"
 #include "ui/testing/test_dialog.h"
-#include "ui/testing/test_result_view.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
@@ -46,7 +47,8 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
                                SetupLookup lookup, const ChannelId &channel)
     : m_service(service), m_channels(channels), m_lookup(std::move(lookup)), m_channel(channel),
       m_list(makeResultTable(u"testList"_s, tr("Tests"), {tr("Test"), tr("Result")})),
-      m_result(new TestResultView), m_bar(new MessageBar(this)), m_summary(new ElidedLabel)
+      m_result(new ResultComparison), m_verdict(new MessageBar), m_bar(new MessageBar(this)),
+      m_summary(new ElidedLabel)
 {
     m_bar->setObjectName(u"testsBar"_s);
     m_summary->setObjectName(u"testSummary"_s);
@@ -57,10 +59,21 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
     followMenuClicks(m_list);
+    m_verdict->setObjectName(u"testBar"_s);
+    m_verdict->setDismissable(false);
+    m_verdict->setRole(MessageBar::Role::Content);
+    auto *details = new QWidget;
+    auto *rows = new QVBoxLayout(details);
+    rows->setContentsMargins({});
+    rows->setSpacing(0);
+    rows->addWidget(m_verdict);
+    rows->addWidget(m_result, 1);
+    rows->addStretch();
+
     auto *columns = new QSplitter;
     columns->setChildrenCollapsible(false);
     columns->addWidget(m_list);
-    columns->addWidget(m_result);
+    columns->addWidget(details);
     columns->setStretchFactor(1, 1);
     columns->setSizes({scaled(400, this), scaled(600, this)});
     auto *layout = new QVBoxLayout(this);
@@ -71,7 +84,7 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     addCommands();
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SavedTestsView::showCurrent);
     connect(m_list, &QTreeWidget::itemActivated, m_edit, &QAction::trigger);
-    connect(m_result, &TestResultView::currentDifferenceChanged, this,
+    connect(m_result, &ResultComparison::currentDifferenceChanged, this,
             &SavedTestsView::updateCommands);
     updateCommands();
 }
@@ -267,15 +280,14 @@ const SavedTestsView::Entry *SavedTestsView::currentEntry() const
 void SavedTestsView::showCurrent()
 {
     const Entry *entry = currentEntry();
-    m_result->bar()->dismiss();
+    m_verdict->dismiss();
+    m_result->setVisible(entry && entry->test.damage.isEmpty());
     if (entry) {
-        m_result->showTest(entry->test, entry->outcome, m_lookup(currentKey().first).channel,
-                           m_shown);
+        const ReviewedMessage reviewed = reviewedTest(entry->test, entry->outcome);
+        m_result->setMessage(reviewed, m_lookup(currentKey().first), reviewed.effects.front());
         showVerdict(*entry);
-    } else {
-        m_result->clear();
-        if (m_entries.empty())
-            showEmptyState();
+    } else if (m_entries.empty()) {
+        showEmptyState();
     }
     updateCommands();
 }
@@ -286,7 +298,6 @@ void SavedTestsView::showVerdict(const Entry &entry)
         return;
 
     const TestOutcome &outcome = *entry.outcome;
-    MessageBar *bar = m_result->bar();
     // A recording is made in the dialog, where the user sees what will be saved.
     std::vector<MessageBar::Link> links = permissionLinks(
         this, outcome.obstacle, {m_allowed}, [this](RunPermission permission) {
@@ -296,8 +307,8 @@ void SavedTestsView::showVerdict(const Entry &entry)
                 run({currentKey()}, permission.allowed);
         });
     if (!outcome.obstacle.text.isEmpty()) {
-        bar->show(MessageBar::Kind::Error, tr("The test could not run."),
-                  obstacleText(outcome.obstacle, m_shown), std::move(links));
+        m_verdict->show(MessageBar::Kind::Error, tr("The test could not run."),
+                        obstacleText(outcome.obstacle, m_shown), std::move(links));
     } else if (outcome.passed()) {
         constexpr size_t maxDifferences = 3; // The preview lists all of them.
         const std::vector<OieDifference> &differences = outcome.oieDifferences;
@@ -308,13 +319,13 @@ void SavedTestsView::showVerdict(const Entry &entry)
             details += scriptNotRunText(script, m_lookup(currentKey().first).channel) + u'.';
         if (!entry.test.ignored.isEmpty())
             details += tr("Ignored: %1").arg(entry.test.ignored.join(u", "_s));
-        bar->show(differences.empty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
-                  tr("Passed."), details.join(u' '));
+        m_verdict->show(differences.empty() ? MessageBar::Kind::Good : MessageBar::Kind::Warning,
+                        tr("Passed."), details.join(u' '));
     } else {
         for (QAction *action : {m_ignore, m_accept})
             links.push_back({action->text(), [action] { action->trigger(); }});
-        bar->show(MessageBar::Kind::Error, tr("%n difference(s).", nullptr, failureCount(outcome)),
-                  {}, std::move(links));
+        m_verdict->show(MessageBar::Kind::Warning, tr("The test expects another result."),
+                        tr("%n difference(s).", nullptr, failureCount(outcome)), std::move(links));
     }
 }
 
@@ -323,9 +334,9 @@ void SavedTestsView::showEmptyState()
     std::vector<MessageBar::Link> links;
     if (!m_channel.isEmpty())
         links.push_back({tr("Show messages"), [this] { Q_EMIT messagesRequested(m_channel); }});
-    m_result->bar()->show(MessageBar::Kind::Info, tr("No tests yet."),
-                          tr("Select a message in the Message Browser and choose Save as test."),
-                          std::move(links));
+    m_verdict->show(MessageBar::Kind::Info, tr("No tests yet."),
+                    tr("Select a message in the Message Browser and choose Save as test."),
+                    std::move(links));
 }
 
 void SavedTestsView::updateCommands()

@@ -15,7 +15,7 @@ namespace millrace::ui {
 
 class ChannelList;
 class TestDialog;
-class TestResultView;
+class ResultComparison;
 
 /// Lists, runs and changes the saved tests of one channel or of all. The tests of one channel run
 /// whenever they are loaded. Loading drops the results of what has changed since. Errors appear in
@@ -97,7 +97,8 @@ private:
     SideEffects m_allowed; ///< For the tests in m_queue.
     QFuture<Result<std::vector<SampleOutcome>>> m_test;
     QTreeWidget *m_list;
-    TestResultView *m_result;
+    ResultComparison *m_result;
+    MessageBar *m_verdict;
     MessageBar *m_bar;
     QLabel *m_summary;
     QWidget *m_tools = nullptr;

@@ -4,6 +4,7 @@
 #include "ui/core/inline_or_async.h"
 #include "ui/core/isolation.h"
 #include "ui/core/message_text.h"
+#include "ui/effects/effect_text.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
 
@@ -25,28 +26,7 @@ QString maskedUnlessStatus(const QString &part, const QString &text, PatientText
     return shown == PatientText::Masked && !isStatus ? masked(text) : text;
 }
 
-} // namespace
-
-QString partLabel(const QString &part, const ChannelConfig &channel)
-{
-    const QString first = part.section(u'/', 0, 0);
-    const QString rest = part.section(u'/', 1);
-    if (rest.isEmpty())
-        return part;
-    if (first.startsWith(u"message"))
-        return TestDisplayTr::tr("Message %1 · %2").arg(first.mid(7), partLabel(rest, channel));
-    if (first.startsWith(u"write")) {
-        return TestDisplayTr::tr("Write %1 · %2")
-            .arg(first.mid(5),
-                 rest == u"call" ? TestDisplayTr::tr("Call") : TestDisplayTr::tr("Content"));
-    }
-    const MetaDataId id = first.mid(1).toInt();
-    const ConnectorConfig *connector = id == sourceMetaDataId ? nullptr : channel.connector(id);
-    const QString label = resultPartLabel(rest);
-    return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
-                            label.isEmpty() ? rest : label);
-}
-
+// Returns the start of a part's value, with LF line ends.
 QString partText(const QString &part, const QByteArray &value, PatientText shown)
 {
     constexpr qsizetype longestText = maxInlineBytes / 4; // A view shows several at once.
@@ -57,6 +37,8 @@ QString partText(const QString &part, const QByteArray &value, PatientText shown
     return maskedUnlessStatus(part, text, shown)
         + (value.size() > longestText ? u"…"_s : QString());
 }
+
+} // namespace
 
 QString resultsText(const TestResults &results, const ChannelConfig &channel, PatientText shown)
 {
@@ -91,26 +73,6 @@ QTreeWidget *makeResultTable(const QString &name, const QString &title, const QS
     table->setUniformRowHeights(true);
     table->setItemDelegate(new TextDelegate(table));
     return table;
-}
-
-void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &difference,
-                     PatientText shown)
-{
-    constexpr qsizetype longestCell = 300;
-    for (const std::optional<QString> *value : {&difference.expected, &difference.actual}) {
-        const QString start = maskedUnlessStatus(
-            difference.part, value->value_or(QString()).left(longestCell), shown);
-        item->setText(column,
-                      !*value ? TestDisplayTr::tr("(none)")
-                          : start.isEmpty()
-                          ? TestDisplayTr::tr("(empty)")
-                          : QString(start).replace(u'\r', u'↵').replace(u'\n', u'↵'));
-        if (!start.isEmpty())
-            item->setToolTip(column, u"<pre>%1</pre>"_s.arg(start.toHtmlEscaped()));
-        if (start.isEmpty() || difference.isIgnored)
-            item->setData(column, TextColorTokenRole, int(Token::Text2));
-        ++column;
-    }
 }
 
 std::vector<MessageBar::Link> permissionLinks(QWidget *asker, const TestObstacle &obstacle,

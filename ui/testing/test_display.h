@@ -29,18 +29,11 @@ enum class PatientText { Shown, Masked };
 /// channel is empty if it does not exist.
 using SetupLookup = std::function<PreviewSetup(const ChannelId &)>;
 
-/// Returns a label such as "D1 Lab · Encoded" for a key of TestResults.
-QString partLabel(const QString &part, const ChannelConfig &channel);
-/// Returns the start of a part's value, with LF line ends. Statuses are never masked.
-QString partText(const QString &part, const QByteArray &value, PatientText shown);
 /// Returns all parts under their labels, those of the source first.
 QString resultsText(const TestResults &results, const ChannelConfig &channel, PatientText shown);
 
 /// Creates a table with the look of the test views.
 QTreeWidget *makeResultTable(const QString &name, const QString &title, const QStringList &columns);
-/// Puts the two values of `difference` into `column` of `item` and the next one.
-void setValueColumns(QTreeWidgetItem *item, int column, const TestDifference &difference,
-                     PatientText shown);
 
 /// What one run may really do; see PreviewSetup.
 struct RunPermission

@@ -5,7 +5,6 @@
 #include "ui/core/page.h"
 #include "ui/testing/test_display.h"
 
-class QStackedWidget;
 class QTimer;
 
 namespace millrace {
@@ -17,15 +16,12 @@ namespace millrace::ui {
 class ChannelDocument;
 class ChannelDocuments;
 class ChannelList;
-class HistoryCheckView;
 class SavedTestsView;
-class SegmentedSwitch;
 
-/// The saved tests of a channel and its check against history, both of which use the unsaved
-/// edits. Without a subject, it has the saved tests of all channels. It shows its own errors.
+/// The saved tests of a channel, which use its unsaved edits. Without a subject, it has the tests
+/// of all channels. It shows its own errors.
 ///
-/// Navigation paths are {"saved", folder}, {"history"} and {"history", "check"}, which starts a
-/// check. The constructor's references must outlive the page. UI thread only.
+/// The constructor's references must outlive the page. UI thread only.
 class TestsPage : public Page
 {
     Q_OBJECT
@@ -40,7 +36,6 @@ public:
     QString title() const override;
     QString iconName() const override { return u"flask"_s; }
     QString statusText() const override;
-    QString helpKeyword() const override;
 
     /// Makes the runs that the user asks for read `folder` first. It must outlive the page.
     void setFolder(FolderService &folder);
@@ -55,19 +50,14 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void addView(QWidget *view, QWidget *tools, const QString &title);
     void watch(const ChannelDocument *document);
     void refresh();
 
     const ChannelList &m_channels;
     const ChannelDocuments &m_documents;
     const ChannelId m_channel;
-    SegmentedSwitch *m_switch;
-    QStackedWidget *m_tools;
-    QStackedWidget *m_views;
     QTimer *m_pause;
-    SavedTestsView *m_saved = nullptr;
-    HistoryCheckView *m_history = nullptr; ///< Null without a channel.
+    SavedTestsView *m_saved;
 };
 
 } // namespace millrace::ui

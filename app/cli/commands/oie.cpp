@@ -290,6 +290,8 @@ Result<ExitCode> pushToOie(const OieCall &call)
     }
 
     std::ranges::for_each(review.checks, printOieLine);
+    for (const ChannelProof &proof : review.proofs)
+        std::ranges::for_each(verdictLines(proof.name, proof.verdict, proof.report), printOieLine);
     printOieWarnings(review.warnings + review.harm);
     for (const QString &refusal : review.refusals)
         printError(escapedForTerminal(refusal));

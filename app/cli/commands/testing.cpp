@@ -246,7 +246,7 @@ Result<void> writeJunitFile(const QString &path, const std::vector<ChannelOutcom
 QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdict)
 {
     constexpr size_t shownExamples = 3;
-    QStringList lines;
+    QStringList lines = routeLines(report.effect);
     for (const HistoryDifference &group : report.differences) {
         lines += u"%1 %2: %3 of %4, in %5"_s.arg(group.isIgnored ? u"IGNORED"_s : u"CHANGED"_s,
                                                  group.field, QString::number(group.count),

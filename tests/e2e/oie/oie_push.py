@@ -81,7 +81,7 @@ def a_fix_is_pushed_deployed_and_reprocessed(box):
     for expected in (
         "- 1  " + STEP,
         "Saved tests: none",
-        f"DIFFERS ON OIE {box.name}: 1 repaired, 0 newly failing",
+        f"DIFFERS ON OIE {box.name}: 1 repaired",
         "replaceAll",
         "--yes",
     ):
@@ -115,8 +115,8 @@ def only_harm_needs_consent(box):
     prepare(box, "good", "bad")
     box.run("warnings", "--set", "oie-missing-method=off")  # A push ignores levels.
     for script, expected in [
-        ("msg = 'undefined';", "1 with other output"),
-        ("if (msg == 'good') throw 'no';", "1 newly failing"),
+        ("msg = 'undefined';", "1 changed"),
+        ("if (msg == 'good') throw 'no';", "1 now failing"),
         ("router.routeMessage('audit', msg);", "write1/call"),
         ("String(msg).replaceAll('a', 'b');", "Differs on OIE"),
     ]:
@@ -131,7 +131,7 @@ def only_harm_needs_consent(box):
     # Going back is an edit of what the server has now, although it is what was pulled.
     box.edit_here(SCRIPT, STEP)
     assert "Pull again" in box.do("prove")
-    assert "1 newly failing" in box.do("push", "--yes", code=1)
+    assert "1 now failing" in box.do("push", "--yes", code=1)
     box.do("push", "--yes", "--accept-differences")
     expect(script_there(box), STEP)
 
@@ -753,7 +753,7 @@ def a_push_proves_the_other_users_of_a_code_template(box):
     # This edit is not pushed, so it does not help.
     box.run("import", "--replace", box.channel(pulled, step="room();"))
     said = box.do("push", "--yes", code=1)
-    assert f"DIFFERENT {pulled}: 0 repaired, 1 newly failing" in said, said
+    assert f"DIFFERENT {pulled}: 1 now failing" in said, said
     assert re.search(f"because they were not pulled: .*{unknown}", said), said
     expect(box.changes_sent(), [])
 

@@ -9,6 +9,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
 from harness import QUEUED, check, expect, main
+from repair_channels import chain, destination, script_writer
 from session import Session
 
 HTTP = {"host": "http://127.0.0.1:1/", "content": "${message.encodedData}"}
@@ -46,9 +47,15 @@ def run(session, setup, texts, baseline=None, replies=()):
 
 
 def counts(outcomes):
+    """Returns the kind of the worst effect in each outcome, or "" if it was not checked."""
     return [
-        " ".join(name for name, count in each["effect"].items() if count == 1) for each in outcomes
+        " ".join(group["effect"]["kind"] for group in each["effect"]["groups"][:1])
+        for each in outcomes
     ]
+
+
+def changed_parts(outcome):
+    return [group["effect"]["part"] for group in outcome["effect"]["groups"]]
 
 
 @check
@@ -74,8 +81,8 @@ def a_queued_sample_does_not_hold_up_the_next(box):
             for queue in ({}, QUEUED)
         )
         outcomes = run(session, after, [b"a", b"b", b"c"], before, [[1, {"kind": "Timeout"}]])
-    expect([each["effect"]["nowFailing"] for each in outcomes], [0, 0, 0])
-    expect(["d1/status" in each["effect"]["fields"] for each in outcomes], [True, False, False])
+    assert "Failing" not in counts(outcomes), outcomes
+    expect(["d1/status" in changed_parts(each) for each in outcomes], [True, False, False])
 
 
 @check
@@ -86,7 +93,7 @@ def random_values_are_no_change(box):
     with Session(box.data) as session:
         before = version(box, session, step=step, destination=sender)
         after = version(box, session, step=step + "if (msg == 'b') msg = 'x';", destination=sender)
-        expect(counts(run(session, after, [b"a", b"b"], before)), ["same", "changed"])
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["Same", "OtherChange"])
 
 
 @check
@@ -104,8 +111,8 @@ def a_blocked_call_hides_no_filtered_message(box):
             box, session, destination=writer, step="if (msg == 'b') destinationSet.removeAll();"
         )
         before = version(box, session, destination=writer)
-        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "nowFiltered"])
-        expect(counts([session.call("tests.checkHistory", {"setup": after})]), ["nowFiltered"])
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "NoLongerSent"])
+        expect(counts([session.call("tests.checkHistory", {"setup": after})]), ["NoLongerSent"])
 
 
 @check
@@ -121,7 +128,7 @@ def a_script_that_no_longer_writes_loses_the_message(box):
             )
             for script in (write, "if (connectorMessage.getRawData() == 'a') " + write)
         )
-        expect(counts(run(session, after, [b"a", b"b"], before)), ["same", "nowFiltered"])
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["Same", "NoLongerSent"])
 
 
 @check
@@ -135,7 +142,7 @@ def a_new_blocked_call_hides_no_earlier_loss(box):
             step="if (msg == 'b') destinationSet.removeAll();",
             settings={"postprocessingScript": "FileUtil.read('/nowhere');"},
         )
-        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "nowFiltered"])
+        expect(counts(run(session, after, [b"a", b"b"], before)), ["", "NoLongerSent"])
 
 
 @check
@@ -151,13 +158,27 @@ def a_message_whose_replay_ends_early_is_not_the_same(box):
 
 
 @check
+def another_failure_does_not_make_a_new_receiver_a_repair(box):
+    def setup(step):
+        failing = destination(box, script_writer("throw 'down';"))
+        file = chain(box, failing, destination(box, script_writer("return;")), step=step)
+        box.run("import", "--replace", file)
+        return session.call("tests.deployedSetup", "out")
+
+    box.serve()
+    with Session(box.data) as session:
+        before, after = setup("destinationSet.remove(2);"), setup("1;")
+        expect(counts(run(session, after, [b"a"], before)), ["NoLongerFiltered"])
+
+
+@check
 def a_new_warning_is_a_change(box):
     box.serve()
     with Session(box.data) as session:
         before = version(box, session)
         after = version(box, session, step="msg = msg + '|' + undefined;")
         (outcome,) = run(session, after, [b"a"], before)
-    assert any(name.endswith("/warnings") for name in outcome["effect"]["fields"]), outcome
+    assert any(name.endswith("/warnings") for name in changed_parts(outcome)), outcome
 
 
 if __name__ == "__main__":

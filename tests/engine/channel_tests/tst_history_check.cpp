@@ -65,6 +65,7 @@ private Q_SLOTS:
               "if (msg['MSH']['MSH.10']['MSH.10.1'] == 'N7') throw 'seven';");
         QCOMPARE(check(edited),
                  (QStringList{u"OBX[*]-5 59"_s, u"PID-5.1 3"_s, u"source/error 1"_s,
+                              u"source/response/MSA-1 1"_s, u"source/response/MSA-3 1"_s,
                               u"source/status 1"_s}));
         QCOMPARE(m_report.changed, 60);
         const HistoryDifference &names = m_report.differences[1];
@@ -198,12 +199,11 @@ private Q_SLOTS:
         QCOMPARE(verdict("// Why\n" + failing, {{"description", "new"}}).kind, Kind::Equal);
         QCOMPARE(verdict(start).kind, Kind::Repaired);
         QCOMPARE(verdict(start + "if (id == 'N3') throw 'three';").summary,
-                 u"1 repaired, 1 newly failing, 0 with other output, 1 unchanged"_s);
+                 u"1 now failing, 1 repaired, 1 same"_s);
         QCOMPARE(harmOf(m_report).size(), 1);
         QCOMPARE(verdict(start + "if (id == 'N2') destinationSet.removeAll();").summary,
-                 u"0 repaired, 0 newly failing, 1 with other output, 2 unchanged"_s);
-        QCOMPARE(verdict(start, {{"deployScript", "throw 'no';"}}).summary,
-                 u"0 repaired, 3 newly failing, 0 with other output, 0 unchanged"_s);
+                 u"1 changed, 2 same"_s);
+        QCOMPARE(verdict(start, {{"deployScript", "throw 'no';"}}).summary, u"3 now failing"_s);
 
         QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
                  Kind::PartlyChecked);

@@ -160,7 +160,7 @@ private Q_SLOTS:
         QCOMPARE(match(u"java.lang.OutOfMemoryError"_s, u"TypeError: b"_s), u"unknown"_s);
 
         HistoryCheckReport report;
-        report.checked = report.unchanged = report.uncomparedFailures = 1;
+        report.checked = report.uncomparedFailures = 1;
         QCOMPARE(verdictOn(report, {}).kind, ReplayVerdict::Kind::PartlyChecked);
     }
 
