@@ -12,6 +12,7 @@
 #include "ui/channel/destinations_view.h"
 #include "ui/channel/editor_problems.h"
 #include "ui/channel/route_picture.h"
+#include "ui/channel/sent_preview.h"
 #include "ui/channel/storage_view.h"
 #include "ui/channel/summary_view.h"
 #include "ui/core/channel_list.h"
@@ -33,6 +34,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileDialog>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -174,7 +176,29 @@ QWidget *ChannelPage::makeSource()
     m_source = new ConnectorPane(*m_document, m_types, m_channels);
     connectPane(m_source);
     m_source->setConnector(sourceMetaDataId);
-    return m_source;
+    m_sourceRows = new QSplitter(Qt::Vertical);
+    m_sourceRows->setChildrenCollapsible(false);
+    m_sourceRows->addWidget(m_source);
+    m_sourceRows->setStretchFactor(0, 1);
+    m_sourceRows->setFocusProxy(m_source->focusProxy());
+    if (m_previews)
+        addReplyPreview();
+    return m_sourceRows;
+}
+
+void ChannelPage::addReplyPreview()
+{
+    auto *reply = new SentPreview(*m_previews, m_document->id(), m_channels);
+    reply->setObjectName(u"replyPreview"_s);
+    m_sourceRows->addWidget(reply);
+    reply->setDestination(sourceMetaDataId);
+
+    // A source that polls has no sender.
+    const auto showIfSent = [this, reply] {
+        reply->setHidden(m_document->channel().source.properties.child("pollConnectorProperties"));
+    };
+    connect(m_document.get(), &ChannelDocument::changed, reply, showIfSent);
+    showIfSent();
 }
 
 QWidget *ChannelPage::makeDestinations()
@@ -225,6 +249,8 @@ void ChannelPage::enablePreview(Previews &previews)
     m_previews = &previews;
     if (m_scripts)
         addActions(m_scripts->enablePreview(previews));
+    if (m_source)
+        addReplyPreview();
     if (m_destinations)
         m_destinations->enablePreview(previews);
 }

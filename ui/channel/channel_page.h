@@ -11,6 +11,7 @@
 #include <memory>
 #include <vector>
 
+class QSplitter;
 class QStackedWidget;
 
 namespace millrace::ui {
@@ -69,6 +70,7 @@ private:
     QWidget *makeView(View name);
     QWidget *makeSummary();
     QWidget *makeSource();
+    void addReplyPreview();
     QWidget *makeDestinations();
     QWidget *makeScripts();
     void openSteps(MetaDataId connector, StepPart part);
@@ -97,6 +99,7 @@ private:
     std::map<View, QWidget *> m_made; ///< The views created so far.
     SummaryView *m_summary = nullptr;
     ConnectorPane *m_source = nullptr;
+    QSplitter *m_sourceRows = nullptr;
     DestinationsView *m_destinations = nullptr;
     ChannelScriptsView *m_scripts = nullptr;
     Previews *m_previews = nullptr;

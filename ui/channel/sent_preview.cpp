@@ -102,6 +102,20 @@ PreparedRequest prepareRequest(const ConnectorMessage &message, const PatientMas
     return prepared;
 }
 
+// Returns a warning if the reply is that of a destination which some messages do not reach.
+QString whenReplyIsMissing(const ChannelConfig &channel)
+{
+    const QString response = channel.source.properties.string(
+        "sourceConnectorProperties/responseVariable");
+    for (const ConnectorConfig &destination : channel.destinations) {
+        if (response != connectorPart(destination.metaDataId))
+            continue;
+        if (channel.source.filter.hasEnabledRule() || destination.filter.hasEnabledRule())
+            return SentPreview::tr("A message that is filtered gets no reply, or an empty one.");
+    }
+    return {};
+}
+
 // Returns why there is no result to show, or an empty string.
 QString whyNoResult(const PreviewSession &session)
 {
@@ -170,6 +184,9 @@ void SentPreview::setDestination(MetaDataId id)
 {
     if (std::exchange(m_destination, id) == id)
         return;
+    m_header->title()->setText(id == sourceMetaDataId ? tr("What the sender gets")
+                                                      : tr("What would be sent"));
+    m_text->setAccessibleName(m_header->title()->text());
     showNotice({}); // Also scrolls back to the top.
     updateViewing();
 }
@@ -222,6 +239,9 @@ void SentPreview::showResult()
     if (const QString why = whyNoResult(m_session); !why.isEmpty())
         return showNotice(mask.sentence(why));
 
+    if (m_destination == sourceMetaDataId)
+        return showReply(*run);
+
     const Message &message = run->messages().front();
     const ConnectorMessage *own = findConnector(message, m_destination);
     if (!own || !own->sent) {
@@ -271,6 +291,27 @@ void SentPreview::showResult()
     runInlineOrAsync(
         this, own->sent->data.size(),
         [run, own, known = mask.known()] { return prepareRequest(*own, known.get()); }, present);
+}
+
+void SentPreview::showReply(const PreviewRun &run)
+{
+    const QString warning = whenReplyIsMissing(run.channel);
+    showRemark(warning.isEmpty() ? tr("for this sample") : warning,
+               warning.isEmpty() ? Token::Text2 : Token::Warning);
+    const std::optional<Response> &reply = run.result.outputs.front().response;
+    if (!reply)
+        return showNotice(tr("The channel makes no reply."));
+    if (reply->message.isEmpty())
+        return showNotice(tr("The reply is empty."));
+
+    const QByteArray shown = startOfText(reply->message, maxShownBytes).toByteArray();
+    if (!isReadableText(shown))
+        return showNotice(tr("Binary content, %1.").arg(byteCount(reply->message.size())));
+    PreparedText content = preparedContent({shown, run.channel.source.transformer.inbound.name});
+    if (const auto known = PreviewMask{isMaskOn(), &run}.known())
+        known->hide(content.text, content.format.kind);
+    m_highlighter->setRequest(0, content);
+    m_text->setPlainText(content.text.text);
 }
 
 void SentPreview::showEvent(QShowEvent *event)

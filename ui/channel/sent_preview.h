@@ -19,10 +19,11 @@ class PreviewBar;
 class PreviewSession;
 class Previews;
 class RequestHighlighter;
+struct PreviewRun;
 
 /// Shows the whole request that a destination would send for the channel's sample, or why it would
-/// send nothing. The user can fold it, and the preview runs only while it is unfolded. UI thread
-/// only.
+/// send nothing. For the source, it shows the reply to the sender. The user can fold it, and the
+/// preview runs only while it is unfolded. UI thread only.
 class SentPreview : public QWidget
 {
     Q_OBJECT
@@ -33,7 +34,7 @@ public:
                 QWidget *parent = nullptr);
     ~SentPreview() override;
 
-    /// Sets the destination, or -1 for none.
+    /// Sets the destination, the source, or -1 for none.
     void setDestination(MetaDataId id);
 
 Q_SIGNALS:
@@ -48,6 +49,7 @@ protected:
 private:
     void updateViewing();
     void showResult();
+    void showReply(const PreviewRun &run);
     void showNotice(const QString &text);
     void showRemark(const QString &text, Token color);
     void setFolded(bool isFolded);
