@@ -170,12 +170,16 @@ void addValueEffects(const ChannelConfig &channel, const std::vector<TestDiffere
         > 0;
     Effects inside;
     for (const TestDifference &difference : differences) {
-        // A filter and the destination set are two ways to send nothing.
+        // A filter and the destination set are two ways to send nothing. So are an empty reply and
+        // none.
         const QString &part = difference.part;
         const QString filtered = statusName(MessageStatus::Filtered);
         const bool staysUnsent = part.endsWith(u"/status")
             && difference.expected.value_or(filtered) == difference.actual.value_or(filtered);
-        if (difference.isIgnored || staysUnsent)
+        const bool staysUnanswered = part == u"source/response"
+            && difference.expected.value_or(QString()).isEmpty()
+            && difference.actual.value_or(QString()).isEmpty();
+        if (difference.isIgnored || staysUnsent || staysUnanswered)
             continue;
 
         const ConnectorConfig *owner = channel.connector(connectorOfPart(part));
