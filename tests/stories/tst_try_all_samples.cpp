@@ -15,6 +15,7 @@
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_setup.h"
 #include "ui/viewer/content_pane.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
@@ -323,6 +324,7 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         QCOMPARE(deploy(), QString());
         VERIFY_CONTAINS(m_user->label("statusText"), u"is deployed. 1 of 3 messages changed."_s);
+        QVERIFY(!m_user->see<ElidedLabel>("statusText")->isCut());
         QVERIFY(m_user->click("statusDetails"));
         VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1"_s);
     }

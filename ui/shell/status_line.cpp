@@ -37,6 +37,7 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
     auto *left = new QWidget(bar);
     auto *row = new QHBoxLayout(left);
     row->setContentsMargins({});
+    m_text->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     row->addWidget(m_text);
     row->addWidget(m_showDetails);
     row->addStretch();
