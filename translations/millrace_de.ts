@@ -19807,10 +19807,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Alle prüfen</translation>
     </message>
     <message>
-        <source>Check each of these messages, however long that takes</source>
-        <translation>Jede dieser Nachrichten prüfen, auch wenn es lange dauert</translation>
-    </message>
-    <message>
         <source>Ignored fields</source>
         <translation>Ignorierte Felder</translation>
     </message>
@@ -19904,6 +19900,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The test was not saved.</source>
         <translation>Der Test wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>All stored messages</source>
+        <translation>Alle gespeicherten Nachrichten</translation>
+    </message>
+    <message>
+        <source>Check all stored messages, however long that takes</source>
+        <translation>Alle gespeicherten Nachrichten prüfen, auch wenn es lange dauert</translation>
     </message>
 </context>
 <context>

@@ -367,6 +367,12 @@ private Q_SLOTS:
         VERIFY_CONTAINS(review(), u"Not checked: too large|1"_s);
         QVERIFY(m_user->click("reviewCheckAll"));
         VERIFY_CONTAINS(review(), u"changes|2"_s);
+
+        // What only the full check has found stops the deployment too.
+        setScript(ifNamed("Large", "throw 'Broken'"));
+        QVERIFY(m_user->clickLink(u"Check again"_s) && waitForIdle());
+        QCOMPARE(count(), u"1 of 2 messages now failing"_s);
+        VERIFY_CONTAINS(deploy(), u"1 message would fail"_s);
     }
 
     void aBatchAndALargeSampleCountToo()

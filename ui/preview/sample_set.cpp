@@ -205,6 +205,8 @@ SampleSet::SampleSet(PreviewSession &session)
                     && m_deployedDate != m_dateBeforeReview;
                 if (isReviewedOneRunning && dateOfDeployment(*own) != m_deployedDate)
                     m_reviewOfDeployment.reset();
+                if (dateOfDeployment(*own) != m_deployedDate)
+                    m_harmfulCheck.reset();
                 m_deployedDate = dateOfDeployment(*own);
                 discardResults();
                 reload();
@@ -282,6 +284,18 @@ void SampleSet::followCode()
         || setup.calls != m_setup.calls)
         discardResults();
     m_setup = std::move(setup);
+
+    // Saving changes the revision, but not what was checked.
+    if (m_harmfulCheck && !hasSameCode(m_harmfulCheck->edited, m_setup)) {
+        const EditReview since{m_setup, m_harmfulCheck->edited};
+        if (since.sharedEdits().empty()
+            && authoring::compareDocuments(since.baseline->channel.document,
+                                           m_setup.channel.document)
+                   .empty())
+            m_harmfulCheck->edited = m_setup;
+        else
+            m_harmfulCheck.reset();
+    }
 }
 
 void SampleSet::beginDeployment()
@@ -344,8 +358,36 @@ EditReview SampleSet::review(const StoredMessageCheck &stored) const
         review.setReport(stored.report());
     else if (stored.state() != StoredMessageCheck::State::Unchanged)
         review.effect.total = storedCount(); // They have not been checked yet.
+    return withSamples(std::move(review), stored.error());
+}
 
-    QString error = stored.error().isEmpty() ? m_loadError : stored.error();
+EditReview SampleSet::review() const
+{
+    if (!m_harmfulCheck
+        || m_stored.report().effect.worstKind() < m_harmfulCheck->effect.worstKind())
+        return review(m_stored);
+
+    EditReview full = *m_harmfulCheck;
+    full.edited = m_setup;
+    full.baseline = m_deployed;
+    return withSamples(std::move(full), {});
+}
+
+void SampleSet::setFullCheck(const PreviewSetup &setup, const HistoryCheckReport &report)
+{
+    if (!report.effect.isHarmful() || !m_deployed)
+        return;
+    m_harmfulCheck = EditReview{setup};
+    m_harmfulCheck->setReport(report);
+    followCode();
+    Q_EMIT changed();
+}
+
+// `error` says why the stored messages have no result, if there is a reason.
+EditReview SampleSet::withSamples(EditReview review, QString error) const
+{
+    if (error.isEmpty())
+        error = m_loadError;
     for (const SampleEntry &entry : m_entries) {
         if (entry.isCurrent && entry.result->isUnanswered)
             error = entry.result->verdict.front().text;

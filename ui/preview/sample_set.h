@@ -66,7 +66,10 @@ public:
     bool isEdited() const;
     /// Returns what the current results say about the edit. `stored` replaces storedMessages().
     EditReview review(const StoredMessageCheck &stored) const;
-    EditReview review() const { return review(m_stored); }
+    EditReview review() const;
+    /// Takes a check that the user has asked for. If it has found more harm than the automatic one,
+    /// it replaces that one in review() for as long as the same code is edited or deployed.
+    void setFullCheck(const PreviewSetup &setup, const HistoryCheckReport &report);
     /// Keeps the review of a version that is about to be deployed, or forgets the last one.
     void setReviewOfDeployment(std::optional<EditReview> review);
     /// Returns that review once its version is deployed, until the next deployment, or else null.
@@ -117,6 +120,7 @@ private:
     void take(std::vector<SampleEntry> entries);
     void discardResults();
     void followCode();
+    EditReview withSamples(EditReview review, QString error) const;
     bool isAskedAbout(const SampleEntry &entry) const;
     void addToReview(const SampleEntry &entry, EditReview &review) const;
     void runEntries();
@@ -147,6 +151,7 @@ private:
 
     int m_deployments = 0;
     PreviewSetup m_toDeploy; ///< Replaces the edited version while there are deployments.
+    std::optional<EditReview> m_harmfulCheck; ///< See setFullCheck().
     std::optional<EditReview> m_reviewOfDeployment;
     Timestamp m_dateBeforeReview = 0; ///< When the version that it replaces was deployed.
     QString m_notice;

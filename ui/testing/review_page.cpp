@@ -29,8 +29,12 @@ namespace millrace::ui {
 
 namespace {
 
+constexpr int allStoredMessages = std::numeric_limits<int>::max();
+
 QString newestMessagesText(int count)
 {
+    if (count == allStoredMessages)
+        return ReviewPage::tr("All stored messages");
     return ReviewPage::tr("The %1 newest messages").arg(grouped(count));
 }
 
@@ -80,7 +84,11 @@ ReviewPage::ReviewPage(Previews &previews, const ChannelList &channels, const Ch
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &ReviewPage::refresh);
     const auto refreshSoon = [this] { m_refreshTimer.start(0); };
-    connect(&m_check, &StoredMessageCheck::changed, this, refreshSoon);
+    connect(&m_check, &StoredMessageCheck::changed, this, [this] {
+        if (m_check.state() == StoredMessageCheck::State::Done)
+            samplesOf(m_channel).setFullCheck(m_request->setup, m_check.report());
+        m_refreshTimer.start(0);
+    });
     connect(&previews, &Previews::sharedCodeChanged, this, refreshSoon);
     connect(&channels, &ChannelList::listChanged, this, [this] {
         if (!m_channel.isEmpty() && !m_channels.find(m_channel))
@@ -152,11 +160,11 @@ QWidget *ReviewPage::buildScope()
     m_scope->setPopupMode(QToolButton::InstantPopup);
     m_scope->setFocusPolicy(Qt::TabFocus);
     m_scope->setMenu(new QMenu(m_scope));
-    for (const int count : {StoredMessageCheck::maxMessages, 1000, 10'000, 100'000})
+    for (const int count : {StoredMessageCheck::maxMessages, 1000, 10'000})
         m_scope->menu()->addAction(newestMessagesText(count), this, [=, this] { check(count); });
     m_checkAll = new LinkButton(tr("Check all"));
     m_checkAll->setObjectName(u"reviewCheckAll"_s);
-    m_checkAll->setToolTip(tr("Check each of these messages, however long that takes"));
+    m_checkAll->setToolTip(tr("Check all stored messages, however long that takes"));
     m_ignored = new QLineEdit;
     m_ignored->setObjectName(u"reviewIgnored"_s);
     m_ignored->setAccessibleName(tr("Ignored fields"));
@@ -166,7 +174,7 @@ QWidget *ReviewPage::buildScope()
     const auto checkAgain = [this] {
         check(m_request ? m_request->count : StoredMessageCheck::maxMessages);
     };
-    connect(m_checkAll, &LinkButton::clicked, this, checkAgain);
+    connect(m_checkAll, &LinkButton::clicked, this, [this] { check(allStoredMessages); });
     connect(m_ignored, &QLineEdit::returnPressed, this, checkAgain);
 
     auto *row = new QHBoxLayout;
@@ -397,7 +405,7 @@ void ReviewPage::showCheckState()
     const int count = m_request ? m_request->count : StoredMessageCheck::maxMessages;
     m_scope->setText(newestMessagesText(count) + u" ▾"_s);
     m_scope->setAccessibleName(newestMessagesText(count));
-    m_checkAll->setVisible(!m_request);
+    m_checkAll->setVisible(count != allStoredMessages);
     m_ignored->setVisible(m_request.has_value());
     if (!m_request)
         return m_bar->dismiss();
