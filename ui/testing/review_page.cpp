@@ -96,6 +96,14 @@ ReviewPage::ReviewPage(Previews &previews, const ChannelList &channels, const Ch
         m_refreshTimer.start(0);
         Q_EMIT titleChanged();
     });
+    // The counters of a busy channel change too often to rebuild the list each time.
+    connect(&channels, &ChannelList::channelsChanged, this, [this] {
+        std::vector<std::pair<Timestamp, bool>> deployments;
+        for (const ChannelSnapshot &each : m_channels.all())
+            deployments.emplace_back(each.deployedDate, each.isChangedSinceDeployed());
+        if (std::exchange(m_deployments, deployments) != deployments)
+            m_refreshTimer.start(0);
+    });
     onMaskChanged(this, refreshSoon);
 
     connect(m_view, &ReviewView::selectionChanged, this, &ReviewPage::updateCommands);
@@ -275,6 +283,11 @@ void ReviewPage::ask(Question question)
     m_question = std::move(question);
     m_objections->setText(questionTextOf(m_question->reviews));
     m_footer->show();
+    // Earlier notices float where the answers are.
+    while (MessageBar *notice = MessageBar::noticeOf(*window())) {
+        if (!notice->cancel() || notice == MessageBar::noticeOf(*window()))
+            break;
+    }
     m_bar->dismiss();
     m_subject->setText(tr("the saved version against the deployed one"));
     m_view->setReviews(m_question->reviews);

@@ -86,6 +86,8 @@ private:
     const ChannelId m_channel;
     ChannelId m_readChannel; ///< The one whose SampleSet counts this page as a reader.
     std::optional<Question> m_question;
+    /// For each channel, when it was deployed and whether it has changed since.
+    std::vector<std::pair<Timestamp, bool>> m_deployments;
     QTimer m_refreshTimer{this};
 
     // A check that the user has asked for, in place of the automatic one.
