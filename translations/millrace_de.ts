@@ -19763,6 +19763,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The source would change from %1 to %2.</source>
         <translation>Die Quelle würde von %1 zu %2 wechseln.</translation>
     </message>
+    <message>
+        <source>The source has another address</source>
+        <translation>Die Quelle hat eine andere Adresse</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n edit(s) not checked</source>
+        <translation>
+            <numerusform>%n Änderung nicht geprüft</numerusform>
+            <numerusform>%n Änderungen nicht geprüft</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReviewPage</name>

@@ -239,6 +239,13 @@
             <numerusform>%n tests expect another result</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n edit(s) not checked</source>
+        <translation>
+            <numerusform>%n edit not checked</numerusform>
+            <numerusform>%n edits not checked</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReviewPage</name>

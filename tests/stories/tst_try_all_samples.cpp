@@ -354,6 +354,13 @@ private Q_SLOTS:
                  u"The channel makes no reply."_s);
         VERIFY_CONTAINS(deploy(), u"The sender would get no reply to 1 message."_s);
         QVERIFY(m_user->click("reviewBack") && !isDeployed());
+
+        const auto movePort = [&](PropertyTree &each) {
+            setResponse(each, "Auto-generate (After source transformer)");
+            each.set("sourceConnector/properties/listenerConnectorProperties/port", "1");
+        };
+        QVERIFY(document().edit(u"Edit"_s, movePort).ok() && waitForIdle());
+        QCOMPARE(count(), u"The source has another address · No change in 1 message"_s);
     }
 
     void aLargeMessageIsCheckedOnRequest()

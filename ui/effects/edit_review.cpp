@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/effects/edit_review.h"
 
+#include "engine/authoring/connector_types.h"
 #include "engine/authoring/line_diff.h"
 #include "engine/model/replay_verdict.h"
 
@@ -39,6 +40,11 @@ void EditReview::setReport(const HistoryCheckReport &report)
     effect = report.effect;
     unchecked = report.unchecked;
     obstacle = report.obstacle.text;
+    uncheckedEdits = int(
+        std::ranges::count_if(report.uncheckedEdits, [](const UncheckedEdit &edit) {
+            return edit.reason == UncheckedEdit::Reason::NotRun
+                || edit.reason == UncheckedEdit::Reason::NotReplayed;
+        }));
     missingKeys.clear();
     for (const MissingKey &key : report.missingKeys)
         missingKeys += key.toString();
@@ -56,6 +62,17 @@ bool EditReview::changesSourceType() const
 {
     return baseline
         && baseline->channel.source.transportName != edited.channel.source.transportName;
+}
+
+bool EditReview::changesSourceAddress() const
+{
+    if (!baseline || changesSourceType())
+        return false;
+    const ConnectorConfig &source = edited.channel.source;
+    const ConnectorTypeInfo *type = findConnectorType(authoring::connectorTypes(),
+                                                      source.transportName, source.mode);
+    return type && type->summary
+        && type->summary(source.properties) != type->summary(baseline->channel.source.properties);
 }
 
 bool EditReview::stopsDeployment() const

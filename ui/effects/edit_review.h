@@ -19,6 +19,7 @@ struct EditReview
     EditEffect effect = {};
     std::vector<UncheckedMessages> unchecked = {};
     QStringList notes = {}; ///< What else was not checked. They quote no message.
+    int uncheckedEdits = 0; ///< Those that no message has reached, or that a run does not show.
     QStringList missingKeys = {}; ///< Those that scripts have read in vain. They may be data.
     QString obstacle = {}; ///< Why the stored messages could not run. It may quote one.
     /// Why the edited version fails without any message, or why the engine gave no result. It may
@@ -30,6 +31,8 @@ struct EditReview
     void setReport(const HistoryCheckReport &report);
     /// Returns whether the source is of another type than before.
     bool changesSourceType() const;
+    /// Returns whether the source has the same type, but listens or reads elsewhere.
+    bool changesSourceAddress() const;
     /// Returns whether a deployment waits for the user to confirm it.
     bool stopsDeployment() const;
     /// Returns the code templates and global scripts that differ from those of the baseline.

@@ -197,10 +197,16 @@ QString reviewCountText(const EditReview &review)
         parts << EffectTr::tr("The edit has a problem");
     if (review.changesSourceType())
         parts << EffectTr::tr("Another type of source");
+    if (review.changesSourceAddress())
+        parts << EffectTr::tr("The source has another address");
     if (review.effect.total > 0)
         parts << messageCountsOf(review.effect);
     if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
         parts << EffectTr::tr("%n test(s) expect another result", nullptr, int(tests));
+
+    // "No change" alone would promise more than the messages can show.
+    if (parts.size() == 1 && review.effect.different() == 0 && review.uncheckedEdits > 0)
+        parts << EffectTr::tr("%n edit(s) not checked", nullptr, review.uncheckedEdits);
     return parts.isEmpty() ? EffectTr::tr("No messages to check") : parts.join(u" · "_s);
 }
 
@@ -208,6 +214,8 @@ Token reviewCountColor(const EditReview &review)
 {
     if (!review.problem.isEmpty() || review.changesSourceType())
         return Token::Error;
+    if (review.changesSourceAddress() && !review.effect.isHarmful())
+        return Token::Warning;
     return effectColor(review.effect.worstKind());
 }
 
