@@ -18,8 +18,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
 {
     QMenu *file = addMenu(tr("&File"),
                           {"file.newChannel", "file.import", "-", "file.openWorkspace",
-                           "file.attach", "-", "file.save", "file.saveAll", "-", "window.closeTab",
-                           "file.quit"});
+                           "file.attach", "-", "file.save", "file.saveAll", "tools.review", "-",
+                           "window.closeTab", "file.quit"});
     file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
     QMenu *edit = addMenu(tr("&Edit"),
                           {"edit.undo",
@@ -52,6 +52,7 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     // A narrow window has no side bar.
     auto *pages = new QMenu(tr("&Pages"), view);
     addAll(pages, u"tools."_s);
+    pages->removeAction(m_registry.find(u"tools.review"_s)); // It is beside Save all.
     view->insertMenu(view->actions().at(1), pages);
     addAll(view, u"view.panel."_s);
     view->addSeparator();
