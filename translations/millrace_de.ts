@@ -22148,18 +22148,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Anonymisieren (nur HL7 v2, ohne Ergebnisse)</translation>
     </message>
     <message>
-        <source>Configuration map</source>
-        <translation>Konfigurations-Map</translation>
-    </message>
-    <message>
-        <source>Leave it out</source>
-        <translation>Auslassen</translation>
-    </message>
-    <message>
-        <source>Pull it, with its passwords</source>
-        <translation>Holen, samt Passwörtern</translation>
-    </message>
-    <message>
         <source>Changes made here</source>
         <translation>Änderungen hier</translation>
     </message>
@@ -22230,6 +22218,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Checks</source>
         <translation>Prüfungen</translation>
+    </message>
+    <message>
+        <source>Configuration map and lookup tables</source>
+        <translation>Konfigurations-Map und Nachschlagetabellen</translation>
+    </message>
+    <message>
+        <source>Leave them out</source>
+        <translation>Auslassen</translation>
+    </message>
+    <message>
+        <source>Pull them, with their passwords</source>
+        <translation>Holen, samt Passwörtern</translation>
     </message>
 </context>
 <context>

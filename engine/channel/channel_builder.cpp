@@ -78,6 +78,7 @@ public:
         : m_services(services), m_java(planJava(config, services)), m_report(services.codeTemplates)
     {
         m_compiled.config = config;
+        m_compiled.isFromBridgeLink = isBridgeLinkChannel(config.document);
         m_compiled.storage = StorageSettings::forMode(config.storageMode);
         m_compiled.storage.encryption = config.encryption;
         m_compiled.storage.storeAttachments = m_compiled.storage.storeAttachments

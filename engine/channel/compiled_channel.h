@@ -88,6 +88,7 @@ struct Batching
 struct CompiledChannel
 {
     ChannelConfig config;
+    bool isFromBridgeLink = false;
     StorageSettings storage;
     SourceSettings sourceSettings;
     BudgetLimits budget = {}; ///< For each stage of a message.

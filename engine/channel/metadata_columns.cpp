@@ -152,7 +152,8 @@ Value lookUp(const QString &name, const ConnectorMessage &message, const ScriptM
         if (found != map->end())
             return LiveObject::dataOf(*found);
     }
-    return maps.shared(name);
+    const Value shared = maps.shared(name);
+    return shared.isNull() ? message.connectorMap.value(maps.fallbackKey(name)) : shared;
 }
 
 } // namespace

@@ -186,6 +186,7 @@ ScriptMaps sharedMaps(const CompiledChannel &compiled)
     maps.global = compiled.globalMap;
     maps.configuration = compiled.configurationMap->current();
     maps.serverId = compiled.scriptServices.serverId;
+    maps.hasBridgeLinkNames = compiled.isFromBridgeLink;
     return maps;
 }
 

@@ -23,6 +23,7 @@ namespace {
 
 const QVersionNumber oldestReadable(3, 5); // Without migration.
 const QVersionNumber newestKnown(4, 5); // major and minor
+const QVersionNumber knownBridgeLink(26, 3);
 // Leaves space for the next ID.
 constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1;
 
@@ -213,7 +214,8 @@ std::optional<Error> ChannelReader::check(const PropertyTree &document)
         return invalid(u"The channel with the id \"%1\" has no <name>"_s.arg(m_channel.id));
     if (!document.child("sourceConnector"))
         return invalid(u"%1 has no <sourceConnector>"_s.arg(named));
-    if (QVersionNumber(version.majorVersion(), version.minorVersion()) > newestKnown)
+    const QVersionNumber release(version.majorVersion(), version.minorVersion());
+    if (release > newestKnown && release != knownBridgeLink)
         warn(u"its version %1 is newer than %2, the latest supported; it is read as that version"_s
                  .arg(version.toString(), newestKnown.toString()));
     return std::nullopt;

@@ -9,6 +9,7 @@ millrace_add_module(millrace_model
         alert.cpp
         as4_summary.cpp
         attention.cpp
+        bridgelink.cpp
         call_recording.cpp
         channel_config.cpp
         channel_dependencies.cpp

@@ -21,7 +21,9 @@ millrace_add_module(millrace_oie COLD
         push_review.cpp
         pushed_libraries.cpp
         reprocess.cpp
+        server_product.cpp
         server_records.cpp
         server_state.cpp
+        server_tables.cpp
         versions.cpp
 )

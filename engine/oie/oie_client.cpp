@@ -164,18 +164,35 @@ Result<QByteArray> Client::cookieOtherThan(const QByteArray &expired)
 Result<QByteArray> Client::send(const QByteArray &method, const QByteArray &path,
                                 const QByteArray &body, const QByteArray &contentType)
 {
+    HttpRequest call = request(method, path);
+    if (!body.isEmpty()) {
+        call.headers.emplace_back("Content-Type", contentType);
+        call.body = body;
+    }
+    return sendInSession(call, path);
+}
+
+Result<QByteArray> Client::getJson(const QByteArray &path)
+{
+    HttpRequest call = request("GET", path);
+    for (auto &[name, value] : call.headers) {
+        if (name == "Accept")
+            value = "application/json";
+    }
+    return sendInSession(call, path);
+}
+
+Result<QByteArray> Client::sendInSession(const HttpRequest &request, const QByteArray &path)
+{
+    const QByteArray &method = request.method;
     if (method != "GET")
         RETURN_IF_ERROR(checkWritable());
     // A session can expire at any time. The server has then not looked at the request.
     QByteArray cookie;
     for (int attempt = 0; attempt < 2; ++attempt) {
         ASSIGN_OR_RETURN(cookie, cookieOtherThan(cookie));
-        HttpRequest call = request(method, path);
+        HttpRequest call = request;
         call.headers.emplace_back("Cookie", cookie);
-        if (!body.isEmpty()) {
-            call.headers.emplace_back("Content-Type", contentType);
-            call.body = body;
-        }
         ASSIGN_OR_RETURN(HttpResponse response, exchange(call));
         if (response.statusCode / 100 == 2)
             return std::move(response.body);

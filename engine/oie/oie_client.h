@@ -16,7 +16,7 @@ struct Session
 };
 
 /// Sends requests to the REST API of one server, and logs in when necessary. Every request passes
-/// through send(), which is what makes a profile read-only.
+/// through one function, which is what makes a profile read-only.
 ///
 /// Methods block. They fail with Io or Timeout if the outcome is unknown, with Stopped, with
 /// Exhausted if an answer is too large, or with Invalid. Use it on one thread.
@@ -40,6 +40,8 @@ public:
                             const QByteArray &contentType = "application/xml");
     /// Gets XML whose root element is `root`. Fails with NotFound if the server has no such item.
     Result<PropertyTree> get(const QByteArray &path, const QByteArray &root);
+    /// Gets the answer of a plugin that offers only JSON.
+    Result<QByteArray> getJson(const QByteArray &path);
     /// Returns the error for an answer to `path` that is not what an OIE server would send.
     Error malformed(const QByteArray &path, const QString &reason) const;
     /// Ends the session, if there is one.
@@ -52,6 +54,7 @@ private:
     {}
 
     HttpRequest request(const QByteArray &method, const QByteArray &path) const;
+    Result<QByteArray> sendInSession(const HttpRequest &request, const QByteArray &path);
     Result<HttpResponse> exchange(const HttpRequest &request);
     Result<QByteArray> cookieOtherThan(const QByteArray &expired);
 

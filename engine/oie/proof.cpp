@@ -149,6 +149,8 @@ Result<Proof> prove(const ProofRequest &request, const ServerRecord &record,
         }
         if (choice.baseline && report.checked == 0) // These need no message.
             addIntroducedWarnings(report, choice.baseline->code, code);
+        adjustDifferences(report, record.product,
+                          choice.baseline ? &choice.baseline->code : nullptr, code);
         done += std::ssize(messages);
         useServerIds(report, subject.messages);
         if (request.patientData == ProofRequest::PatientData::LeaveOut)

@@ -11,7 +11,7 @@
 #include "engine/model/java_settings.h"
 #include "engine/oie/message_sample.h"
 #include "engine/oie/packed_code.h"
-#include "engine/oie/server_state.h"
+#include "engine/oie/server_tables.h"
 
 #include <QRandomGenerator>
 
@@ -294,6 +294,7 @@ private:
                       const QMap<ChannelId, QByteArray> &code) const
     {
         record.version = m_server.version;
+        record.product = m_server.product;
         const QMap<QString, QString> &theirs = m_before.there.fingerprints;
         for (auto item = theirs.begin(); item != theirs.end(); ++item) {
             const QString ours = now.fingerprints.value(item.key());
@@ -668,6 +669,13 @@ Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecor
     ASSIGN_OR_RETURN(const std::vector<ChannelId> channels,
                      configuration.run(client, records, workbench));
     control.annotate(u"channelIds"_s, QStringList(channels.begin(), channels.end()).join(u','));
+    // The user may lack the permission for the tables, and still wants the messages.
+    const Result<void> tables = pullLookupTables(request, channels, server, client, records,
+                                                 workbench, outcome);
+    if (!tables && tables.error().code == ErrorCode::Stopped)
+        return tables.error();
+    if (!tables)
+        outcome.problems += u"The lookup tables were not pulled: "_s + tables.error().message;
     if (request.messages > 0 || !request.messageIds.empty())
         RETURN_IF_ERROR(
             MessagePull(request, client, workbench, control, outcome).run(channels, records));

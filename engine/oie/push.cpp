@@ -228,6 +228,19 @@ Result<std::optional<PropertyTree>> Push::readChannel()
     return std::optional(std::move(*channel));
 }
 
+// A newer server migrates `version`. What it has added cannot be told from a colleague's edit, so
+// the result must be exactly the one that writeChannel() has read back.
+bool Push::isStoredAs(const PropertyTree &version, const PropertyTree &current) const
+{
+    if (isStub(current))
+        return false;
+    if (differingSettings(version, current).isEmpty())
+        return true;
+    const Result<ServerRecord> record = m_records.read(m_client.name());
+    const Versions written = record ? record->base.value(m_id) : Versions();
+    return written.here == fingerprint(version) && written.there == fingerprint(current);
+}
+
 // Returns whether `current` is a version that this push has found or written.
 bool Push::isOurs(const std::optional<PropertyTree> &current) const
 {
@@ -245,8 +258,7 @@ bool Push::isOurs(const std::optional<PropertyTree> &current) const
                if (version
                    && m_record.stateToKeep != ChannelState::Undeployed) // See deployVersion().
                    version->set(initialStatePath, current->value(initialStatePath));
-               return version && !isStub(*current)
-                   && differingSettings(*version, *current).isEmpty();
+               return version && isStoredAs(*version, *current);
            });
 }
 
@@ -293,7 +305,8 @@ Result<void> Push::writeChannel(const PropertyTree &target)
             return Error{
                 ErrorCode::Invalid,
                 u"The server cannot load the new version. It may have an element that the server does not know"_s};
-        if (const QStringList titles = differingSettings(sent, *current); !titles.isEmpty())
+        if (const QStringList titles = differingSettings(sent, withoutMigration(*current, sent));
+            !titles.isEmpty())
             return Error{ErrorCode::Invalid,
                          u"The server does not have what was sent: "_s
                              + titles.mid(0, 5).join(u", "_s)};
@@ -549,7 +562,7 @@ Result<QString> Push::deploy(const QStringList &acceptedWarnings)
         return unfinished(u"Nothing was deployed"_s);
     ASSIGN_OR_RETURN(const PropertyTree after, readXml(m_record.channel.after));
     ASSIGN_OR_RETURN(const std::optional<PropertyTree> current, readChannel());
-    if (!current || isStub(*current) || !differingSettings(after, *current).isEmpty())
+    if (!current || !isStoredAs(after, *current))
         return changedMeanwhile(u"the channel"_s);
     for (const PushedItem &item : m_record.templates) {
         ASSIGN_OR_RETURN(const CodeTemplate code, readTemplate(item));

@@ -41,6 +41,7 @@ private:
     Error undoAfter(const Error &failure);
 
     Result<std::optional<PropertyTree>> readChannel();
+    bool isStoredAs(const PropertyTree &version, const PropertyTree &current) const;
     bool isOurs(const std::optional<PropertyTree> &current) const;
     Result<void> writeChannel(const PropertyTree &target);
     Result<CodeTemplate> readTemplate(const PushedItem &item);

@@ -5,6 +5,7 @@
 #include "engine/model/warning_levels.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
+#include "engine/oie/server_tables.h"
 
 #include <QRegularExpression>
 
@@ -73,6 +74,7 @@ Result<PushPlan> planAgainst(const ServerState &server, Client &client, const Se
 // A push replaces what the server has now. After an earlier push, that is not what was pulled.
 ServerRecord withPresentVersions(ServerRecord record, const ServerState &server)
 {
+    record.product = server.product;
     Inventory there;
     there.addSharedCode(server.libraries, server.globalScripts);
     for (auto pulled = record.pulled.begin(); pulled != record.pulled.end(); ++pulled) {
@@ -206,8 +208,9 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
         if (problem.isError())
             review.warnings += u"Millrace could not deploy this channel. "_s + problem.sentence();
     }
-    review.warnings +=
-        workbench.configuration.checkPortability({writeProperties(channel.document)}).result();
+    review.warnings += applicableWarnings(
+        workbench.configuration.checkPortability({writeProperties(channel.document)}).result(),
+        server.product);
     if (!workbench.configuration.workspaceSettings().portabilityWarnings)
         review.warnings +=
             u"Portability was not checked, because the workspace has turned these warnings off."_s;
@@ -236,6 +239,12 @@ Result<PushReview> reviewPush(Client &client, const ServerRecord &record, const 
                 .arg(keys.join(u", "_s));
     const std::map<ChannelId, ChannelCode> pushed{
         {id, ChannelCode{channel, libraries, server.globalScripts}}};
+    if (server.product.hasLookupTables) {
+        const Result<QStringList> tables = compareLookupTables(pushed.at(id), client, workbench);
+        review.harm += tables ? *tables
+                              : QStringList{u"The lookup tables could not be compared. %1."_s.arg(
+                                    tables.error().message)};
+    }
     ASSIGN_OR_RETURN(const Proof proof,
                      prove({client.name(), {id}}, present, workbench, control, pushed));
     const ChannelProof &own = proof.channels.front();

@@ -122,6 +122,8 @@ QJsonObject recordToJson(const ServerRecord &record)
             {u"writable"_s, profile.access == ServerProfile::Access::ReadWrite},
             {u"loginRefused"_s, profile.isLoginRefused},
             {u"version"_s, record.version},
+            {u"bridgeLink"_s, record.product.isBridgeLink},
+            {u"lookupTables"_s, record.product.hasLookupTables},
             {u"serverIds"_s, QJsonArray::fromStringList(record.serverIds)},
             {u"pulled"_s, objectOf(record.pulled, pulled)},
             {u"base"_s, objectOf(record.base, versions)},
@@ -160,7 +162,8 @@ ServerRecord recordFromJson(const QString &name, const QJsonValue &json)
             mapOf(json[u"base"], versions),
             mapOf(json[u"pushes"], pushFromJson),
             mapOf(json[u"deployments"], deployment),
-            mapOf(json[u"reprocessed"], [](const QJsonValue &id) { return id.toInteger(); })};
+            mapOf(json[u"reprocessed"], [](const QJsonValue &id) { return id.toInteger(); }),
+            {json[u"bridgeLink"].toBool(), json[u"lookupTables"].toBool()}};
 }
 
 Result<void> checkProfile(const ServerProfile &profile)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/oie/pushed_libraries.h"
+#include "engine/oie/server_product.h"
 #include "engine/oie/versions.h"
 #include "engine/store/configuration_store.h"
 
@@ -77,6 +78,7 @@ struct ServerRecord
     /// highest ID among the message and its copies at that time, so the resulting copy has a higher
     /// one.
     QMap<QString, MessageId> reprocessed = {};
+    ServerProduct product = {}; ///< As of the last pull.
 };
 
 /// Returns the address of the API for that of a server. Fails with Invalid unless it is HTTPS, or

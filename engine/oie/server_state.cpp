@@ -3,6 +3,10 @@
 
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/channel_xml/xml_tree.h"
+#include "engine/model/bridgelink.h"
+
+#include <QVersionNumber>
 
 namespace millrace::oie {
 namespace {
@@ -82,6 +86,23 @@ Result<std::vector<CodeTemplateLibrary>> librariesIn(const PropertyTree &list, c
     return libraries;
 }
 
+Result<ServerProduct> readProduct(Client &client, const QString &version)
+{
+    ServerProduct product{isBridgeLink(version, nullptr)};
+    // Both products have such versions, but they give new channels different columns.
+    if (!product.isBridgeLink && QVersionNumber::fromString(version) > QVersionNumber(4, 5, 2)) {
+        ASSIGN_OR_RETURN(const QByteArray xml, client.send("GET", "/server/publicSettings"));
+        const Result<PropertyTree> settings = readXml(xml);
+        product.isBridgeLink = settings
+            && isBridgeLink(version, settings->child("defaultMetaDataColumns"));
+    }
+    if (product.isBridgeLink) {
+        ASSIGN_OR_RETURN(const QByteArray about, client.send("GET", "/server/about"));
+        product.hasLookupTables = about.contains("<string>Lookup Table Management System<");
+    }
+    return product;
+}
+
 } // namespace
 
 Result<std::vector<CodeTemplateLibrary>> readServerLibraries(Client &client)
@@ -105,6 +126,7 @@ Result<ServerState> readServerState(Client &client)
     if (state.version.isEmpty() || state.version.size() > 40 || !state.version.front().isDigit())
         return client.malformed("/server/version", u"it is not a version"_s);
 
+    ASSIGN_OR_RETURN(state.product, readProduct(client, state.version));
     ASSIGN_OR_RETURN(PropertyTree channels, client.get("/channels", "list"));
     state.channels = std::move(channels.children);
     ASSIGN_OR_RETURN(state.libraryList, client.get(librariesPath, "list"));

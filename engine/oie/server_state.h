@@ -36,6 +36,7 @@ struct ServerState
     const PropertyTree *channel(const ChannelId &id) const;
 
     QString version = {};
+    ServerProduct product = {};
     std::vector<PropertyTree> channels = {};
     PropertyTree libraryList = {}; ///< The XML of `libraries`.
     std::vector<CodeTemplateLibrary> libraries = {};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
+#include "engine/model/bridgelink.h"
 #include "engine/model/diagnostics/diagnostic.h"
 #include "engine/model/event.h"
 #include "engine/model/message.h"
@@ -67,6 +68,13 @@ struct ScriptMaps
     SharedMap *global = nullptr;
     std::shared_ptr<const ValueMap> configuration;
     QString serverId = {}; ///< Identifies the workspace that the maps belong to.
+    bool hasBridgeLinkNames = false; ///< See isBridgeLinkChannel().
+
+    /// Returns the key under which the connector map has a variable that no map has as `name`.
+    QString fallbackKey(const QString &name) const
+    {
+        return hasBridgeLinkNames ? oieVariableName(name) : name;
+    }
 
     /// Looks up `key` in the global channel, global and configuration maps, in that order. Returns
     /// a null Value if none has it.

@@ -11,6 +11,7 @@ Run as a program, it serves the channel file in its argument over HTTP, with the
 import copy
 import datetime
 import http.server
+import json
 import re
 import sys
 import threading
@@ -70,6 +71,8 @@ class FakeChannel:
 class FakeOie:
     """answer() takes a request and returns (status, body) or (status, body, headers)."""
 
+    version = "4.5.2"
+
     def __init__(self):
         self.lock, self.id = threading.Lock(), str(uuid.uuid4())
         self.sessions, self.channels, self.templates = set(), {}, {}
@@ -94,7 +97,7 @@ class FakeOie:
                 status = listed(["<status>SUCCESS</status>"], "LoginStatus")
                 return 200, status, {"Set-Cookie": cookie + "; Path=/api"}
             if path == "/server/version":
-                return 200, "4.5.2"
+                return 200, self.version
             if headers.get("Cookie") not in self.sessions:
                 return 401, "<html><body>Unauthorized</body></html>"
             if path == "/users/_logout":
@@ -302,6 +305,47 @@ class FakeOie:
             f"<channelId>{channel.saved.findtext('id')}</channelId>{date}{original}"
             f"<processed>true</processed>{listed(rows, 'connectorMessages')}</message>"
         )
+
+
+class FakeBridgeLink(FakeOie):
+    """Migrates older channels as BridgeLink's source does. `tables` has the rows by table name."""
+
+    version = "26.3.1"
+
+    def __init__(self):
+        super().__init__()
+        self.tables = {}
+
+    def answer(self, method, target, headers, body):
+        if "/v1/lookups" in target and "application/json" not in headers["Accept"]:
+            return 406, ""
+        return super().answer(method, target, headers, body)
+
+    def route(self, method, path, query, body):
+        if path == "/v1/lookups/groups":
+            return 200, json.dumps([{"id": n, "name": name} for n, name in enumerate(self.tables)])
+        if match := re.fullmatch(r"/v1/lookups/groups/(\d+)/export", path):
+            name = list(self.tables)[int(match[1])]
+            return 200, json.dumps({"group": {"name": name}, "values": self.tables[name]})
+        if path == "/server/publicSettings":
+            column = "<metaDataColumn><mappingName>message_type</mappingName></metaDataColumn>"
+            return 200, listed([listed([column], "defaultMetaDataColumns")], "settings")
+        answer = super().route(method, path, query, body)
+        if path == "/server/about":
+            plugin = "<entry><string>Lookup Table Management System</string><string/></entry>"
+            plugins = f"<entry><string>plugins</string><map>{plugin}</map></entry>"
+            return 200, answer[1].replace("<map>", "<map>" + plugins, 1)
+        return answer
+
+    def save(self, tree, query):
+        if tree.get("version") != self.version:
+            for mapping in tree.iter("mappingName"):
+                mapping.text = re.sub("^mirth_(type|source)$", r"message_\1", mapping.text or "")
+            ET.SubElement(tree.find("destinationConnectors/*/properties"), "authType").text = "NONE"
+        for element in tree.iterfind(".//*[@version]"):
+            element.set("version", self.version)
+        tree.set("version", self.version)
+        return super().save(tree, query)
 
 
 class Front(http.server.ThreadingHTTPServer):

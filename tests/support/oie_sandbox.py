@@ -71,9 +71,12 @@ def library_xml(name, templates, includes_new_channels=True):
 class OieSandbox(Sandbox):
     """Millrace knows the server as "prod" and reaches it through `front`. `oie` bypasses that."""
 
+    stand_in = FakeOie
+
     def __init__(self, options):
         super().__init__(options)
-        backend = ask_real_server if REAL_URL else FakeOie().answer
+        self.fake = self.stand_in()
+        backend = ask_real_server if REAL_URL else self.fake.answer
         self.front = self.listen(backend, self.new_certificate())
         self.oie = OieAdmin(self.listen(backend, self.front.tls).url, "admin", PASSWORD)
         self.name = "c" + uuid.uuid4().hex[:8]

@@ -161,9 +161,10 @@ void openPullDialog(const PullRequest &original, QWidget *parent,
     dialog->addEnum(ServerDialogs::tr("Patient data"), request.content,
                     {ServerDialogs::tr("Copy it"),
                      ServerDialogs::tr("De-identify it (HL7 v2 only, without results)")});
-    dialog->addEnum(
-        ServerDialogs::tr("Configuration map"), request.configurationMap,
-        {ServerDialogs::tr("Leave it out"), ServerDialogs::tr("Pull it, with its passwords")});
+    dialog->addEnum(ServerDialogs::tr("Configuration map and lookup tables"),
+                    request.configurationMap,
+                    {ServerDialogs::tr("Leave them out"),
+                     ServerDialogs::tr("Pull them, with their passwords")});
     dialog->addEnum(ServerDialogs::tr("Changes made here"), request.localEdits,
                     {ServerDialogs::tr("Keep them"), ServerDialogs::tr("Overwrite them")});
     dialog->openFor(

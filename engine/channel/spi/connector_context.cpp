@@ -63,7 +63,9 @@ Value ConnectorContext::variable(const ConnectorMessage &message, const QString 
         if (const auto found = map->find(name); found != map->end())
             return *found;
     }
-    return sharedMaps().shared(name);
+    const ScriptMaps maps = sharedMaps();
+    const Value shared = maps.shared(name);
+    return shared.isNull() ? message.connectorMap.value(maps.fallbackKey(name)) : shared;
 }
 
 Result<QByteArray> ConnectorContext::render(const TemplateText &text, TemplateTarget target,

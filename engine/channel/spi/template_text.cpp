@@ -59,6 +59,8 @@ public:
                 if (const auto found = map->find(key); found != map->end())
                     return TemplateCall::done(toTemplateValue(*found));
             }
+            return TemplateCall::done(
+                toTemplateValue(m->connectorMap.value(maps.fallbackKey(key))));
         }
         return TemplateCall::done({});
     }
@@ -130,6 +132,11 @@ public:
 
         if (!configured.isNull())
             return toTemplateValue(configured);
+        if (const ConnectorMessage *m = m_scope.message) {
+            const auto found = m->connectorMap.find(m_scope.maps.fallbackKey(key));
+            if (found != m->connectorMap.end())
+                return toTemplateValue(*found);
+        }
         if (std::optional<TemplateValue> value = findOfMessage(name))
             return value;
         return findBuiltin(name);

@@ -13,6 +13,7 @@
 #include "engine/channel/validation/stale_helpers.h"
 #include "engine/channel/validation/template_index.h"
 #include "engine/channel/validation/variable_uses.h"
+#include "engine/model/bridgelink.h"
 #include "engine/model/shared_variables.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/script_lookups.h"
@@ -195,6 +196,10 @@ public:
         : m_config(config), m_services(services), m_around(validation), m_known(engineKeys()),
           m_templates(config.id, services.codeTemplates, validation.libraries, services.analyses)
     {
+        if (isBridgeLinkChannel(config.document)) {
+            for (const HeaderVariable &variable : headerVariables)
+                m_known.insert(variable.inBridgeLink.toString());
+        }
         for (const ConnectorConfig &destination : config.destinations) {
             m_destinations.insert(destination.name);
             m_destinations.insert(u"d%1"_s.arg(destination.metaDataId));

@@ -40,6 +40,15 @@ std::vector<DiagnosticType> portabilityNotes()
          .texts = {{"",
                     "%1 is assigned after a higher number. OIE's default parser would write it "
                     "in the wrong position. Assign in ascending order."}}},
+        {.code = "oie-header-variable",
+         .category = DiagnosticCategory::Portability,
+         .meaning = "OIE sets `mirth_type` and `mirth_source`, and BridgeLink sets `message_type` "
+                    "and `message_source`. An edit reads one that has another value on the server.",
+         .remedy = "Read the field, such as MSH-9, or give your own variable another name.",
+         .texts = {{"", "The server does not set %1. Its name there is %2."},
+                   {"taken",
+                    "BridgeLink sets %1 from the header of each message, so it has another "
+                    "value there."}}},
         {.code = "oie-hl7-structure",
          .category = DiagnosticCategory::Portability,
          .meaning = "An element or a text is at the wrong level of an HL7 message, and OIE "

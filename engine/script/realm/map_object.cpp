@@ -118,6 +118,14 @@ public:
         return key;
     }
 
+    // Returns the key that holds the value which a script asks this map for.
+    QString storedKey(const QString &key) const
+    {
+        if (m_kind != MapKind::Connector || m_isView || !m_host.run() || contains(key))
+            return resolved(key);
+        return m_host.run()->context->maps.fallbackKey(key);
+    }
+
     JSValue get(const QString &key)
     {
         if (LiveValue *live = findLive(key)) {
@@ -149,14 +157,14 @@ public:
         if (m_kind == MapKind::Channel && !m_isView && exists() && !contains(key))
             return MapAccess(m_context, MapKind::Source).get(key);
         reportIfMissing(key);
-        return get(resolved(key));
+        return get(storedKey(key));
     }
 
     // Implements containsKey() for scripts.
     bool hasKey(const QString &key) const
     {
         reportIfMissing(key);
-        return contains(resolved(key));
+        return contains(storedKey(key));
     }
 
     // Returns the previous value.
@@ -688,6 +696,10 @@ JSValue anyMap(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
         if (const Value *column = host.run() ? host.run()->context->processedRows.column(key)
                                              : nullptr)
             return valueToScript(host, *column);
+        if (MapAccess map(context, MapKind::Connector); map.exists()) {
+            if (const QString stored = map.storedKey(key); stored != key && map.contains(stored))
+                return map.get(stored);
+        }
         if (const auto &onMissingKey = host.environment().onMissingKey)
             onMissingKey(u"$"_s, key);
     }
