@@ -141,10 +141,6 @@
         <translation>Globale Skripte</translation>
     </message>
     <message>
-        <source>None in its scripts; JAR files are not examined</source>
-        <translation>Keiner in den Skripten; JAR-Dateien werden nicht untersucht</translation>
-    </message>
-    <message>
         <source>Code that can&apos;t be isolated</source>
         <translation>Code, der sich nicht isolieren lässt</translation>
     </message>
@@ -155,6 +151,10 @@
     <message>
         <source>Allow checked and deploy</source>
         <translation>Auswahl erlauben und bereitstellen</translation>
+    </message>
+    <message>
+        <source>None was found, but some cannot be detected</source>
+        <translation>Keine gefunden, aber nicht alle sind erkennbar</translation>
     </message>
 </context>
 <context>

@@ -21,6 +21,8 @@
 
 #include <set>
 
+#include <deque>
+
 namespace millrace {
 
 namespace {
@@ -134,10 +136,13 @@ public:
 private:
     const PathMap &paths() const { return m_services.scriptLimits.access.pathMap(); }
     bool isPreview() const { return m_services.execution == Execution::Preview; }
+    bool isIsolated() const
+    {
+        return m_services.connectors.limits().gate.isIsolated() && !isPreview();
+    }
     ConnectorType runnable(const ConnectorType &type) const
     {
-        const bool isIsolated = m_services.connectors.limits().gate.isIsolated() && !isPreview();
-        return isIsolated ? isolatedConnectorType(type, m_services.dataTypes) : type;
+        return isIsolated() ? isolatedConnectorType(type, m_services.dataTypes) : type;
     }
 
     ScriptId compile(ProblemLocation position, const QString &where, const QString &script,
@@ -229,11 +234,17 @@ private:
     const ConnectorType *connectorType(const ConnectorConfig &config, const QString &where)
     {
         const ConnectorType *type = m_services.connectors.find(config.transportName, config.mode);
-        if (!type) {
+        if (type)
+            return type;
+
+        const ProblemLocation location{config.metaDataId, ProblemPart::Properties};
+        if (!isIsolated()) {
             m_report.add(diagnostic("missing-plugin/connector"_code, {config.transportName}),
-                         {config.metaDataId, ProblemPart::Properties}, where);
+                         location, where);
+            return nullptr;
         }
-        return type;
+        m_report.add(diagnostic("simulated-plugin"_code, {config.transportName}), location, where);
+        return &m_standIns.emplace_back(standInConnectorType(config, m_services.dataTypes));
     }
 
     ChannelConnectorContext &addContext(const ConnectorConfig &config)
@@ -436,6 +447,7 @@ private:
     const JavaPlan m_java;
     CompiledChannel m_compiled;
     ProblemReport m_report;
+    std::deque<ConnectorType> m_standIns;
 };
 
 } // namespace

@@ -17,6 +17,39 @@ Channel &ChannelConnectorContext::channel() const
     return *m_channel;
 }
 
+std::optional<ConnectorMessage> ChannelConnectorContext::importedOriginalOf(
+    const ConnectorMessage &copy) const
+{
+    if (!copy.sourceMap.contains(MapKey::reprocessed))
+        return std::nullopt;
+    const std::unique_ptr<MessageReader> reader = channel().compiled().store->openReader();
+    const Result<Message> own = reader->load(channelId(), copy.messageId);
+    if (!own)
+        return std::nullopt;
+
+    // A copy can be reprocessed in turn. Each is newer than its original, which ends the loop.
+    Result<Message> original = own;
+    while (original && !original->importId && original->originalId
+           && *original->originalId < original->messageId)
+        original = reader->load(channelId(), *original->originalId);
+    if (!original || !original->importId || original->messageId == own->messageId)
+        return std::nullopt;
+
+    const auto partOf = [](const Message &message, MetaDataId id) {
+        const auto found = std::ranges::find(message.connectorMessages, id,
+                                             &ConnectorMessage::metaDataId);
+        return found == message.connectorMessages.end() ? nullptr : &*found;
+    };
+    const auto rawOf = [&partOf](const Message &message) {
+        const ConnectorMessage *source = partOf(message, sourceMetaDataId);
+        return source && source->raw ? source->raw->data : QByteArray();
+    };
+    const ConnectorMessage *part = partOf(*original, copy.metaDataId);
+    if (!part || rawOf(*own) != rawOf(*original))
+        return std::nullopt;
+    return *part;
+}
+
 std::unique_ptr<ChannelConnectorContext> ChannelConnectorContext::withProperties(
     PropertyTree properties) const
 {

@@ -25,6 +25,9 @@ public:
     void attach(Channel &channel) { m_channel = &channel; }
     /// Returns a context for the same connector, channel and scripts, but with other properties.
     std::unique_ptr<ChannelConnectorContext> withProperties(PropertyTree properties) const;
+    /// Returns this connector's part of the pulled or imported message that `copy` was reprocessed
+    /// from. Returns nothing if there is none, if the copy was edited, or if the store fails.
+    std::optional<ConnectorMessage> importedOriginalOf(const ConnectorMessage &copy) const;
 
     Result<DispatchResult> dispatch(RawMessage payload) override;
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,

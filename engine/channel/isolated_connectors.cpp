@@ -5,6 +5,9 @@
 #include "engine/channel/channel_connector_context.h"
 #include "engine/channel/connector_endpoints.h"
 #include "engine/channel/simulated_peer.h"
+#include "engine/settings/property_values.h"
+
+#include <QRegularExpression>
 
 #include <condition_variable>
 #include <mutex>
@@ -207,6 +210,123 @@ private:
     bool m_isPolling = false;
 };
 
+Response notSent(const QString &text)
+{
+    Response response{MessageStatus::Queued, {}, text, text};
+    response.failure = SendResult::NotSent;
+    return response;
+}
+
+// Chooses the answer to a message that is not really sent. The order is that of a preview.
+class SimulatedReceiver
+{
+public:
+    SimulatedReceiver(const ConnectorType &type, ConnectorContext &context,
+                      const DataTypeRegistry &dataTypes)
+        : m_context(static_cast<ChannelConnectorContext &>(context)),
+          m_peer(context.config(), type, dataTypes)
+    {
+        for (const PropertySpec &spec :
+             effectiveSpecs(type.properties, context.config().properties)) {
+            const TemplateTarget target = targetOf(spec);
+            const bool isAddress = target == TemplateTarget::Host || target == TemplateTarget::Port
+                || target == TemplateTarget::Url;
+            if (isAddress && isInUse(spec, type, context.config().properties))
+                m_addressKeys += spec.key;
+        }
+    }
+
+    Response answer(const OutgoingMessage &message, const EndpointRule &rule) const
+    {
+        if (message.message->doubt == UnconfirmedReason::None)
+            message.message->doubt = UnconfirmedReason::SimulatedReceiver;
+        if (const QString variable = unsetVariableInAddress(message); !variable.isEmpty())
+            return notSent(u"The receiver's address has %1, which has no value"_s.arg(variable));
+        if (rule.behavior == EndpointRule::Behavior::IsDown)
+            return notSent(u"The simulated receiver %1 is down"_s.arg(rule.endpoint.address));
+
+        const Response response = reply(message, rule);
+        if (response.status != MessageStatus::Sent)
+            message.advise({.refusesMessage = true});
+        return response;
+    }
+
+private:
+    // A real connector could not connect there. A URL's path does not matter for that.
+    QString unsetVariableInAddress(const OutgoingMessage &message) const
+    {
+        static const QRegularExpression inAuthority(uR"(^(?:\w+://)?[^/?#]*?(\$\{[\w.-]+\}))"_s);
+        for (const QByteArray &key : m_addressKeys) {
+            if (const auto found = inAuthority.match(message.properties->trimmed(key));
+                found.hasMatch())
+                return found.captured(1);
+        }
+        return {};
+    }
+
+    Response reply(const OutgoingMessage &message, const EndpointRule &rule) const
+    {
+        const QString success = u"Simulated"_s;
+        const auto from = [](const QString &origin, Response response) {
+            response.statusMessage = u"%1 (%2)"_s.arg(response.statusMessage, origin).trimmed();
+            return response;
+        };
+
+        if (rule.behavior == EndpointRule::Behavior::Refuses)
+            return m_peer.answer(message, {SimulatedReply::Kind::Nack}, success);
+        if (rule.behavior == EndpointRule::Behavior::GivesReply) {
+            return from(u"the endpoint's sample reply"_s,
+                        m_peer.answer(message, {SimulatedReply::Kind::Text, rule.reply}, success));
+        }
+        if (const std::optional<RecordedReply> original = originalReply(*message.message))
+            return from(u"the response to the original message"_s,
+                        m_peer.replay(message, *original));
+
+        const std::optional<TransformerConfig> &steps = m_context.config().responseTransformer;
+        if (steps && !steps->inboundTemplate.trimmed().isEmpty()) {
+            const SimulatedReply sample{SimulatedReply::Kind::Text, steps->inboundTemplate};
+            return from(u"the response transformer's inbound template"_s,
+                        m_peer.answer(message, sample, success));
+        }
+        return m_peer.answer(message, {}, success);
+    }
+
+    // A refusal was about what the original has sent, so it does not apply once that is corrected.
+    std::optional<RecordedReply> originalReply(const ConnectorMessage &copy) const
+    {
+        const std::optional<ConnectorMessage> original = m_context.importedOriginalOf(copy);
+        if (!original)
+            return std::nullopt;
+        const bool sendsTheSame = original->encoded && copy.encoded
+            && original->encoded->data == copy.encoded->data;
+        const bool applies = original->status == MessageStatus::Sent
+            || (original->status == MessageStatus::Error && sendsTheSame);
+        return applies ? recordedReplyOf(*original) : std::nullopt;
+    }
+
+    const ChannelConnectorContext &m_context;
+    const SimulatedPeer m_peer;
+    QByteArrayList m_addressKeys;
+};
+
+// Its address is unknown, so no rule can apply to it.
+class StandInDestination final : public DestinationConnector
+{
+public:
+    StandInDestination(const ConnectorType &type, ConnectorContext &context,
+                       const DataTypeRegistry &dataTypes)
+        : DestinationConnector(context), m_simulation(type, context, dataTypes)
+    {}
+
+    Response send(const OutgoingMessage &message, std::stop_token) override
+    {
+        return m_simulation.answer(message, {});
+    }
+
+private:
+    const SimulatedReceiver m_simulation;
+};
+
 class IsolatedDestination final : public DestinationConnector
 {
 public:
@@ -215,7 +335,7 @@ public:
         : DestinationConnector(context), m_type(type),
           m_endpoints(isolatedEndpoints(type, context, properties())),
           m_hasPeer(std::ranges::any_of(m_endpoints, &ConnectorEndpoint::isPeer)),
-          m_peer(context.config(), type, dataTypes)
+          m_simulation(type, context, dataTypes)
     {}
 
     // A simulated receiver needs neither certificates nor a token, so a connector that has a peer
@@ -249,17 +369,13 @@ public:
 
     Response send(const OutgoingMessage &message, std::stop_token stop) override
     {
+        if (const auto rule = simulatedRule(
+                isolatedEndpoints(m_type, context(), *message.properties), context().limits().gate))
+            return m_simulation.answer(message, *rule);
+
         UnconfirmedReason &reason = message.message->doubt;
         if (reason == UnconfirmedReason::SimulatedReceiver) // That was an earlier attempt.
             reason = UnconfirmedReason::None;
-        if (const auto rule = simulatedRule(
-                isolatedEndpoints(m_type, context(), *message.properties),
-                context().limits().gate)) {
-            if (reason == UnconfirmedReason::None)
-                reason = UnconfirmedReason::SimulatedReceiver;
-            return simulate(message, *rule);
-        }
-
         const Result<std::shared_ptr<Running>> now = running();
         if (!now)
             return notSent(now.error().message);
@@ -285,32 +401,6 @@ private:
         int targetsVersion = 0;
         bool needsStop = false;
     };
-
-    static Response notSent(const QString &text)
-    {
-        Response response{MessageStatus::Queued, {}, text, text};
-        response.failure = SendResult::NotSent;
-        return response;
-    }
-
-    Response simulate(const OutgoingMessage &message, const EndpointRule &rule) const
-    {
-        SimulatedReply reply;
-        switch (rule.behavior) {
-        case EndpointRule::Behavior::Accepts: break;
-        case EndpointRule::Behavior::Refuses: reply = {SimulatedReply::Kind::Nack}; break;
-        case EndpointRule::Behavior::GivesReply:
-            reply = {SimulatedReply::Kind::Text, rule.reply};
-            break;
-        case EndpointRule::Behavior::IsDown:
-            return notSent(u"The simulated receiver %1 is down"_s.arg(rule.endpoint.address));
-        }
-
-        const Response response = m_peer.answer(message, reply, u"Simulated"_s);
-        if (response.status != MessageStatus::Sent)
-            message.advise({.refusesMessage = true});
-        return response;
-    }
 
     // A connector keeps its connections, so it is replaced when a target has changed.
     Result<std::shared_ptr<Running>> running()
@@ -343,7 +433,7 @@ private:
     const ConnectorType m_type;
     const std::vector<ConnectorEndpoint> m_endpoints;
     const bool m_hasPeer;
-    const SimulatedPeer m_peer;
+    const SimulatedReceiver m_simulation;
     mutable std::mutex m_mutex; // Guards m_running.
     std::shared_ptr<Running> m_running;
 };
@@ -377,6 +467,21 @@ ConnectorType isolatedConnectorType(const ConnectorType &type, const DataTypeReg
         };
     }
     return isolated;
+}
+
+ConnectorType standInConnectorType(const ConnectorConfig &connector,
+                                   const DataTypeRegistry &dataTypes)
+{
+    ConnectorType type = unknownConnectorType(connector);
+    if (!connector.isSource()) {
+        type.createDestination =
+            [type, &dataTypes](
+                ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
+            return std::unique_ptr<DestinationConnector>(
+                std::make_unique<StandInDestination>(type, context, dataTypes));
+        };
+    }
+    return type;
 }
 
 } // namespace millrace

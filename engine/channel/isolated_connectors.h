@@ -12,4 +12,10 @@ namespace millrace {
 /// Its factories need a ChannelConnectorContext, and `dataTypes` must outlive them. Thread-safe.
 ConnectorType isolatedConnectorType(const ConnectorType &type, const DataTypeRegistry &dataTypes);
 
+/// Returns the type that stands for a connector which Millrace lacks. Such a source takes only the
+/// messages that the user sends, and such a destination is always simulated. Otherwise like the
+/// above.
+ConnectorType standInConnectorType(const ConnectorConfig &connector,
+                                   const DataTypeRegistry &dataTypes);
+
 } // namespace millrace

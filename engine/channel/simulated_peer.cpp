@@ -4,7 +4,62 @@
 #include "engine/base/literals.h"
 #include "engine/settings/property_values.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
+
+namespace {
+
+// Returns `reply` with the MSA-2 of `model`, if both are HL7 acknowledgments.
+QByteArray withControlIdOf(const QByteArray &model, QByteArray reply)
+{
+    // In Latin-1, the offsets of the characters are those of the bytes.
+    static const QRegularExpression controlId(
+        uR"(\A\s*MSH(.).*?[\r\n]MSA\1\w*\1((?:(?!\1)[^\r\n])*))"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    const QRegularExpressionMatch wanted = controlId.match(QString::fromLatin1(model));
+    const QRegularExpressionMatch given = controlId.match(QString::fromLatin1(reply));
+    if (wanted.hasMatch() && given.hasMatch())
+        reply.replace(given.capturedStart(2), given.capturedLength(2),
+                      wanted.captured(2).toLatin1());
+    return reply;
+}
+
+} // namespace
+
+ConnectorType unknownConnectorType(const ConnectorConfig &connector)
+{
+    ConnectorType type;
+    type.transportName = connector.transportName;
+    type.mode = connector.mode;
+    if (connector.isSource()) {
+        type.createSource =
+            [](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
+            return std::make_unique<SourceConnector>(context);
+        };
+        return type;
+    }
+
+    // Most connectors of OIE and its plugins keep what they send in `template`.
+    if (connector.properties.child("template")) {
+        PropertySpec payload;
+        payload.key = type.payloadKey = "template";
+        payload.kind = PropertyKind::MultiLine;
+        payload.use = PropertyUse::Template;
+        payload.target = TemplateTarget::Content;
+        type.properties.push_back(payload);
+    }
+    return type;
+}
+
+std::optional<RecordedReply> recordedReplyOf(const ConnectorMessage &stored)
+{
+    if (stored.response)
+        return RecordedReply{*stored.response, stored.connectorMap};
+    if (stored.sendAttempts > 0 && stored.status == MessageStatus::Error)
+        return RecordedReply{{MessageStatus::Error, {}, {}, stored.processingError}};
+    return std::nullopt;
+}
 
 bool sendsByScript(const ConnectorTypeInfo &type, const PropertyTree &properties)
 {
@@ -47,7 +102,10 @@ Response SimulatedPeer::answer(const OutgoingMessage &message, const SimulatedRe
         }
         break;
     case SimulatedReply::Kind::Timeout: return failure(u"Timeout waiting for the simulated peer"_s);
-    case SimulatedReply::Kind::Text: response.message = reply.text; break;
+    case SimulatedReply::Kind::Text:
+        response.message = withControlIdOf(acknowledgment(message, MessageStatus::Transformed),
+                                           reply.text);
+        break;
     }
 
     if (response.status == MessageStatus::Sent) {
@@ -57,6 +115,25 @@ Response SimulatedPeer::answer(const OutgoingMessage &message, const SimulatedRe
 
     if (m_complete)
         m_complete(message, response);
+    return response;
+}
+
+Response SimulatedPeer::replay(const OutgoingMessage &message, const RecordedReply &recorded) const
+{
+    Response response = recorded.response;
+    response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
+    if (!m_complete)
+        return response;
+
+    // The simulation only tells which variables the connector sets.
+    ValueMap &map = message.message->connectorMap;
+    const ValueMap before = map;
+    Response simulated = response;
+    m_complete(message, simulated);
+    for (auto entry = map.begin(); entry != map.end(); ++entry) {
+        if (!before.contains(entry.key()))
+            *entry = recorded.connectorMap.value(entry.key(), *entry);
+    }
     return response;
 }
 

@@ -42,12 +42,8 @@ ChannelPreview::Replay replayOf(const Message &stored)
     for (const ConnectorMessage &connector : stored.connectorMessages) {
         if (connector.isSource())
             continue;
-        if (connector.response) {
-            replay.replies[connector.metaDataId] = {*connector.response, connector.connectorMap};
-        } else if (connector.sendAttempts > 0 && connector.status == MessageStatus::Error) {
-            replay.replies[connector.metaDataId] = {
-                {MessageStatus::Error, {}, {}, connector.processingError}};
-        }
+        if (const std::optional<RecordedReply> reply = recordedReplyOf(connector))
+            replay.replies[connector.metaDataId] = *reply;
     }
     return replay;
 }

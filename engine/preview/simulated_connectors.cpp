@@ -18,8 +18,7 @@ public:
                          const DataTypeRegistry &dataTypes, const SimulatedReplies &replies,
                          std::unique_ptr<DestinationConnector> real)
         : DestinationConnector(context), m_peer(context.config(), type, dataTypes),
-          m_complete(type.completeSimulatedResponse), m_replies(replies), m_real(std::move(real)),
-          m_validates(DestinationSettings::from(properties()).validateResponse)
+          m_replies(replies), m_real(std::move(real))
     {
         const auto target = std::ranges::find(type.properties, PropertyKind::Channel,
                                               &PropertySpec::kind);
@@ -42,63 +41,16 @@ public:
         if (m_real && reply.kind == SimulatedReply::Kind::Ack)
             return m_real->send(message, stop);
         if (m_replies.recorded.contains(id))
-            return replay(message, m_replies.recorded.at(id));
+            return m_peer.replay(message, m_replies.recorded.at(id));
         return m_peer.answer(message, reply, u"Simulated in a preview"_s);
     }
 
 private:
-    Response replay(const OutgoingMessage &message, const RecordedReply &recorded) const
-    {
-        Response response = recorded.response;
-        response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
-        if (!m_complete)
-            return response;
-        // The simulation only tells which variables the connector sets.
-        ValueMap &map = message.message->connectorMap;
-        const ValueMap before = map;
-        Response simulated = response;
-        m_complete(message, simulated);
-        for (auto entry = map.begin(); entry != map.end(); ++entry) {
-            if (!before.contains(entry.key()))
-                *entry = recorded.connectorMap.value(entry.key(), *entry);
-        }
-        return response;
-    }
-
     const SimulatedPeer m_peer;
-    const std::function<void(const OutgoingMessage &, Response &)> m_complete;
     const SimulatedReplies &m_replies;
     const std::unique_ptr<DestinationConnector> m_real;
-    const bool m_validates;
     QByteArray m_channelKey; ///< The setting with the target of a Channel Writer.
 };
-
-ConnectorType sourceType(const ConnectorConfig &source)
-{
-    ConnectorType type;
-    type.transportName = source.transportName;
-    type.createSource = [](ConnectorContext &context) -> Result<std::unique_ptr<SourceConnector>> {
-        return std::make_unique<SourceConnector>(context);
-    };
-    return type;
-}
-
-// Most connectors of OIE and its plugins keep what they send in `template`.
-ConnectorType unknownDestinationType(const ConnectorConfig &destination)
-{
-    ConnectorType type;
-    type.transportName = destination.transportName;
-    type.mode = ConnectorMode::Destination;
-    if (destination.properties.child("template")) {
-        PropertySpec payload;
-        payload.key = type.payloadKey = "template";
-        payload.kind = PropertyKind::MultiLine;
-        payload.use = PropertyUse::Template;
-        payload.target = TemplateTarget::Content;
-        type.properties.push_back(payload);
-    }
-    return type;
-}
 
 ConnectorType destinationType(const ConnectorType &real, const DataTypeRegistry &dataTypes,
                               const SimulatedReplies &replies)
@@ -126,15 +78,15 @@ ConnectorRegistry simulatedConnectors(const ChannelConfig &channel, const Connec
                                       const DataTypeRegistry &dataTypes,
                                       const SimulatedReplies &replies)
 {
-    std::vector<ConnectorType> types{sourceType(channel.source)};
+    std::vector<ConnectorType> types{unknownConnectorType(channel.source)};
     QStringList added;
     for (const ConnectorConfig &destination : channel.destinations) {
         if (added.contains(destination.transportName))
             continue;
         added << destination.transportName;
         const ConnectorType *type = real.find(destination.transportName, destination.mode);
-        types.push_back(destinationType(type ? *type : unknownDestinationType(destination),
-                                        dataTypes, replies));
+        types.push_back(
+            destinationType(type ? *type : unknownConnectorType(destination), dataTypes, replies));
     }
     return ConnectorRegistry(std::move(types), real.limits());
 }

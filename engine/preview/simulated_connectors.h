@@ -8,13 +8,6 @@
 
 namespace millrace {
 
-/// How the real peer of a destination once replied.
-struct RecordedReply
-{
-    Response response;
-    ValueMap connectorMap = {}; ///< For the variables that the connector sets, such as the status.
-};
-
 /// The replies of the simulated peers of a channel's destinations.
 struct SimulatedReplies
 {

@@ -2,6 +2,7 @@
 #include "engine/runtime/endpoint_list.h"
 
 #include "engine/channel/connector_endpoints.h"
+#include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
 
 #include <QFileInfo>
@@ -13,13 +14,21 @@ namespace {
 
 using EndpointRows = std::map<Endpoint, EndpointRow>;
 
-void fillInConfiguration(PropertyTree &setting, const ValueMap &configuration)
+// Only the references to the configuration map are rendered. The others need a message, or have an
+// effect, as ${COUNT} does.
+void fillInConfiguration(PropertyTree &setting,
+                         const std::shared_ptr<const ValueMap> &configuration)
 {
-    static const QRegularExpression variable(uR"(\$!?\{([^}]+)\})"_s);
+    static const QRegularExpression reference(uR"(\$!?\{([\w-]+)[^}]*\})"_s);
+    TemplateScope scope;
+    scope.maps.configuration = configuration;
     const QString written = QString::fromUtf8(setting.text);
-    for (const QRegularExpressionMatch &match : variable.globalMatch(written)) {
-        if (const auto found = configuration.find(match.captured(1)); found != configuration.end())
-            setting.text.replace(match.captured().toUtf8(), found->toText().toUtf8());
+    for (const QRegularExpressionMatch &match : reference.globalMatch(written)) {
+        if (match.captured(1) != u"maps" && !configuration->contains(match.captured(1)))
+            continue;
+        const TemplateText text(match.captured().toUtf8());
+        if (const Result<QByteArray> value = text.render(scope))
+            setting.text.replace(text.source(), *value);
     }
     for (PropertyTree &child : setting.children)
         fillInConfiguration(child, configuration);
@@ -88,7 +97,7 @@ std::multimap<Endpoint, EndpointUser> declaredEndpoints(const ChannelRepository 
             if (!type)
                 continue;
             PropertyTree settings = connector->properties;
-            fillInConfiguration(settings, *configuration);
+            fillInConfiguration(settings, configuration);
             const EndpointUser user{EndpointUser::Kind::Connector, channel->id,
                                     connector->metaDataId};
             for (const ConnectorEndpoint &each :
@@ -110,7 +119,7 @@ QSet<QByteArray> listeningPorts(const ChannelConfig &channel, const WorkspaceRep
         if (resource.use.kind != ExternalResource::Kind::Listens || !setting)
             continue;
         PropertyTree port = *setting;
-        fillInConfiguration(port, *workspace.configurationValues().current());
+        fillInConfiguration(port, workspace.configurationValues().current());
         ports.insert(port.text.trimmed());
     }
     return ports;

@@ -35,11 +35,10 @@ QTreeWidget *makeConsentList(const std::vector<UnisolatedCode> &code, QWidget *p
         auto *item = new QTreeWidgetItem(list);
         item->setText(0,
                       each.channel.isEmpty() ? ConsentDialogTr::tr("Global scripts") : each.name);
-        item->setCheckState(0, hasUses ? Qt::Unchecked : Qt::Checked);
+        item->setCheckState(0, Qt::Unchecked); // No list of direct uses can be complete.
         item->setText(1,
-                      hasUses
-                          ? each.directUses.join(u", "_s)
-                          : ConsentDialogTr::tr("None in its scripts; JAR files are not examined"));
+                      hasUses ? each.directUses.join(u", "_s)
+                              : ConsentDialogTr::tr("None was found, but some cannot be detected"));
         item->setToolTip(1, u"<p>%1</p>"_s.arg(item->text(1).toHtmlEscaped()));
         if (hasUses)
             item->setIcon(1, icon(u"warning"_s, Token::Warning));

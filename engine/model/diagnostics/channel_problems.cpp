@@ -544,6 +544,10 @@ std::vector<DiagnosticType> settingWarningRows()
                     "the channel \"%1\" listens on port %2 too, so only one of them can run. "
                     "Choose another port, or disable one. Both this channel and \"%1\" start "
                     "when deployed."}}},
+        {.code = "simulated-plugin",
+         .meaning = "In an isolated workspace, a connector that Millrace does not have is "
+                    "simulated. Such a source takes only the messages that you send to it.",
+         .texts = {{"", "Millrace has no connector named \"%1\", so it is simulated here."}}},
         {.code = "source-queue-needed",
          .meaning = "Without the source queue, a sender's timeout or a crash can deliver a "
                     "message twice.",

@@ -12,9 +12,12 @@ import sqlite3
 import subprocess
 import sys
 import threading
+import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
-from harness import FAST_POLLING, Sandbox, check, expect, main
+from harness import DESTINATION, FAST_POLLING, SOURCE, Sandbox, check, expect, main
+from repair_channels import chain, destination
+from scripted_peers import Http, Peer, http_sender, reply
 
 
 def start(box, *channels):
@@ -235,6 +238,126 @@ def its_linked_folder_does_not_run_against_the_site(box):
     box.run("folder", "--unlink")
     subprocess.run(preview, cwd=linked, capture_output=True)
     assert mark.exists()
+
+
+def results(box, number):
+    """Returns the status and the channel map of each destination of a message in "out"."""
+    (message,) = box.json("messages", "--channel", "out", "--id", number)
+    return [(row["status"], row["maps"]["channel"]) for row in message["connectorMessages"][1:]]
+
+
+def lookup_chain(box, tokens, patients, step=None):
+    """The second destination sends what the first has got, and both read their responses."""
+    read = "$c('%s', JSON.parse(msg).value + '/' + $('responseStatusLine'));"
+    return chain(
+        box,
+        destination(box, http_sender(tokens), response=read % "token"),
+        destination(box, http_sender(patients, content="${token}"), step, read % "patient"),
+    )
+
+
+def import_from_site(box, patients_answer):
+    """Runs a message for real, and imports it as message 1 of a new isolated workspace."""
+    peers = Peer(box, Http, reply(201, b'{"value": "T1"}')), Peer(box, Http, patients_answer)
+    with Sandbox(box.options) as site:
+        site.serve(lookup_chain(site, *peers))
+        site.send("out", b"x")
+        there = results(site, 1)
+        site.run("export-messages", "--channel", "out", "--all", box.folder / "exported")
+    start(box, lookup_chain(box, *peers))
+    box.run("import-messages", "--channel", "out", box.folder / "exported")
+    return peers, there
+
+
+def resend(box, number):
+    box.run("reprocess", "--channel", "out", "--id", number, "--resend", code=None)
+
+
+@check
+def a_copy_gets_the_responses_of_its_original(box):
+    peers, there = import_from_site(box, reply(200, b'{"value": "P7"}'))
+    resend(box, 1)
+    expect(results(box, 2), there)
+    assert "the response to the original" in box.output("messages", "--channel", "out", "--id", 2)
+    expect([len(peer.received) for peer in peers], [1, 1])
+
+    box.run("endpoints", "--address", f"127.0.0.1:{peers[1].port}", "--simulate", "down")
+    resend(box, 1)
+    expect([status for status, _ in results(box, 3)], ["SENT", "ERROR"])
+
+
+@check
+def a_refusal_of_the_original_ends_when_the_output_is_corrected(box):
+    peers, there = import_from_site(box, reply(422, b'{"value": "no ward"}'))
+    resend(box, 1)
+    expect(results(box, 2), there)
+
+    corrected = ET.parse(lookup_chain(box, *peers, step="msg = 'corrected';"))
+    template = ET.SubElement(corrected.findall(".//responseTransformer")[1], "inboundTemplate")
+    for transformer in corrected.iter("responseTransformer"):
+        transformer[:] = [e for e in transformer if e.tag != "inboundTemplate" or e is template]
+    template.text = '{"value": "sample"}'
+    box.run("import", "--replace", "-", stdin=ET.tostring(corrected.getroot()))
+    box.run("deploy", "--channel", "out")
+    resend(box, 1)
+    status, variables = results(box, 3)[1]
+    expect((status, variables["patient"].split("/")[0]), ("SENT", "sample"))
+
+
+@check
+def a_sample_acknowledgment_fits_every_message(box):
+    settings = {"remoteAddress": "ehr.invalid", "remotePort": 6661, "validateResponse": True}
+    file = box.channel("lab", destination=("TCP Sender", "TcpDispatcher", settings))
+    channel = ET.parse(file)
+    for transformer in *channel.iter("transformer"), *channel.iter("responseTransformer"):
+        for side in "inbound", "outbound":
+            transformer.find(side + "DataType").text = "HL7V2"
+            transformer.remove(transformer.find(side + "Properties"))
+    channel.write(file)
+    start(box, file)
+    (ack,) = box.files(["MSH|^~\\&|EHR||||2026||ACK|9|P|2.5\rMSA|AA|OTHER|Welcome\r"])
+    box.run("endpoints", "--address", "ehr.invalid:6661", "--reply", ack)
+    box.send("lab", b"MSH|^~\\&|ADT||||2026||ADT^A01|C42|P|2.5\rPID|1")
+    box.wait_for("lab", sent=1)
+    assert "MSA|AA|C42|Welcome" in stored(box), stored(box)
+
+
+@check
+def the_connectors_of_plugins_are_simulated_only_here(box):
+    file = box.channel("lab")
+    channel = ET.parse(file)
+    for path, name in (SOURCE, "Kafka Reader"), (DESTINATION, "Kafka Writer"):
+        channel.find(path + "transportName").text = name
+    ET.SubElement(
+        channel.find(DESTINATION + "properties"), "template"
+    ).text = "<${message.rawData}>"
+    channel.write(file)
+    start(box, file)
+    assert "simulated-plugin" in box.output("validate")
+    box.send("lab", b"x")
+    assert '"simulated"' in stored(box) and '"delivered"' not in stored(box), stored(box)
+    assert "&lt;x&gt;" in stored(box), stored(box)
+
+    with Sandbox(box.options) as ordinary:
+        ordinary.run("import", file)
+        assert "missing-plugin" in ordinary.output("validate", code=1)
+
+
+@check
+def an_address_is_read_as_the_connector_reads_it(box):
+    (values,) = box.files(["lab.host=dotted.invalid\nlabHost=plain.invalid\n"])
+    start(box, sender(box, "http://${lab.host}/"))
+    box.run("import", "--accept", "all", values.rename(values.with_suffix(".properties")))
+    assert "dotted.invalid" not in box.output("endpoints")
+    box.send("lab", b"x")
+    box.wait_for("lab", error=1)
+    assert "has ${lab.host}, which has no value" in stored(box), stored(box)
+
+    box.run("import", "--replace", sender(box, "http://${labHost}/${unset}"))
+    box.run("deploy", "--channel", "lab")
+    assert "plain.invalid" in box.output("endpoints")
+    box.send("lab", b"x")
+    box.wait_for("lab", error=1, sent=1)
 
 
 sys.exit(main(__doc__))
