@@ -17,7 +17,8 @@ Result<CompiledGlobalScript> compileGlobalScript(const GlobalScript &script,
 {
     JavaPlan java = planGlobalJava(
         findJavaNeeds(script.name, script.text, script.context, environment.templates),
-        environment.resources, environment.limits.access);
+        environment.resources, environment.limits.access,
+        environment.pool.trace ? Execution::Preview : Execution::Deployed);
     const EndpointGate &gate = environment.limits.access.gate();
     const bool needsConsent = java.jvm && gate.isIsolated() && !environment.pool.trace;
     if (needsConsent

@@ -50,7 +50,7 @@ JavaChoice globalJavaChoice(const ChannelServices &services,
         return {};
     return planGlobalJava(
                findJavaNeeds(globalDeployScript, script, CodeContext::GlobalDeploy, templates),
-               services.resources, services.scriptLimits.access)
+               services.resources, services.scriptLimits.access, Execution::Preview)
         .choice;
 }
 

@@ -96,7 +96,7 @@ UnisolatedCode unisolatedGlobalCode(const ChannelScripts &scripts,
             continue;
         const JavaPlan plan = planGlobalJava(findJavaNeeds({}, text, context, templates),
                                              workspace.locatedResources(),
-                                             workspace.scriptLimits().access);
+                                             workspace.scriptLimits().access, Execution::Deployed);
         code.usesJvm |= plan.choice.usesJvm;
         code.directUses += findDirectJavaUses(text, context, templates);
     }

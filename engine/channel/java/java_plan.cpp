@@ -24,7 +24,10 @@ ProblemLocation resourcesLocation()
 class JavaPlanner
 {
 public:
-    JavaPlanner(JavaMode mode, const ScriptAccess &access) : m_mode(mode), m_access(access) {}
+    JavaPlanner(JavaMode mode, const ScriptAccess &access, Execution execution)
+        : m_mode(mode), m_access(access),
+          m_isSimulated(execution == Execution::Preview || access.gate().isIsolated())
+    {}
 
     void addResource(const LibraryResource &resource)
     {
@@ -81,6 +84,17 @@ public:
             });
             return found;
         };
+
+        // The JVM would cost a simulation its isolation, so a JAR file that no code needs is left
+        // out.
+        const auto mayNeedLibraries = [](const JavaNeed &need) {
+            if (need.kind == JavaNeed::Kind::Fault)
+                return need.name.endsWith(u".TransformerFactory");
+            return need.kind != JavaNeed::Kind::LibraryClass;
+        };
+        if (m_isSimulated && m_mode == JavaMode::Automatic
+            && std::ranges::none_of(all, mayNeedLibraries))
+            m_classPath = {};
 
         std::vector<JavaNeed> needs = ofKind({JavaNeed::Kind::Class, JavaNeed::Kind::Driver});
         const std::vector<JavaNeed> libraryClasses = ofKind({JavaNeed::Kind::LibraryClass});
@@ -268,6 +282,7 @@ private:
 
     const JavaMode m_mode;
     const ScriptAccess &m_access;
+    const bool m_isSimulated;
     std::set<QString> m_resourceIds;
     ClassPath m_classPath;
     QString m_firstResource; // The first that has libraries.
@@ -279,7 +294,7 @@ private:
 
 JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services)
 {
-    JavaPlanner planner(config.javaMode, services.scriptLimits.access);
+    JavaPlanner planner(config.javaMode, services.scriptLimits.access, services.execution);
     for (const QString &id : config.resourceIds) {
         if (const auto *resource = findResource(services.resources, id, resourceName(config, id)))
             planner.addResource(*resource);
@@ -305,9 +320,10 @@ JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services)
 }
 
 JavaPlan planGlobalJava(const std::vector<JavaNeed> &needs,
-                        const std::vector<LibraryResource> &resources, const ScriptAccess &access)
+                        const std::vector<LibraryResource> &resources, const ScriptAccess &access,
+                        Execution execution)
 {
-    JavaPlanner planner(JavaMode::Automatic, access);
+    JavaPlanner planner(JavaMode::Automatic, access, execution);
     planner.addGlobalResources(resources);
     return planner.plan(needs);
 }

@@ -13,6 +13,8 @@
 
 namespace millrace {
 
+enum class Execution;
+
 /// The Java that a channel or a global script runs with.
 struct JavaPlan
 {
@@ -26,7 +28,8 @@ JavaPlan planJava(const ChannelConfig &config, const ChannelServices &services);
 /// Chooses for the global deploy or undeploy script, which has `needs`. `resources` are those of
 /// the workspace, with absolute directories.
 JavaPlan planGlobalJava(const std::vector<JavaNeed> &needs,
-                        const std::vector<LibraryResource> &resources, const ScriptAccess &access);
+                        const std::vector<LibraryResource> &resources, const ScriptAccess &access,
+                        Execution execution);
 
 /// Returns a warning for each resource of the channel that is not among `resources`.
 std::vector<ChannelProblem> checkResourceIds(const ChannelConfig &config,

@@ -360,4 +360,32 @@ def an_address_is_read_as_the_connector_reads_it(box):
     box.wait_for("lab", error=1, sent=1)
 
 
+@check
+def a_jar_counts_only_for_the_channels_that_may_need_it(box):
+    default = "<entry><string>Default Resource</string><string>[Default Resource]</string></entry>"
+    (sample,) = box.files(["x"])
+
+    def channel(workspace, name, step):
+        file = workspace.channel(name, step=step)
+        tree = ET.parse(file)
+        tree.find("properties/resourceIds")[:] = [ET.XML(default)]
+        tree.write(file)
+        return file
+
+    with Sandbox(box.options) as ordinary:
+        for workspace, options in (box, ["--isolated"]), (ordinary, []):
+            plain = channel(workspace, "lab", "msg = new java.lang.String('built in');")
+            workspace.run(
+                "import", *options, plain, channel(workspace, "h2", "new org.h2.Driver();")
+            )
+            (workspace.data / "custom-lib").mkdir()
+            shutil.copy("/usr/share/java/h2.jar", workspace.data / "custom-lib")
+            assert "built in" in workspace.output("preview", "--channel", "lab", sample)
+            assert workspace.run("preview", "--channel", "h2", sample, code=None).returncode != 0
+        assert "JVM" in ordinary.output("java", "--channel", "lab").upper()
+
+    assert "needs-consent" not in box.output("validate", "--channel", "lab")
+    assert "needs-consent" in box.output("validate", "--channel", "h2", code=1)
+
+
 sys.exit(main(__doc__))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs scripts that were written from users' questions, with the Java that Automatic chooses. The
 // results are those of Rhino 1.7.14 with OIE's XML settings, unless a row's note says otherwise.
+#include "engine/channel/compiled_channel.h"
 #include "engine/channel/java/java_plan.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
@@ -37,7 +38,7 @@ private Q_SLOTS:
         QFETCH(QString, expected);
         QVERIFY(!script.isEmpty());
         const JavaPlan plan = planGlobalJava(findJavaNeeds({}, script, CodeContext::None, {}), {},
-                                             {});
+                                             {}, Execution::Deployed);
         ScriptFixture f;
         f.pool = ScriptPool::create({}, {}, {}, plan.jvm);
         f.message.raw->data = dataFile("everyday_message.xml");
