@@ -670,8 +670,8 @@ Result<PullOutcome> pull(const PullRequest &request, Client &client, ServerRecor
                      configuration.run(client, records, workbench));
     control.annotate(u"channelIds"_s, QStringList(channels.begin(), channels.end()).join(u','));
     // The user may lack the permission for the tables, and still wants the messages.
-    const Result<void> tables = pullLookupTables(request, channels, server, client, records,
-                                                 workbench, outcome);
+    const Result<void> tables = pullLookupTables(request, channels, server, client, workbench,
+                                                 outcome);
     if (!tables && tables.error().code == ErrorCode::Stopped)
         return tables.error();
     if (!tables)

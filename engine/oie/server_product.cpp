@@ -85,6 +85,8 @@ void undoMigration(PropertyTree &stored, const PropertyTree &sent)
         && oieVariableName(QString::fromUtf8(stored.text)).toUtf8() == sent.text;
     if (isRenamed)
         stored.text = sent.text;
+    if (sent.children.empty()) // No migration adds items to an empty list.
+        return;
 
     std::erase_if(stored.children,
                   [&sent](const PropertyTree &child) { return !sent.child(child.name); });

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/server_tables.h"
 
-#include <QCryptographicHash>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace millrace::oie {
 namespace {
@@ -45,7 +45,8 @@ QString codeWithLookups(const PropertyTree &channel,
                         const std::vector<CodeTemplateLibrary> &libraries,
                         const ChannelScripts &global)
 {
-    QString text = QStringList{global.preprocessing, global.postprocessing}.join(u'\n');
+    QString text = QStringList{global.deploy, global.preprocessing, global.postprocessing}.join(
+        u'\n');
     appendAllText(text, channel);
     for (const CodeTemplate &code : codeTemplatesOf(channel.trimmed("id"), libraries))
         text += QString::fromUtf8(code.code) + u'\n';
@@ -62,17 +63,18 @@ QStringList namesUsedIn(const QString &code, QStringList names)
     return names;
 }
 
-QString tableFingerprint(const LookupTable &table)
+bool computesTableName(const QString &code)
 {
-    return QString::fromLatin1(
-        QCryptographicHash::hash(writeLookupJson(table), QCryptographicHash::Sha256).toHex());
+    static const QRegularExpression call(
+        uR"(LookupHelper\s*\.\s*\w+\s*\((?!\s*(['"])[^'"]*\1\s*[,)]))"_s);
+    return code.contains(call);
 }
 
 } // namespace
 
 Result<void> pullLookupTables(const PullRequest &request, const std::vector<ChannelId> &channels,
-                              const ServerState &server, Client &client, ServerRecords &records,
-                              const Workbench &workbench, PullOutcome &outcome)
+                              const ServerState &server, Client &client, const Workbench &workbench,
+                              PullOutcome &outcome)
 {
     QString code;
     for (const ChannelId &id : channels)
@@ -83,37 +85,31 @@ Result<void> pullLookupTables(const PullRequest &request, const std::vector<Chan
     ASSIGN_OR_RETURN(const TableIds ids, readTableIds(client));
     ASSIGN_OR_RETURN(const LookupTables before, workbench.configuration.lookupTables().result());
     QStringList used = namesUsedIn(code, ids.keys());
-    if (request.configurationMap == PullRequest::ConfigurationMap::LeaveOut) {
+    // The rows can identify patients, and cannot be de-identified.
+    const bool isDeidentified = request.content == PullRequest::Content::Deidentified;
+    if (isDeidentified || request.configurationMap == PullRequest::ConfigurationMap::LeaveOut) {
         used.removeIf([&before](const QString &name) { return findLookupTable(before, name); });
         if (!used.isEmpty())
             outcome.warnings +=
-                u"The channels use lookup tables that were not pulled: %1. To get them, pull the configuration map too."_s
+                u"The channels use lookup tables that were not pulled: %1. They come with the configuration map, unless the pull de-identifies."_s
                     .arg(used.join(u", "_s));
         return {};
     }
 
-    ASSIGN_OR_RETURN(const ServerRecord record, records.read(client.name()));
     LookupTables tables = before;
-    QMap<QString, Versions> pulled;
     for (const QString &name : std::as_const(used)) {
         ASSIGN_OR_RETURN(const LookupTable theirs, readServerTable(client, ids[name]));
-        const QString key = u"lookup table "_s + name;
+        // Running channels would get the new rows at once, and tables have no history.
         const LookupTable *ours = findLookupTable(before, name);
-        const bool isEdited = ours && *ours != theirs
-            && tableFingerprint(*ours) != record.base.value(key).here;
-        if (isEdited && request.localEdits == PullRequest::LocalEdits::Keep) {
-            outcome.kept += u"Lookup table \"%1\" was changed here, and not replaced."_s.arg(name);
-            continue;
-        }
-        putLookupTable(tables, theirs);
-        const QString digest = tableFingerprint(theirs);
-        pulled.insert(key, {digest, digest});
+        if (!ours || request.localEdits == PullRequest::LocalEdits::Overwrite)
+            putLookupTable(tables, theirs);
+        else if (ours->values != theirs.values)
+            outcome.kept += u"Lookup table \"%1\" has other rows here, and was not replaced."_s.arg(
+                name);
     }
-
-    if (tables != before)
-        RETURN_IF_ERROR(workbench.configuration.saveLookupTables(tables, before).result());
-    return records.update(client.name(),
-                          [&pulled](ServerRecord &stored) { stored.base.insert(pulled); });
+    if (tables == before)
+        return {};
+    return workbench.configuration.saveLookupTables(tables, before).result();
 }
 
 Result<QStringList> compareLookupTables(const ChannelCode &code, Client &client,
@@ -126,11 +122,15 @@ Result<QStringList> compareLookupTables(const ChannelCode &code, Client &client,
 
     ASSIGN_OR_RETURN(const TableIds ids, readTableIds(client));
     ASSIGN_OR_RETURN(const LookupTables tables, workbench.configuration.lookupTables().result());
-    QStringList names = ids.keys();
+    QStringList ourNames;
     for (const LookupTable &table : tables)
-        names += table.name;
+        ourNames += table.name;
+    QStringList names = namesUsedIn(text, ids.keys() + ourNames);
+    if (computesTableName(text)) // Then the checks may have read any table of the workspace.
+        names += ourNames;
+    names.removeDuplicates();
 
-    for (const QString &name : namesUsedIn(text, names)) {
+    for (const QString &name : std::as_const(names)) {
         const LookupTable *ours = findLookupTable(tables, name);
         if (!ids.contains(name)) {
             differences +=

@@ -10,10 +10,10 @@
 namespace millrace::oie {
 
 /// Copies the tables that these channels of the server use, if `request` includes the configuration
-/// map. Otherwise it adds a warning that names those which the workspace lacks.
+/// map and patient data. Otherwise it adds a warning that names those which the workspace lacks.
 Result<void> pullLookupTables(const PullRequest &request, const std::vector<ChannelId> &channels,
-                              const ServerState &server, Client &client, ServerRecords &records,
-                              const Workbench &workbench, PullOutcome &outcome);
+                              const ServerState &server, Client &client, const Workbench &workbench,
+                              PullOutcome &outcome);
 
 /// Returns a sentence for each table that `code` uses, and whose rows on the server are not those
 /// of the workspace. The sentences have no keys or values.

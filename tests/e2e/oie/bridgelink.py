@@ -139,20 +139,14 @@ def a_colleague_s_edit_of_an_added_setting_is_not_deployed(box):
 def a_pull_gets_the_tables_in_use_only_if_asked(box):
     box.fake.tables = {"Secrets": {"key": "hunter2"}, "Sex": {"F": "female"}}
     assert "not pulled: Sex." in pull(box, "var sex = LookupHelper.get('Sex', 'F', 'U');")
+    box.do("pull", "--configuration-map", "--deidentify", code=None)
     expect(box.json("lookup", "list"), [])
     box.do("pull", "--configuration-map")
     expect([table["name"] for table in box.json("lookup", "list")], ["Sex"])
 
     box.fake.tables["Sex"]["M"] = "male"
-    box.do("pull", "--configuration-map")
-    expect(table_here(box, "Sex"), box.fake.tables["Sex"])
-
-    import_table(box, "Sex", {"F": "edited"})
-    assert (
-        "was changed here"
-        in box.run("oie", "pull", "prod", "--configuration-map", code=None).stderr.decode()
-    )
-    expect(table_here(box, "Sex"), {"F": "edited"})
+    assert "has other rows here" in box.do("pull", "--configuration-map", code=None)
+    expect(table_here(box, "Sex"), {"F": "female"})
     box.do("pull", "--configuration-map", "--overwrite")
     expect(table_here(box, "Sex"), box.fake.tables["Sex"])
 
@@ -162,6 +156,8 @@ def a_table_that_is_missing_or_different_there_needs_consent(box):
     pull(box)
     import_table(box, "Ward", {"W1": "North"})
     box.edit_here(SCRIPT, "var ward = LookupHelper.get('Ward', 'W1', 'UNKNOWN');")
+    assert 'does not have the lookup table "Ward"' in box.do("push", "--yes", code=1)
+    box.edit_here(SCRIPT, "var ward = LookupHelper.get('Wa' + 'rd', 'W1', 'UNKNOWN');")
     assert 'does not have the lookup table "Ward"' in box.do("push", "--yes", code=1)
     box.fake.tables["Ward"] = {"W1": "South"}
     said = box.do("push", "--yes", code=1)
