@@ -276,6 +276,7 @@ def resend(box, number):
 @check
 def a_copy_gets_the_responses_of_its_original(box):
     peers, there = import_from_site(box, reply(200, b'{"value": "P7"}'))
+    expect([variables["token"] for _, variables in there], ["T1/HTTP/1.1 201 X"] * 2)
     resend(box, 1)
     expect(results(box, 2), there)
     assert "the response to the original" in box.output("messages", "--channel", "out", "--id", 2)
@@ -382,7 +383,8 @@ def a_jar_counts_only_for_the_channels_that_may_need_it(box):
             shutil.copy("/usr/share/java/h2.jar", workspace.data / "custom-lib")
             assert "built in" in workspace.output("preview", "--channel", "lab", sample)
             assert workspace.run("preview", "--channel", "h2", sample, code=None).returncode != 0
-        assert "JVM" in ordinary.output("java", "--channel", "lab").upper()
+        uses_jvm = [each.json("java", "--channel", "lab")[0]["usesJvm"] for each in (box, ordinary)]
+        expect(uses_jvm, [False, True])
 
     assert "needs-consent" not in box.output("validate", "--channel", "lab")
     assert "needs-consent" in box.output("validate", "--channel", "h2", code=1)
