@@ -217,7 +217,8 @@ Response notSent(const QString &text)
     return response;
 }
 
-// Chooses the answer to a message that is not really sent. The order is that of a preview.
+// Chooses the answer to a message that is not really sent. What the user has set for the endpoint
+// comes first, then the response to the original message, then the inbound template.
 class SimulatedReceiver
 {
 public:
