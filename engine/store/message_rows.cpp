@@ -145,6 +145,16 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
     return {};
 }
 
+std::optional<Content> keptEncodedContentOf(const ConnectorMessage &source)
+{
+    std::optional<Content> latest;
+    for (const EarlierRun &run : earlierRunsOf(source)) {
+        if (run.connectorMessages.front().status == MessageStatus::Transformed)
+            latest = run.connectorMessages.front().encoded;
+    }
+    return latest;
+}
+
 void shareSourceContent(Message &message)
 {
     std::vector<ConnectorMessage> &connectors = message.connectorMessages;
@@ -154,7 +164,11 @@ void shareSourceContent(Message &message)
     for (ConnectorMessage &connector : connectors) {
         if (connector.isSource())
             continue;
-        connector.raw = source.encoded;
+        const bool waits = connector.status == MessageStatus::Queued
+            || connector.status == MessageStatus::Pending;
+        const bool hasLostInput = waits && source.status != MessageStatus::Transformed
+            && !source.earlierRuns.isEmpty();
+        connector.raw = hasLostInput ? keptEncodedContentOf(source) : source.encoded;
         connector.sourceMap = source.sourceMap;
         if (connector.damage.isEmpty() && (!source.encoded || source.sourceMap.isEmpty()))
             connector.damage = source.damage;

@@ -88,6 +88,9 @@ Result<void> assignContent(ConnectorMessage &owner, ContentType type, const QByt
                            const QString &dataType);
 /// Gives the destinations their Raw content and source map, which only the source stores.
 void shareSourceContent(Message &message);
+/// Returns the latest Encoded content that `source` has passed on in one of its earlier runs. If
+/// its present run has not got that far, this is the input of the destinations that still wait.
+std::optional<Content> keptEncodedContentOf(const ConnectorMessage &source);
 /// Decodes a row of contentColumns into `owner`, or marks `owner` as damaged. The source's Encoded
 /// content becomes a destination's Raw content. Returns the decoded size in bytes. Fails with Io or
 /// Busy.

@@ -148,6 +148,29 @@ Result<void> addQueueContents(const ChannelRows &channel, const ConnectorMessage
     return {};
 }
 
+// A message may have been processed again for other destinations, and that run may have failed at
+// the source, or not have passed it yet. The `rows` with these `ids` then keep their earlier input.
+Result<void> addKeptInputs(const ChannelRows &channel, const QString &ids,
+                           std::vector<ConnectorMessage> &rows)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery kept,
+        channel.connection.query(
+            u"SELECT %1 FROM d_mm%2 s CROSS JOIN d_mc%2 x WHERE s.message_id IN (%3) AND s.id = 0"
+            " AND s.status <> 'T' AND x.message_id = s.message_id AND x.metadata_id = 0"
+            " AND x.content_type = %4"_s.arg(contentColumns, QString::number(channel.local), ids,
+                                             QString::number(int(ContentType::EarlierRuns)))));
+    ContentDecoder decoder(channel);
+    while (kept.next()) {
+        ConnectorMessage source;
+        RETURN_IF_ERROR(readContent(decoder, kept, source));
+        const auto row = std::ranges::find(rows, kept.value(0).toLongLong(),
+                                           &ConnectorMessage::messageId);
+        row->raw = keptEncodedContentOf(source);
+    }
+    return {};
+}
+
 Result<void> fillQueueRows(const ChannelRows &channel, const ConnectorMessageQuery &query,
                            std::vector<ConnectorMessage> &rows)
 {
@@ -156,6 +179,10 @@ Result<void> fillQueueRows(const ChannelRows &channel, const ConnectorMessageQue
     QStringList ids;
     for (const ConnectorMessage &row : rows)
         ids += QString::number(row.messageId);
+    const bool waits = query.status == MessageStatus::Queued
+        || query.status == MessageStatus::Pending;
+    if (waits)
+        RETURN_IF_ERROR(addKeptInputs(channel, ids.join(u','), rows));
     ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids.join(u',')));
     for (ConnectorMessage &row : rows)
         readMetaData(columns, row);

@@ -382,7 +382,8 @@ bool isAttachmentNeeded(const Message &message, const std::vector<MetaDataId> &r
     return std::ranges::any_of(message.connectorMessages, [&](const ConnectorMessage &row) {
         if (row.isSource() || std::ranges::count(replaced, row.metaDataId) > 0)
             return false;
-        if (isFromScript && connectorOutcome(row, {}) == MessageOutcome::Waiting)
+        const bool isInInput = row.raw && row.raw->data.contains(id);
+        if ((isFromScript || isInInput) && connectorOutcome(row, {}) == MessageOutcome::Waiting)
             return true;
         return (row.sent && row.sent->data.contains(id))
             || (row.encoded && row.encoded->data.contains(id))
