@@ -88,6 +88,10 @@ QString attentionReason(const AttentionItem &item)
         return u"Valid until %1"_s.arg(timestampToJson(item.until).toString());
     if (item.kind == AttentionItem::Kind::Stopped)
         return u"Stopped until it is started with --destination %1"_s.arg(*item.metaDataId);
+    if (item.kind == AttentionItem::Kind::PausedJob) {
+        return u"%1 to go; \"reprocess --resume %2\" or \"jobs --cancel %2\". %3"_s.arg(
+            QString::number(item.remaining), QString::number(item.jobId), item.reason);
+    }
     // These errors can quote a message. Scripts log this output, and it has no audit event.
     const bool mayQuote = item.kind == AttentionItem::Kind::Failing
         || item.kind == AttentionItem::Kind::Failures
@@ -123,6 +127,8 @@ QJsonObject attentionItemJson(const AttentionItem &item)
     add(item.affected > 0, "messages", item.affected);
     add(item.examined > 0, "examined", item.examined);
     add(item.examined > 0, "withReason", item.withReason);
+    add(item.jobId > 0, "job", item.jobId);
+    add(item.jobId > 0, "remaining", item.remaining);
     add(item.otherCauses > 0, "otherCauses", item.otherCauses);
     return json;
 }

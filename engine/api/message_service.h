@@ -91,8 +91,9 @@ public:
     virtual QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(
         const TakeOutRequest &request) = 0;
     /// A job that reprocesses messages in the order of their originals, and is stored as a
-    /// ReprocessJob. Fails with Stopped like send(), and with Invalid if a way must be chosen or a
-    /// server confirmed.
+    /// ReprocessJob. Fails with Stopped like send(), or like checkClock(). Fails with Invalid if a
+    /// way must be chosen or a server confirmed, and with Conflict if it was planned for another
+    /// version.
     virtual QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) = 0;
     /// Like reprocess(), with several requests. The messages of different channels go
     /// in the order in which their originals were received. One stopped channel ends the job.
@@ -104,7 +105,8 @@ public:
     virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
                                                            std::optional<ReprocessWay> way) = 0;
     /// Makes a running job end after its current message, whoever has started it. Does not wait for
-    /// that. Fails with Invalid if the job is not running.
+    /// that. A paused or interrupted job is canceled at once. Fails with NotFound, or with Invalid
+    /// if the job has finished or is canceled already.
     virtual QFuture<Result<void>> cancelReprocessing(qint64 jobId) = 0;
     /// Returns the stored jobs of `channels`, or of all if that is empty, newest first. Finished
     /// ones after the first `maxFinished` are left out. Reads all their results; can be canceled.

@@ -20,7 +20,6 @@ millrace_add_module(millrace_channel_tests
         deidentification.cpp
         effect_collector.cpp
         effect_count.cpp
-        global_dependencies.cpp
         history_aggregator.cpp
         history_check.cpp
         hl7_xml_values.cpp
@@ -29,7 +28,6 @@ millrace_add_module(millrace_channel_tests
         message_results.cpp
         oie_syntax.cpp
         output_comparison.cpp
-        partial_run_comparison.cpp
         sample_outcomes.cpp
         saved_tests.cpp
         script_lists.cpp

@@ -183,17 +183,12 @@ bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString
     return common.any() && formOf(was) == formOf(is);
 }
 
-bool differsInValueOfInput(const QString &text, const QString &other, const QByteArray &input,
-                           RunValues values)
+bool differsInValueOfInput(const QString &text, const QString &other, const QByteArray &input)
 {
     if (text == other)
         return false;
 
-    static const QRegularExpression uuidOrTime(uuidExpression().pattern()
-                                               + uR"(|\d[\dT:.-]{6,}\d)"_s);
-    const QRegularExpression &expression = values == RunValues::Uuids ? uuidExpression()
-                                                                      : uuidOrTime;
-    for (const auto &match : expression.globalMatch(text)) {
+    for (const auto &match : uuidExpression().globalMatch(text)) {
         if (!other.contains(match.captured()) && input.contains(match.captured().toUtf8()))
             return true;
     }

@@ -29,13 +29,9 @@ QString digitsOf(const QString &text);
 bool differsByRun(const QString &first, const TimeSpan &firstSpan, const QString &second,
                   const TimeSpan &secondSpan);
 
-/// The values that differsByRun() may take for new ones.
-enum class RunValues { Uuids, UuidsAndTimes };
-
-/// Returns whether `text` has one of the `values` that `other` lacks, and that also occurs in
+/// Returns whether `text` has a UUID that `other` lacks, and that also occurs in
 /// `input`. The run has then copied that value and not made it, as with a patient's UUID.
-bool differsInValueOfInput(const QString &text, const QString &other, const QByteArray &input,
-                           RunValues values);
+bool differsInValueOfInput(const QString &text, const QString &other, const QByteArray &input);
 
 /// What two runs of the same version have made of one value of the same message.
 struct RandomValue

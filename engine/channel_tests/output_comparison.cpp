@@ -79,31 +79,13 @@ bool isCausedByRun(const TestDifference &difference, const ReplayedMessage &stor
     const QString &is = *difference.actual;
 
     // Times do not count, because a sender often writes the same time as the channel.
-    const QByteArray input = rawInputOf(stored.message);
-    return differsByRun(was, stored.span, is, rerun.span)
-        && !differsInValueOfInput(was, is, input, RunValues::Uuids)
-        && !differsInValueOfInput(is, was, input, RunValues::Uuids);
+    const std::optional<Content> &raw = stored.message.connectorMessages.front().raw;
+    const QByteArray input = raw ? raw->data : QByteArray();
+    return differsByRun(was, stored.span, is, rerun.span) && !differsInValueOfInput(was, is, input)
+        && !differsInValueOfInput(is, was, input);
 }
 
 } // namespace
-
-QByteArray rawInputOf(const Message &message)
-{
-    if (message.connectorMessages.empty() || !message.connectorMessages.front().raw)
-        return {};
-    return message.connectorMessages.front().raw->data;
-}
-
-void OutputComparison::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
-                               const std::optional<ReplayedMessage> &)
-{
-    for (const ConnectorConfig &destination : m_channel.destinations) {
-        Verdict found = verdictOn(stored, rerun, destination.metaDataId);
-        found.differences.clear();
-        if (found.kind != Verdict::Kind::Same || !found.fields.isEmpty())
-            m_verdicts[{stored.message.messageId, destination.metaDataId}] = found;
-    }
-}
 
 OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &stored,
                                                       const ReplayedMessage &rerun,
@@ -111,9 +93,7 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
 {
     const ConnectorMessage *was = sendAt(stored.message, destination);
     const ConnectorMessage *is = sendAt(rerun.message, destination);
-    if (!is)
-        return {was ? Verdict::Kind::Dropped : Verdict::Kind::Same};
-    if (was && !was->sent)
+    if (!is || (was && !was->sent))
         return {Verdict::Kind::Unknown};
 
     std::vector<TestDifference> differences;
@@ -139,22 +119,11 @@ OutputComparison::Verdict OutputComparison::verdictOn(const ReplayedMessage &sto
     for (const TestDifference &difference : differences) {
         if (isCausedByRun(difference, stored, rerun))
             continue;
-        result.fields += groupName(difference);
         result.differences.push_back(difference);
         if (!difference.isIgnored && !m_rules.matches(difference))
             result.kind = Verdict::Kind::Changed;
     }
-    result.fields.removeDuplicates();
     return result;
-}
-
-OutputComparison::Verdict OutputComparison::verdict(MessageId messageId,
-                                                    MetaDataId destination) const
-{
-    if (m_unknown.contains(messageId))
-        return {Verdict::Kind::Unknown};
-    const auto found = m_verdicts.find({messageId, destination});
-    return found == m_verdicts.end() ? Verdict() : found->second;
 }
 
 } // namespace millrace

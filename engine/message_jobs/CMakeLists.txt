@@ -10,7 +10,6 @@ millrace_add_module(millrace_message_jobs
         PkgConfig::libarchive
         PkgConfig::libcrypto
     SOURCES
-        changed_outputs.cpp
         document_lines.cpp
         event_export.cpp
         field_comparison.cpp

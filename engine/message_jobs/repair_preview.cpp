@@ -18,7 +18,7 @@ class RepairPreviewer final : public ReplayObserver
 {
 public:
     RepairPreviewer(const ReprocessPlanner &planner, std::chrono::milliseconds time)
-        : m_planner(planner), m_comparison(planner.channel(), {}), m_time(time)
+        : m_planner(planner), m_comparison(planner.channel()), m_time(time)
     {}
 
     bool isOutOfTime() const { return m_deadline.hasExpired(); }
@@ -168,13 +168,27 @@ private:
     qsizetype m_exampleBytes = 0;
 };
 
+// Returns the setup in which `channel` runs as reprocessing would run it.
+Result<PreviewSetup> setupOfRepair(const ChannelConfig &channel, const PreviewRunner &previews)
+{
+    // The result must not depend on answers that were recorded for development.
+    const PreviewSetup setup{.channel = channel, .savedCalls = SavedCalls::Ignored};
+    ASSIGN_OR_RETURN(std::optional<ChannelCode> code,
+                     previews.currentCode(channel.id, std::nullopt));
+    if (!code)
+        return setup;
+    code->channel = channel;
+    return withCode(previews.withSharedCode(setup), std::move(*code));
+}
+
 } // namespace
 
 Result<ReprocessPreview> previewRepair(const std::vector<MessageId> &ids,
-                                       const ReprocessPlanner &planner, const PreviewSetup &setup,
+                                       const ReprocessPlanner &planner,
                                        std::chrono::milliseconds time, MessageReader &reader,
                                        const PreviewRunner &previews, const JobControl &control)
 {
+    ASSIGN_OR_RETURN(const PreviewSetup setup, setupOfRepair(planner.channel(), previews));
     RepairPreviewer previewer(planner, time);
     std::stop_source stop;
     const auto progress = [&](qint64) {

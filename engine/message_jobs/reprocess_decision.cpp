@@ -79,17 +79,27 @@ std::vector<MetaDataId> replacedFailuresOf(const MessageFacts &message,
     return failures;
 }
 
+// Records that a user has taken the message out of a queue, and returns whether it stays out.
+bool staysTakenOut(const ReprocessRequest &choices, ReprocessDecision &decision)
+{
+    decision.isTakenOut = true;
+    return choices.takenOut == ReprocessRequest::TakenOut::LeaveOut;
+}
+
 // Applies the safeguards that failures and copies share. Records the groups that the message is in
 // at `destination`, and returns whether the user has chosen all of them.
 bool passesSafeguards(const DestinationFacts &destination, const ReprocessRequest &choices,
                       ReprocessDecision &decision)
 {
+    const bool staysOut = destination.isTakenOut && staysTakenOut(choices, decision);
     if (destination.replacement) {
         if (!decision.replacement || decision.replacement->wasSent)
             decision.replacement = destination.replacement;
         if (choices.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack)
             return false;
     }
+    if (staysOut)
+        return false;
 
     if (destination.lacksMessage()) {
         decision.groups.insert(destination.result);
@@ -122,7 +132,7 @@ SkipReason skipReasonOf(const MessageFacts &message, const ReprocessRequest &cho
         return each.state == DestinationState::Routed && isNamed(each, choices);
     };
 
-    if (!decision.groups.empty() || decision.isOutdated)
+    if (!decision.groups.empty() || decision.isOutdated || decision.isTakenOut)
         return SkipReason::NotChosen;
     if (decision.replacement)
         return SkipReason::HeldBack;
@@ -174,6 +184,7 @@ ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest ch
         choices.destinations = destinationsOfCorrection(message, choices);
     choices.results.insert(std::begin(allSendResults), std::end(allSendResults));
     choices.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
+    choices.takenOut = ReprocessRequest::TakenOut::Include;
 
     ReprocessDecision decision;
     for (const DestinationFacts &destination : message.destinations) {
@@ -196,12 +207,13 @@ ReprocessDecision chooseForEdit(const MessageFacts &message, ReprocessRequest ch
 }
 
 // A copy is routed like its original, and so repeats whatever has failed or waits further on.
-bool mayRouteAgain(const DownstreamFacts &downstream, const ReprocessRequest &choices)
+bool mayRouteAgain(const DownstreamFacts &downstream, const ReprocessRequest &choices,
+                   ReprocessDecision &decision)
 {
+    if (downstream.isTakenOut && staysTakenOut(choices, decision))
+        return false;
+
     const bool isChosen = !downstream.failure || choices.results.contains(*downstream.failure);
-    // Changed output is a correction of what the other channel has.
-    if (choices.recipients == ReprocessRequest::Recipients::Changed)
-        return isChosen || *downstream.failure < SendResult::MayHaveArrived;
     return isChosen
         && (!downstream.isWaiting || choices.waiting == ReprocessRequest::Waiting::Include);
 }
@@ -211,10 +223,13 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
     if (message.state == MessageFacts::State::InProgress
         && choices.waiting == ReprocessRequest::Waiting::LeaveOut)
         return {SkipReason::InProgress};
-    if (!mayRouteAgain(message.downstream, choices))
-        return {SkipReason::NotChosen};
 
     ReprocessDecision decision;
+    if (!mayRouteAgain(message.downstream, choices, decision)) {
+        decision.skip = SkipReason::NotChosen;
+        return decision;
+    }
+
     bool leavesOut = hasFailedOnlyAtSource(message)
         && !sourcePassesSafeguards(message, choices, decision);
     std::vector<MetaDataId> unused; // Those that neither have the message nor lack it.
@@ -224,7 +239,7 @@ ReprocessDecision chooseForResend(const MessageFacts &message, const ReprocessRe
         if (!hasMessage(destination) && !isOutstanding(destination))
             unused.push_back(destination.id);
 
-        if (mayRouteAgain(destination.downstream, choices)
+        if (mayRouteAgain(destination.downstream, choices, decision)
             && passesSafeguards(destination, choices, decision))
             decision.fromRaw.push_back(destination.id);
         else
@@ -386,9 +401,7 @@ ReprocessDecision decideReprocessing(const MessageFacts &message, const Reproces
             decision.repeats.push_back(destination.id);
         if (!isSent && destination.state == DestinationState::Unreached)
             decision.leftUnreached.push_back(destination.id);
-        // A comparison has already shown that the filter now accepts the message.
-        if (isSent && destination.state == DestinationState::Filtered
-            && choices.recipients != ReprocessRequest::Recipients::Changed)
+        if (isSent && destination.state == DestinationState::Filtered)
             decision.filteredBefore.push_back(destination.id);
     }
 

@@ -14,6 +14,7 @@ namespace millrace {
 struct DownstreamFacts
 {
     std::optional<SendResult> failure = {}; ///< Of one that can be repaired there.
+    bool isTakenOut = false; ///< Whether a user has taken such a failure out of its queue.
     bool isWaiting = false;
     std::optional<Continuation::Place> waitingMessage = {}; ///< Unless only a transfer waits.
 };
@@ -40,6 +41,8 @@ struct DestinationFacts
     std::optional<Replacement> replacement = {}; ///< Set if it is possibly replaced.
     bool hasRun = false; ///< For this message or its original.
     DownstreamFacts downstream = {};
+    bool isTakenOut =
+        false; ///< Whether it has Failed because a user has taken it out of the queue.
 
     bool lacksMessage() const { return state == State::Unreached || state == State::Failed; }
 };
@@ -100,6 +103,7 @@ struct ReprocessDecision
     bool skipsBehindRoute = false;
     std::set<SendResult> groups = {};
     bool isWaiting = false;
+    bool isTakenOut = false;
     bool isCopyable = false;
     bool isOutdated = false;
     std::optional<Replacement> replacement = {};

@@ -11,6 +11,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include <ranges>
+
 namespace millrace {
 
 namespace {
@@ -64,11 +66,11 @@ QJsonObject choicesToJson(const ReprocessRequest &request)
         {u"channelId"_s, request.messages.query.channelId},
         {u"overwrites"_s, request.target == ReprocessRequest::Target::Overwrite},
         {u"repairs"_s, request.recipients == ReprocessRequest::Recipients::Undelivered},
-        {u"onlyChanged"_s, request.recipients == ReprocessRequest::Recipients::Changed},
         {u"results"_s, numbersToJson(request.results)},
         {u"sendsPossiblyReplaced"_s,
          request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::Send},
         {u"includesWaiting"_s, request.waiting == ReprocessRequest::Waiting::Include},
+        {u"leavesOutTakenOut"_s, request.takenOut == ReprocessRequest::TakenOut::LeaveOut},
         {u"leavesOutOutdated"_s, request.outdated == ReprocessRequest::Outdated::LeaveOut}};
     if (request.destinations)
         json.insert(u"destinations"_s, numbersToJson(*request.destinations));
@@ -90,9 +92,7 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
     request.messages.query.channelId = json[u"channelId"].toString();
     if (json[u"overwrites"].toBool())
         request.target = ReprocessRequest::Target::Overwrite;
-    request.recipients = json[u"repairs"].toBool() ? Undelivered
-        : json[u"onlyChanged"].toBool()            ? Changed
-                                                   : All;
+    request.recipients = json[u"repairs"].toBool() ? Undelivered : All;
     request.results.clear();
     for (const QJsonValue result : json[u"results"].toArray())
         request.results.insert(SendResult(result.toInt()));
@@ -102,6 +102,8 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (json[u"includesWaiting"].toBool())
         request.waiting = ReprocessRequest::Waiting::Include;
+    if (!json[u"leavesOutTakenOut"].toBool())
+        request.takenOut = ReprocessRequest::TakenOut::Include;
 
     // Before version 1.4, a resend has ignored these choices.
     if (!json.contains(u"includesWaiting") && !request.isRepair()) {
@@ -146,6 +148,7 @@ QString jobToText(const StoredJob &job)
         {u"run"_s, job.run},
         {u"newestJob"_s, job.newestJob},
         {u"results"_s, results},
+        {u"onlyChanged"_s, job.wasOnlyChanged},
         {u"hasAllResults"_s, job.hasAllResults}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
@@ -164,7 +167,8 @@ Result<StoredJob> jobFromText(const QString &text)
                   .position = json[u"position"].toInteger(),
                   .run = json[u"run"].toInt(),
                   .newestJob = json[u"newestJob"].toInteger(),
-                  .hasAllResults = json[u"hasAllResults"].toBool()};
+                  .hasAllResults = json[u"hasAllResults"].toBool(),
+                  .wasOnlyChanged = json[u"onlyChanged"].toBool()};
     const QString results = json[u"results"].toString();
     for (qsizetype index = 0; index < results.size(); ++index) {
         if (const int digit = results[index].digitValue();
@@ -177,8 +181,10 @@ Result<StoredJob> jobFromText(const QString &text)
             job.state = state;
     }
 
-    for (const QJsonValue request : json[u"requests"].toArray())
+    for (const QJsonValue request : json[u"requests"].toArray()) {
         job.requests.push_back(choicesFromJson(request.toObject()));
+        job.wasOnlyChanged |= request[u"onlyChanged"].toBool(); // As version 1.5 has stored it.
+    }
     if (job.requests.empty() || job.position < 0)
         return Error{ErrorCode::Corrupt, u"A stored job is malformed"_s};
     return job;
@@ -250,8 +256,30 @@ Result<void> ReprocessJobStore::save(StoredJob &job, Activity activity)
         job.updated = QDateTime::currentMSecsSinceEpoch();
         ASSIGN_OR_RETURN(job.newestJob, newestId());
     }
-    return m_store.configuration().saveSetting(jobCategory, QString::number(job.id),
-                                               jobToText(job));
+    RETURN_IF_ERROR(
+        m_store.configuration().saveSetting(jobCategory, QString::number(job.id), jobToText(job)));
+    noteState(job);
+    return {};
+}
+
+void ReprocessJobStore::noteState(const StoredJob &job)
+{
+    using enum ReprocessJob::State;
+    const std::lock_guard lock(m_pausedMutex);
+    m_paused.erase(job.id);
+    // A job that has not begun is about to, or has been refused.
+    if ((job.state == Paused || job.state == Interrupted) && job.run > 0
+        && job.position < job.total) {
+        m_paused[job.id] = {job.id, job.channelOf(0), job.updated, job.total - job.position,
+                            job.state == Paused ? job.reason : u"The engine was stopped"_s};
+    }
+}
+
+std::vector<PausedJob> ReprocessJobStore::pausedJobs() const
+{
+    const std::lock_guard lock(m_pausedMutex);
+    const auto paused = std::views::values(m_paused);
+    return {paused.begin(), paused.end()};
 }
 
 Result<void> ReprocessJobStore::removeResults(const StoredJob &job)
@@ -279,6 +307,8 @@ Result<void> ReprocessJobStore::removeOldJobs()
         const QString name = QString::number(all[at].id);
         RETURN_IF_ERROR(m_store.configuration().saveSettings(
             {{jobCategory, name, std::nullopt}, {itemCategory, name, std::nullopt}}));
+        all[at].state = State::Canceled;
+        noteState(all[at]);
         RETURN_IF_ERROR(removeResults(all[at]));
     }
     return {};

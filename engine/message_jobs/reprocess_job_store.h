@@ -3,6 +3,9 @@
 
 #include "engine/base/result.h"
 #include "engine/model/message_jobs.h"
+#include "engine/model/rules/attention_rules.h"
+
+#include <mutex>
 
 namespace millrace {
 
@@ -42,6 +45,7 @@ struct StoredJob
     /// were last read, and those of a run that has crashed.
     std::map<qint64, ReprocessResult> results = {};
     bool hasAllResults = false; ///< Whether `results` has every item that has had its turn.
+    bool wasOnlyChanged = false; ///< See ReprocessJob::wasOnlyChanged.
 
     const ChannelId &channelOf(size_t request) const
     {
@@ -84,6 +88,12 @@ public:
     enum class Activity { Active, Idle };
     Result<void> save(StoredJob &job, Activity activity);
 
+    /// Returns those of the jobs passed to save() or noteState() that wait for a user. Reads
+    /// nothing, so it works while the database does not.
+    std::vector<PausedJob> pausedJobs() const;
+    /// Updates pausedJobs() with the state of `job`.
+    void noteState(const StoredJob &job);
+
     /// Returns all jobs, newest first. Damaged ones are left out.
     Result<std::vector<StoredJob>> jobs() const;
     /// Fails with NotFound if there is no such job.
@@ -103,6 +113,8 @@ private:
     Result<void> removeOldJobs();
 
     SqlMessageStore &m_store;
+    mutable std::mutex m_pausedMutex;
+    std::map<qint64, PausedJob> m_paused; ///< By ID. Guarded by m_pausedMutex.
 };
 
 } // namespace millrace

@@ -5,7 +5,6 @@
 #include "engine/base/log.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
-#include "engine/message_jobs/changed_outputs.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/repair_preview.h"
 #include "engine/message_jobs/reprocess_planner.h"
@@ -31,6 +30,8 @@ using JobState = ReprocessJob::State;
 
 // A run pauses if this many messages in a row have failed.
 constexpr size_t failuresBeforePause = 3;
+
+constexpr auto onlyChangedReason = "It was started with --only-changed, which has been removed"_L1;
 
 // Where a run has made no content, the message has its earlier result again; see
 // restoreUnchanged(). For the job, that run has failed.
@@ -399,7 +400,8 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
                      .channelIds = channelsOfJob(stored),
                      .destinationNames = stored.destinationNames,
                      .total = stored.total,
-                     .way = stored.requests.front().way};
+                     .way = stored.requests.front().way,
+                     .wasOnlyChanged = stored.wasOnlyChanged};
     for (const auto &[index, message] : made)
         job.messages[message.channelId].add(message.messageId);
     for (const auto &[index, result] : results)
@@ -411,6 +413,16 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
     job.results[ReprocessResult::LeftOut] = handled - std::ssize(results);
     std::erase_if(job.results, [](const auto &entry) { return entry.second == 0; });
     return job;
+}
+
+// Requires that `job` is not running, although it may be stored as Running.
+Result<void> markCanceled(ReprocessJobStore &jobs, StoredJob &job, const QString &reason)
+{
+    ASSIGN_OR_RETURN(const ItemResults results, jobs.results(job));
+    job.position = ReprocessJobStore::position(job, results);
+    job.state = JobState::Canceled;
+    job.reason = reason;
+    return jobs.save(job, ReprocessJobStore::Activity::Idle);
 }
 
 } // namespace
@@ -469,16 +481,22 @@ private:
     {
         m_outcome.jobId = id;
         ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(id));
-        if (m_job.state != JobState::Finished) // Otherwise begin() refuses it.
+        if (m_job.wasOnlyChanged) {
+            return Error{
+                ErrorCode::Invalid,
+                u"Job %1 cannot be resumed. %2"_s.arg(QString::number(id), onlyChangedReason)};
+        }
+        if (m_job.state != JobState::Finished) { // Otherwise begin() refuses it.
             RETURN_IF_ERROR(setWay(m_job, way));
+            if (m_job.repairs())
+                RETURN_IF_ERROR(checkClock(m_job.created));
+        }
         ASSIGN_OR_RETURN(m_items, m_owner.m_jobs.items(m_job));
         for (ReprocessRequest request : m_job.requests) {
             // The list says what is copied, even if the job's own repair has queued it elsewhere.
             if (!request.isRepair())
                 request.waiting = ReprocessRequest::Waiting::Include;
-            ASSIGN_OR_RETURN(
-                ReprocessPlanner planner,
-                m_owner.plannerFor(*m_reader, request, ReprocessRequest::Version::Deployed));
+            ASSIGN_OR_RETURN(ReprocessPlanner planner, m_owner.plannerFor(*m_reader, request));
             std::vector<MessageId> ids;
             for (const ReprocessItem &item : m_items) {
                 if (item.request == m_planners.size())
@@ -629,7 +647,6 @@ private:
     {
         const ReprocessPlanner &planner = m_planners[item.request];
         const ChannelId &channelId = planner.channel().id;
-        const std::vector<MetaDataId> listed = item.destinations;
         if (!subtractSendsOfOthers(item)) {
             ++m_outcome.skipped;
             return {};
@@ -652,27 +669,18 @@ private:
             return {};
         }
 
+        RETURN_IF_ERROR(checkClock(planned.lastStored));
         // A channel that was removed and imported again uses the same IDs for other messages.
-        if (m_job.run > 1 && planned.originalReceived > m_job.created)
-            return Error{ErrorCode::NotFound, u"it has been deleted, and its ID was used again"_s};
+        if (m_job.run > 1 && planned.originalReceived > m_job.created) {
+            return Error{
+                ErrorCode::NotFound,
+                u"it is newer than the job, so its ID was used again or the clock was set back"_s};
+        }
 
         const bool sendsStored = m_job.requests[item.request].way == ReprocessWay::StoredContent;
         m_outcome.leftOpen += sendsStored && !planned.decision.obstacles.empty() ? 1 : 0;
         if (planned.decision.skip != ReprocessDecision::Skip::No) {
             ++m_outcome.skipped;
-            return {};
-        }
-
-        // The comparison of outputs holds only for the destinations that it has run. Without an
-        // earlier one, a later one could send the global value of another message.
-        const bool wasCompared = m_job.requests[item.request].recipients
-            == ReprocessRequest::Recipients::Changed;
-        const std::vector<MetaDataId> &running = planned.decision.destinations;
-        const bool skipsEarlier = std::ranges::mismatch(running, listed).in1 != running.end();
-        if (wasCompared && skipsEarlier) {
-            m_outcome.addFailure(
-                item.messageId,
-                u"an earlier destination is now left out, so its output must be compared again"_s);
             return {};
         }
 
@@ -854,6 +862,7 @@ private:
         m_job.reason = m_state == JobState::Paused ? m_outcome.abortReason : QString();
         if (m_state == JobState::Paused && m_job.reason.isEmpty())
             m_job.reason = u"Only the first message was to be sent"_s;
+        m_owner.m_jobs.noteState(m_job); // The database may be the reason for the pause.
         RETURN_IF_ERROR(m_owner.m_jobs.save(m_job, ReprocessJobStore::Activity::Active));
         if (m_state != JobState::Finished)
             return {};
@@ -895,15 +904,29 @@ ReprocessJobs::ReprocessJobs(const ChannelRepository &channels,
 
 // A channel that is not deployed has only its saved version.
 Result<ReprocessPlanner> ReprocessJobs::plannerFor(MessageReader &reader,
-                                                   const ReprocessRequest &request,
-                                                   ReprocessRequest::Version version) const
+                                                   const ReprocessRequest &request) const
 {
     const ChannelId &id = request.messages.query.channelId;
-    const auto deployed = m_deployments.channel(id);
-    if (deployed && version == ReprocessRequest::Version::Deployed)
+    if (const auto deployed = m_deployments.channel(id))
         return ReprocessPlanner(reader, StoredContentCheck(deployed->compiled()), request);
     ASSIGN_OR_RETURN(const ChannelConfig saved, m_channels.config(id));
     return ReprocessPlanner(reader, m_compiler.storedContentCheck(saved), request);
+}
+
+Result<void> ReprocessJobs::checkVersions(const ChannelVersions &planned,
+                                          MessageReader &reader) const
+{
+    for (const auto &[id, version] : planned) {
+        ReprocessRequest request;
+        request.messages.query.channelId = id;
+        ASSIGN_OR_RETURN(const ReprocessPlanner planner, plannerFor(reader, request));
+        if (planner.version() != version) {
+            return Error{ErrorCode::Conflict,
+                         u"Nothing was sent, because channel \"%1\" or a value that it can use has "
+                         "changed since the plan was made"_s.arg(planner.channel().name)};
+        }
+    }
+    return {};
 }
 
 FairSemaphore &ReprocessJobs::turnOf(const ChannelId &id)
@@ -1049,8 +1072,7 @@ Result<DispatchResult> ReprocessJobs::sendEdited(const ChannelId &id, RawMessage
                              .recipients = ReprocessRequest::Recipients::Edited};
     request.messages.query.channelId = id;
     const std::unique_ptr<MessageReader> reader = m_messages.openReader();
-    ASSIGN_OR_RETURN(const ReprocessPlanner planner,
-                     plannerFor(*reader, request, ReprocessRequest::Version::Deployed));
+    ASSIGN_OR_RETURN(const ReprocessPlanner planner, plannerFor(*reader, request));
     const auto turn = turnOf(id).acquire({});
     const Result<ReprocessStep> step = planner.plan(edited.reprocessing->messageId, std::nullopt);
     // The original may be damaged, or have been pruned since the user has opened it.
@@ -1110,11 +1132,8 @@ Result<ReprocessPreview> ReprocessJobs::preview(ReprocessRequest request,
                                                 const JobControl &control) const
 {
     request.way = ReprocessWay::ProcessAgain;
-    ASSIGN_OR_RETURN(const ReprocessPlanner planner,
-                     plannerFor(reader, request, request.plannedVersion));
-    ASSIGN_OR_RETURN(const PreviewSetup setup,
-                     setupOfComparison(planner.channel(), request.plannedVersion, m_previews));
-    return previewRepair(ids, planner, setup, time, reader, m_previews, control);
+    ASSIGN_OR_RETURN(const ReprocessPlanner planner, plannerFor(reader, request));
+    return previewRepair(ids, planner, time, reader, m_previews, control);
 }
 
 Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<ReprocessRequest> &chosen,
@@ -1145,10 +1164,8 @@ Result<std::vector<ReprocessSelection>> ReprocessJobs::select(
     ASSIGN_OR_RETURN(const SendSet resent, unfinishedSends(requests));
     const auto selectOne = [&](const ReprocessRequest &request,
                                const std::set<MessageId> &leftOut) -> Result<ReprocessSelection> {
-        ASSIGN_OR_RETURN(ReprocessPlanner planner,
-                         plannerFor(reader, request, request.plannedVersion));
-        return selectForReprocessing(request, planner, reader, m_previews, resent, leftOut,
-                                     control);
+        ASSIGN_OR_RETURN(ReprocessPlanner planner, plannerFor(reader, request));
+        return selectForReprocessing(request, planner, reader, resent, leftOut, control);
     };
 
     std::vector<ReprocessSelection> selections;
@@ -1186,9 +1203,9 @@ Result<JobOutcome> ReprocessJobs::start(const std::vector<ReprocessRequest> &cho
     std::unique_ptr<MessageReader> reader = m_messages.openReader();
     StoredJob job;
     ASSIGN_OR_RETURN(job.requests, followPaths(chosen, *reader, m_channels, control));
-    for (ReprocessRequest &request : job.requests)
-        request.plannedVersion = ReprocessRequest::Version::Deployed;
     ASSIGN_OR_RETURN(auto selections, select(job.requests, *reader, selecting));
+    RETURN_IF_ERROR(checkVersions(chosen.front().plannedVersions, *reader));
+    RETURN_IF_ERROR(checkClock(earliestStartOf(plansOf(selections))));
     reader.reset();
 
     // Where stored content is preselected, both ways have the same list.
@@ -1246,11 +1263,15 @@ Result<JobOutcome> ReprocessJobs::run(qint64 id, std::optional<ReprocessWay> way
 Result<void> ReprocessJobs::cancel(qint64 id)
 {
     const std::lock_guard lock(m_jobsMutex);
-    const auto running = m_running.find(id);
-    if (running == m_running.end())
-        return Error{ErrorCode::Invalid, u"Job %1 is not running"_s.arg(id)};
-    running->second.isCanceled = true;
-    return {};
+    if (const auto running = m_running.find(id); running != m_running.end()) {
+        running->second.isCanceled = true;
+        return {};
+    }
+
+    ASSIGN_OR_RETURN(StoredJob job, m_jobs.job(id));
+    if (job.state == JobState::Finished || job.state == JobState::Canceled)
+        return Error{ErrorCode::Invalid, u"Job %1 is not running or paused"_s.arg(id)};
+    return markCanceled(m_jobs, job, {});
 }
 
 Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelId> &channels,
@@ -1281,7 +1302,7 @@ Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelI
     return jobs;
 }
 
-void ReprocessJobs::reportInterrupted(EventBus &events)
+void ReprocessJobs::recover(EventBus &events)
 {
     const auto report = [this, &events](StoredJob &job) -> Result<void> {
         ASSIGN_OR_RETURN(const std::vector<ReprocessItem> items, m_jobs.items(job));
@@ -1313,8 +1334,13 @@ void ReprocessJobs::reportInterrupted(EventBus &events)
     Result<std::vector<StoredJob>> jobs = m_jobs.jobs();
     warnIfFailed(jobs);
     for (size_t at = 0; jobs && at < jobs->size(); ++at) {
-        if ((*jobs)[at].state == JobState::Running)
-            warnIfFailed(report((*jobs)[at]));
+        StoredJob &job = (*jobs)[at];
+        const bool hasEnded = job.state == JobState::Finished || job.state == JobState::Canceled;
+        if (job.wasOnlyChanged && !hasEnded)
+            warnIfFailed(markCanceled(m_jobs, job, onlyChangedReason));
+        else if (job.state == JobState::Running)
+            warnIfFailed(report(job));
+        m_jobs.noteState(job);
     }
 }
 

@@ -15,6 +15,7 @@ class ChannelRepository;
 class DeploymentRegistry;
 class EventBus;
 class MessageRouter;
+class PreviewRunner;
 
 /// Plans, runs and resumes repairs and resends. See docs/reference/repairing.md.
 ///
@@ -54,9 +55,13 @@ public:
     Result<std::vector<ReprocessJob>> list(const std::vector<ChannelId> &channels, int maxFinished,
                                            const std::stop_token &stop);
 
-    /// Gives each run that a crash has ended its event, and a warning in the log. Call it before
-    /// the first run. A failure is logged.
-    void reportInterrupted(EventBus &events);
+    /// Returns the jobs that wait for a user to resume or cancel them. Does not block.
+    std::vector<PausedJob> pausedJobs() const { return m_jobs.pausedJobs(); }
+
+    /// Takes up the jobs that an earlier engine has left unfinished. Gives each run that a crash
+    /// has ended its event, and a warning in the log. Call it before the first run. A failure is
+    /// logged.
+    void recover(EventBus &events);
     /// Makes the runs that are stopped from now on count as interrupted instead of canceled.
     void close() { m_isClosing = true; }
 
@@ -68,9 +73,10 @@ private:
         bool isCanceled = false;
     };
 
-    Result<ReprocessPlanner> plannerFor(MessageReader &reader, const ReprocessRequest &request,
-                                        ReprocessRequest::Version version) const;
-    /// Plans each request for its ReprocessRequest::plannedVersion.
+    Result<ReprocessPlanner> plannerFor(MessageReader &reader,
+                                        const ReprocessRequest &request) const;
+    /// Fails with Conflict unless each channel still has the version that was `planned`.
+    Result<void> checkVersions(const ChannelVersions &planned, MessageReader &reader) const;
     Result<std::vector<ReprocessSelection>> select(const std::vector<ReprocessRequest> &requests,
                                                    MessageReader &reader,
                                                    const JobControl &control);

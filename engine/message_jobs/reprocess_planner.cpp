@@ -2,6 +2,7 @@
 #include "engine/message_jobs/reprocess_planner.h"
 
 #include "engine/model/earlier_runs.h"
+#include "engine/model/retry_settings.h"
 #include "engine/model/storage_settings.h"
 #include "engine/store/message_relatives.h"
 
@@ -80,55 +81,18 @@ bool hasFailedLater(const MessageFamily &family,
     });
 }
 
-// Returns whether a changed output should go to a destination that has received no message of the
-// family. It should not if the destination was left out or its failure was closed on purpose.
-bool isStillWantedAt(const MessageFamily &family, MetaDataId destination)
+bool isTakenOutAt(const Message &message, MetaDataId destination)
 {
-    const auto wasBlocked = [destination](const Message &member) {
-        return isBlockedByFailure(member, destination);
-    };
-    if (hasOpenFailureAt(family, destination) || std::ranges::any_of(family, wasBlocked))
-        return true;
-
-    // Whether the failure was closed by a user, or by an edited or newly routed message that is not
-    // in the family.
-    const auto isClosedFromOutside = [&family](const ConnectorMessage *row) {
-        return row && row->resolvedBy
-            && std::ranges::count(family, *row->resolvedBy, &Message::messageId) == 0;
-    };
-    bool isReached = false;
-    for (const Message &member : family) {
-        const ConnectorMessage *row = connectorAt(member, destination);
-        if (isClosedFromOutside(connectorAt(member, sourceMetaDataId)) || isClosedFromOutside(row))
-            return false;
-        isReached = isReached || row;
-    }
-    const ConnectorMessage *source = connectorAt(family.front(), sourceMetaDataId);
-    if (isReached || !source)
-        return true;
-
-    // The destination has no row. If the source did pass the message on, then either the row was
-    // deleted, or the chain ended at an earlier failure that has since been closed.
-    const bool wasPassedOn = source->status == MessageStatus::Transformed
-        && std::ranges::count(destinationSetOf(source->sourceMap), destination) > 0;
-    return !wasPassedOn && !runOf(*source).skips(destination);
+    const ConnectorMessage *row = connectorAt(message, destination);
+    return row && isOpenFailure(*row) && row->processingError.endsWith(takenOutNote.trimmed());
 }
 
-// Returns the latest output of a destination that its receiver has or may have, or null. An
-// overwrite keeps its ID but not its date, so the date decides.
-const ConnectorMessage *latestOutputAt(const MessageFamily &family, MetaDataId destination)
+Timestamp lastStoredTimeOf(const Message &message)
 {
-    const ConnectorMessage *latest = nullptr;
-    for (const Message &member : family) {
-        const ConnectorMessage *row = connectorAt(member, destination);
-        if (!row || row->status == MessageStatus::Filtered)
-            continue;
-        const bool mayHaveArrived = row->status != MessageStatus::Error
-            || row->sendResult >= SendResult::MayHaveArrived;
-        if (mayHaveArrived && (!latest || row->receivedDate >= latest->receivedDate))
-            latest = row;
-    }
-    return latest;
+    Timestamp last = message.receivedDate;
+    for (const ConnectorMessage &row : message.connectorMessages)
+        last = std::max({last, row.receivedDate, row.sendDate});
+    return last;
 }
 
 // Returns the messages of the family that are in a destination's queue, in the queue's order.
@@ -404,40 +368,9 @@ std::vector<MetaDataId> ReprocessPlanner::requestedDestinations() const
     return ids;
 }
 
-Result<std::map<MetaDataId, MessageId>> ReprocessPlanner::lastOutputs(MessageId id) const
+QString ReprocessPlanner::version() const
 {
-    ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
-    ASSIGN_OR_RETURN(const MessageFamily family, loadFamily(message));
-
-    std::map<MetaDataId, MessageId> outputs;
-    for (const MetaDataId destination : requestedDestinations()) {
-        if (const ConnectorMessage *latest = latestOutputAt(family, destination)) {
-            outputs[destination] = latest->messageId;
-        } else if (isStillWantedAt(family, destination)) {
-            outputs[destination] = family.front().messageId;
-            for (const Message &member : family) {
-                if (connectorAt(member, destination))
-                    outputs[destination] = member.messageId;
-            }
-        }
-    }
-    return outputs;
-}
-
-Result<bool> ReprocessPlanner::mayScriptActDifferently(MessageId id, MetaDataId destination) const
-{
-    if (!isScriptDestination(*m_channel.connector(destination)))
-        return false;
-
-    ASSIGN_OR_RETURN(const Message message, m_reader.load(m_channel.id, id));
-    const ConnectorMessage *row = connectorAt(message, destination);
-    if (!row || row->sendAttempts == 0)
-        return false;
-
-    // The comparison does show an edit of the script, or of what it is given.
-    std::set<StoredContentConcern> edits = m_check.inputs().editsSince(runOf(*row).inputs);
-    edits.erase(StoredContentConcern::ChannelEdited);
-    return !edits.empty();
+    return u"%1/%2"_s.arg(m_channel.revision).arg(QLatin1String(m_check.inputs().digest().toHex()));
 }
 
 Result<QString> ReprocessPlanner::findOutdated(const std::vector<MessageId> &ids,
@@ -527,6 +460,10 @@ Result<DownstreamFacts> ReprocessPlanner::downstreamOf(const MessageFamily &fami
                              Relatives::summaryOf(m_reader, place.channelId, place.messageId));
             if (failed && failed->rawSize >= 0)
                 facts.failure = std::max(facts.failure, std::optional(place.sendResult));
+            if (failed && !m_request.isRepair()) { // A repair meets it in the other channel.
+                const Result<Message> routed = m_reader.load(place.channelId, place.messageId);
+                facts.isTakenOut |= routed && isTakenOutAt(*routed, *place.connector);
+            }
         }
     }
     return facts;
@@ -553,8 +490,10 @@ Result<DestinationFacts> ReprocessPlanner::factsAt(const Subject &subject,
     }
 
     facts.state = stateAt(subject.family, id, m_channel);
-    for (const Message &member : subject.family)
+    for (const Message &member : subject.family) {
         facts.result = std::max(facts.result, resultOfFailures(member, id));
+        facts.isTakenOut |= facts.lacksMessage() && isTakenOutAt(member, id);
+    }
     if (facts.state == DestinationFacts::State::Waiting)
         facts.content = {StoredContentObstacle::Waiting};
 
@@ -842,6 +781,8 @@ Result<ReprocessStep> ReprocessPlanner::plan(
         return step;
 
     RETURN_IF_ERROR(addInput(subject, step));
+    if (step.decision.action != ReprocessDecision::Action::Copy)
+        step.lastStored = lastStoredTimeOf(message);
     if (m_request.isRepair())
         return step;
 

@@ -30,6 +30,8 @@ struct ReprocessStep
     /// Like `original`, but it also goes back past edits. This gives the message its age.
     MessageId firstId = 0;
     Timestamp originalReceived = 0; ///< That of `firstId`.
+    /// The latest time that is stored with a message which is sent again in place, or else zero.
+    Timestamp lastStored = 0;
     bool isRepairedLater = false; ///< Whether withRoutedFailures() adds a failure on its path.
 
     // See the members of ReprocessPlan with these names.
@@ -69,6 +71,8 @@ public:
 
     const ChannelConfig &channel() const { return m_channel; }
     const StoredContentCheck &check() const { return m_check; }
+    /// Returns the ReprocessPlan::version.
+    QString version() const;
     /// Returns the enabled destinations that the request names.
     std::vector<MetaDataId> requestedDestinations() const;
     /// Returns `ids`, which are ascending, in the order of their originals. For a resend, only one
@@ -79,14 +83,6 @@ public:
     /// which is empty if there is none. Fails with Invalid if the
     /// channel does not have the requested one.
     Result<QString> findOutdated(const std::vector<MessageId> &ids, const std::stop_token &stop);
-    /// Returns, for each requested destination, the message or copy whose output there is the one
-    /// that counts: the last that was delivered, or else the last attempt. Lacks the destinations
-    /// whose failures a user has closed.
-    Result<std::map<MetaDataId, MessageId>> lastOutputs(MessageId id) const;
-    /// Returns whether a destination is a script that has run for the message `id` with other
-    /// shared code or values than today's. What a script has done is not stored, so no comparison
-    /// shows that.
-    Result<bool> mayScriptActDifferently(MessageId id, MetaDataId destination) const;
     /// Plans one message from what is stored now. If `destinations` is set, it replaces those of
     /// the request, except for its followers. Also fails with NotFound or Corrupt if the raw
     /// content is missing or damaged.

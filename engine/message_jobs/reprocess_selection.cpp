@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_selection.h"
 
-#include "engine/message_jobs/changed_outputs.h"
 #include "engine/message_jobs/reprocess_planner.h"
 #include "engine/store/message_relatives.h"
 
@@ -33,6 +32,8 @@ void addPossiblyReplaced(ReprocessPlan &plan, const ReprocessStep &step)
 void addRun(ReprocessPlan &plan, const ReprocessStep &step)
 {
     ++plan.messages;
+    if (!checkClock(step.lastStored))
+        plan.notBefore = std::max(plan.notBefore, step.lastStored);
     plan.unchecked += step.isUnchecked ? 1 : 0;
     if (step.isCorrected)
         plan.corrected.add(step.messageId);
@@ -106,6 +107,8 @@ void addToPlan(ReprocessPlan &plan, const ReprocessStep &step)
         plan.outdated.add(step.messageId, step.newerIds);
     if (decision.isWaiting)
         plan.waiting.add(step.messageId);
+    if (decision.isTakenOut)
+        plan.takenOut.add(step.messageId);
     if (decision.isCopyable)
         plan.copyable.add(step.messageId);
 }
@@ -185,12 +188,11 @@ Result<DeliveredCounts> removeDelivered(std::vector<MessageId> &ids, MessageRead
 }
 
 // `planned` has the messages that earlier calls have added.
-void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &destinations,
-                const ReprocessRequest &request, const ReprocessPlanner &planner,
+void addMessage(MessageId id, const ReprocessRequest &request, const ReprocessPlanner &planner,
                 const SendSet &resent, std::set<MessageId> &planned, ReprocessSelection &selection)
 {
     ReprocessPlan &plan = selection.plan;
-    Result<ReprocessStep> step = planner.plan(id, destinations);
+    Result<ReprocessStep> step = planner.plan(id, std::nullopt);
     if (step && !request.isRepair() && step->decision.isChosen()) {
         ReprocessItem rest{id, step->original, step->decision.destinations};
         const SendSet::Overlap overlap = resent.subtractFrom(plan.channelId, rest);
@@ -205,7 +207,7 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
 
     if (!step) {
         ++plan.unreadable;
-        selection.items.push_back({id, id, destinations.value_or(planner.requestedDestinations())});
+        selection.items.push_back({id, id, planner.requestedDestinations()});
         return;
     }
 
@@ -230,19 +232,6 @@ void addMessage(MessageId id, const std::optional<std::vector<MetaDataId>> &dest
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
                                    step->originalReceived, step->firstId});
     }
-}
-
-// Returns the destinations that addMessage() would put on the job's list.
-std::vector<MetaDataId> plannedDestinations(const ReprocessRequest &request,
-                                            const ReprocessPlanner &planner, const SendSet &resent,
-                                            MessageId id,
-                                            const std::vector<MetaDataId> &destinations)
-{
-    ReprocessSelection trial;
-    trial.plan.channelId = planner.channel().id;
-    std::set<MessageId> planned;
-    addMessage(id, destinations, request, planner, resent, planned, trial);
-    return trial.plan.messages > 0 ? trial.items.front().destinations : std::vector<MetaDataId>();
 }
 
 std::set<MetaDataId> destinationsBehindFilter(const ChannelConfig &channel)
@@ -372,7 +361,6 @@ Result<std::vector<std::set<MessageId>>> findRoutedAgain(
 
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
                                                  ReprocessPlanner &planner, MessageReader &reader,
-                                                 const PreviewRunner &previews,
                                                  const SendSet &resent,
                                                  const std::set<MessageId> &routedAgain,
                                                  const JobControl &control)
@@ -381,17 +369,16 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
     ReprocessPlan &plan = selection.plan;
     plan.channelId = planner.channel().id;
     plan.isRepair = request.isRepair();
-    if (request.recipients != ReprocessRequest::Recipients::Changed)
-        plan.behindFilter = destinationsBehindFilter(planner.channel());
+    plan.version = planner.version();
+    plan.behindFilter = destinationsBehindFilter(planner.channel());
     const Result<std::vector<MessageId>> selected = selectMessages(reader, request.messages,
                                                                    control);
     if (!selected && selected.error().code == ErrorCode::NotFound)
         return selection; // The channel has never been deployed.
     RETURN_IF_ERROR(selected);
     std::vector<MessageId> own = *selected;
-    const bool compares = request.recipients == ReprocessRequest::Recipients::Changed;
     // Their failures are another engine's, so a search alone does not send them.
-    if (compares || (request.isRepair() && !request.messages.ids)) {
+    if (request.isRepair() && !request.messages.ids) {
         ASSIGN_OR_RETURN(plan.imported, removeImported(own, reader, plan.channelId));
     }
     ASSIGN_OR_RETURN(const DeliveredCounts delivered, removeDelivered(own, reader, request));
@@ -406,20 +393,9 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
         ASSIGN_OR_RETURN(plan.keyColumn, planner.findOutdated(ids, control.stop));
         plan.outdated.offeredColumns = offeredKeyColumns(planner.channel());
     }
-    DestinationsByMessage changed;
-    if (compares && !ids.empty()) {
-        const RunningDestinations running = std::bind_front(plannedDestinations, std::cref(request),
-                                                            std::cref(planner), std::cref(resent));
-        ASSIGN_OR_RETURN(
-            changed,
-            findChangedOutputs(ids, request, planner, running, reader, previews, control, plan));
-    }
     std::set<MessageId> planned = routedAgain;
-    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id) {
-        if (!compares || changed.contains(*id))
-            addMessage(*id, compares ? std::optional(changed[*id]) : std::nullopt, request, planner,
-                       resent, planned, selection);
-    }
+    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id)
+        addMessage(*id, request, planner, resent, planned, selection);
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 

@@ -10,7 +10,6 @@
 
 namespace millrace {
 
-class PreviewRunner;
 class ReprocessPlanner;
 
 /// A set of sends, each of one original to one destination. Not thread-safe.
@@ -59,11 +58,9 @@ Result<std::vector<std::set<MessageId>>> findRoutedAgain(
 /// Plans all messages of `request`, for which `planner` must have been made. `resent` has the sends
 /// of unfinished jobs. The messages `routedAgain` are left out.
 ///
-/// Blocks, and changes nothing. Fails with Stopped, with the errors of `reader` and `planner`, and
-/// with Invalid if the outputs must be compared but the channel does not run in a preview.
+/// Blocks, and changes nothing. Fails with Stopped, or with the errors of `reader` and `planner`.
 Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request,
                                                  ReprocessPlanner &planner, MessageReader &reader,
-                                                 const PreviewRunner &previews,
                                                  const SendSet &resent,
                                                  const std::set<MessageId> &routedAgain,
                                                  const JobControl &control);

@@ -27,6 +27,7 @@ struct AttentionItem
         Certificate, ///< It has expired, or soon will.
         Broker, ///< The embedded broker cannot listen, so other programs cannot reach it.
         Stopped, ///< A user has stopped a destination.
+        PausedJob, ///< A repair or resend is paused or was interrupted, and has more to send.
     };
 
     Kind kind = Kind::Storage;
@@ -55,6 +56,8 @@ struct AttentionItem
     qint64 examined = 0;
     qint64 withReason = 0;
     int otherCauses = 0;
+    qint64 jobId = 0; ///< For PausedJob. `channelId` is the job's first channel.
+    qint64 remaining = 0; ///< For PausedJob, the messages that resuming it would handle.
 
     bool operator==(const AttentionItem &) const = default;
 };

@@ -69,6 +69,7 @@ enum class StoredContentConcern {
     PostprocessorSkipped,
     EarlierRun, ///< The last run has made no content, so that of an EarlierRun is sent.
     ChannelWriter, ///< The scripts of its target run now, with today's files and global values.
+    ResponseTransformer, ///< Its steps run now, likewise.
 };
 
 /// Describes a failed attempt that was overwritten, by a retry or when the message was reprocessed

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/message_jobs.h"
 
+#include <QDateTime>
+
 namespace millrace {
 
 ReprocessRequest copiesBeside(ReprocessRequest repair)
@@ -24,7 +26,6 @@ void addServer(ServersByDestination &servers, MetaDataId destination, const QStr
 
 std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &plans)
 {
-    const auto hasContent = [](const StoredContentPlan &stored) { return stored.possible > 0; };
     const auto hasDrawback = [](const StoredContentPlan &stored) {
         return stored.impossible.count > 0 || !stored.concerns.empty();
     };
@@ -32,7 +33,7 @@ std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &pla
         return plan.isRepair && !plan.skippedEarlier.empty();
     };
 
-    if (std::ranges::none_of(plans, hasContent, &ReprocessPlan::storedContent)) {
+    if (!canSendStoredContent(plans)) {
         if (std::ranges::any_of(plans, skipsEarlier))
             return std::nullopt;
         return ReprocessWay::ProcessAgain;
@@ -40,6 +41,39 @@ std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &pla
     if (std::ranges::none_of(plans, hasDrawback, &ReprocessPlan::storedContent))
         return ReprocessWay::StoredContent;
     return std::nullopt;
+}
+
+bool canSendStoredContent(const std::vector<ReprocessPlan> &plans)
+{
+    return std::ranges::any_of(
+        plans, [](const ReprocessPlan &plan) { return plan.storedContent.possible > 0; });
+}
+
+ChannelVersions versionsOf(const std::vector<ReprocessPlan> &plans)
+{
+    ChannelVersions versions;
+    for (const ReprocessPlan &plan : plans)
+        versions.try_emplace(plan.channelId, plan.version);
+    return versions;
+}
+
+Timestamp earliestStartOf(const std::vector<ReprocessPlan> &plans)
+{
+    Timestamp latest = 0;
+    for (const ReprocessPlan &plan : plans)
+        latest = std::max(latest, plan.notBefore);
+    return latest;
+}
+
+Result<void> checkClock(Timestamp stored)
+{
+    if (stored <= QDateTime::currentMSecsSinceEpoch())
+        return {};
+    const QDateTime until = QDateTime::fromSecsSinceEpoch(stored / 1000 + 1);
+    return Error{
+        ErrorCode::Stopped,
+        u"These messages cannot be repaired or overwritten until %1, because they were processed "
+        "while the clock was ahead"_s.arg(until.toString(u"yyyy-MM-dd HH:mm:ss t"))};
 }
 
 QString reprocessWayName(ReprocessWay way)

@@ -6,6 +6,7 @@
 /// MessageService runs them and documents their errors.
 
 #include "engine/base/literals.h"
+#include "engine/base/result.h"
 #include "engine/base/target_file.h"
 #include "engine/model/content_type.h"
 #include "engine/model/message.h"
@@ -17,6 +18,9 @@
 #include <set>
 
 namespace millrace {
+
+/// The ReprocessPlan::version of each channel.
+using ChannelVersions = std::map<ChannelId, QString>;
 
 /// Sends stored messages of one channel again: either their failures, in place (a repair), or
 /// linked copies (a resend). A job that does both has a request for each; see copiesBeside() and
@@ -34,16 +38,11 @@ struct ReprocessRequest
         All,
         /// A repair: those that have failed, and those that a failure has kept the message from.
         Undelivered,
-        /// Those that would now get something else than they got last, according to a preview.
-        Changed,
         /// Those that an edited copy goes to unless the user chooses others: the ones that have
         /// failed or queued the message, or else all. Only for a plan; see MessageService::send().
         Edited,
     };
     Recipients recipients = Recipients::All;
-    /// The version of the channel that a plan assumes. Reprocessing always uses the deployed one.
-    enum class Version { Deployed, Saved };
-    Version plannedVersion = Version::Deployed;
 
     /// A destination that has failed gets the message only if its result is one of these.
     std::set<SendResult> results = {SendResult::NotSent, SendResult::Refused};
@@ -55,8 +54,6 @@ struct ReprocessRequest
     enum class Outdated { Send, LeaveOut };
     Outdated outdated = Outdated::Send;
 
-    /// For Recipients::Changed: the differences that do not count; see ReprocessPlan::differences.
-    QStringList ignored = {};
     /// What a resend does with the messages that an unfinished resend has sent already.
     enum class AlreadyResent { LeaveOut, Send };
     AlreadyResent alreadyResent = AlreadyResent::LeaveOut;
@@ -67,6 +64,9 @@ struct ReprocessRequest
     /// it keeps its position there.
     enum class Waiting { LeaveOut, Include };
     Waiting waiting = Waiting::LeaveOut;
+    /// What to do where a user has taken a message out of a queue. `results` applies there too.
+    enum class TakenOut { LeaveOut, Include };
+    TakenOut takenOut = TakenOut::LeaveOut;
 
     // These apply to a repair.
 
@@ -88,6 +88,9 @@ struct ReprocessRequest
     Extent extent = Extent::AllMessages;
     /// For Recipients::Edited: the edited text, if the plan is to have ReprocessPlan::addedRecords.
     std::optional<QByteArray> editedContent = {};
+    /// The versionsOf() the plans that the user has seen. A job is refused if one of them no longer
+    /// applies. The job's first request decides.
+    ChannelVersions plannedVersions = {};
 
     bool isRepair() const { return recipients == Recipients::Undelivered; }
 };
@@ -228,7 +231,13 @@ struct Replacement
 struct ReprocessPlan
 {
     ChannelId channelId;
+    /// Identifies the deployed channel, its shared code, the configuration map and the lookup
+    /// tables. For a channel that is not deployed, it identifies what a deployment would use.
+    QString version = {};
     bool isRepair = false; ///< That of the request.
+    /// The latest time that is stored with the messages which would be sent again in place, if that
+    /// is in the future, or else zero. See checkClock().
+    Timestamp notBefore = 0;
     qint64 messages = 0; ///< Those that would be reprocessed.
     /// By destination, before filters apply. Omits what is in `filteredBefore`.
     std::map<MetaDataId, qint64> sends;
@@ -277,6 +286,7 @@ struct ReprocessPlan
 
     std::map<SendResult, PlannedMessages> groups = {}; ///< The failures.
     PlannedMessages waiting = {}; ///< See ReprocessRequest::waiting.
+    PlannedMessages takenOut = {}; ///< These are in `groups` only if they are included.
     PlannedMessages copyable = {}; ///< For a repair: those that copiesBeside() would consider.
 
     PlannedMessages corrected = {}; ///< For a resend: those that have a later, edited copy.
@@ -307,25 +317,23 @@ struct ReprocessPlan
     /// Those that an unfinished job has sent, or a running one is about to send. See
     /// ReprocessRequest::alreadyResent for whether they are left out.
     PlannedMessages alreadyResent = {};
-
-    // The other members apply to Recipients::Changed.
-
-    qint64 unchanged = 0; ///< Left out, because every destination would get the same again.
-    /// A destination has got them, but would now filter them or fail. It is sent nothing.
-    PlannedMessages dropped = {};
-    /// A destination is left out because its output is not stored, or a preview cannot produce it.
-    PlannedMessages uncompared = {};
-    /// In how many messages each field differs, even if it is ignored. A key, such as "OBX[*]-5",
-    /// is also the rule that ignores the field.
-    std::map<QString, qint64> differences = {};
-    /// Whether the preview has refused a call of a deploy script, which may affect the output.
-    bool isDeployScriptBlocked = false;
 };
 
 /// Returns the way that needs no choice for the job with these plans, if there is one. That is
 /// ProcessAgain if no failure has stored content that can be sent and no earlier destination is
 /// skipped. It is StoredContent if all have such content and nothing speaks against it.
 std::optional<ReprocessWay> preselectedWay(const std::vector<ReprocessPlan> &plans);
+
+/// Returns whether any failure of these plans has stored content that can be sent. If none has,
+/// that way is not offered.
+bool canSendStoredContent(const std::vector<ReprocessPlan> &plans);
+/// Returns the value for ReprocessRequest::plannedVersions.
+ChannelVersions versionsOf(const std::vector<ReprocessPlan> &plans);
+/// Returns the latest ReprocessPlan::notBefore.
+Timestamp earliestStartOf(const std::vector<ReprocessPlan> &plans);
+/// Fails with Stopped if the time `stored` is in the future, as after the clock has been set back.
+/// The runs of a message are told apart by their times, so the new one would count as the older.
+Result<void> checkClock(Timestamp stored);
 
 /// Returns "stored-content" or "process-again", as the command line and the database have it.
 QString reprocessWayName(ReprocessWay way);
@@ -367,13 +375,18 @@ struct ReprocessJob
     std::map<ReprocessResult, qint64> results = {};
     std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or repaired.
     std::optional<ReprocessWay> way = {}; ///< Unset if it only resends, or is older than 1.4.
+    /// Whether it was started with `--only-changed`, which was removed after version 1.5.
+    bool wasOnlyChanged = false;
 
     /// Returns whether the user must choose a way to resume the job.
     bool needsWay() const
     {
         return recipients == ReprocessRequest::Recipients::Undelivered && !way;
     }
-    bool canResume() const { return state != State::Running && state != State::Finished; }
+    bool canResume() const
+    {
+        return state != State::Running && state != State::Finished && !wasOnlyChanged;
+    }
     /// Returns how many messages have had their turn.
     qint64 handled() const
     {

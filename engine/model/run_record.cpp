@@ -495,6 +495,7 @@ QString concernName(StoredContentConcern concern)
     case PostprocessorSkipped: return u"postprocessor-skipped"_s;
     case EarlierRun: return u"earlier-run"_s;
     case ChannelWriter: return u"channel-writer"_s;
+    case ResponseTransformer: return u"response-transformer"_s;
     }
     return {};
 }

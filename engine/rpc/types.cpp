@@ -189,7 +189,7 @@ ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingF
 ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4,
      Unfinished);
 ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
-     ChannelProblem, Damaged, Certificate, Broker, Stopped);
+     ChannelProblem, Damaged, Certificate, Broker, Stopped, PausedJob);
 ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
 ENUM(FieldChange::Part, MessageType, Segment, Field, Value);
 ENUM(broker::DestinationKind, Queue, Topic);
@@ -276,13 +276,13 @@ ENUM(publisher::StorageType, Guaranteed, Volatile);
 ENUM(Reprocessing::Target, NewMessage, Overwrite);
 ENUM(Qt::CaseSensitivity, CaseInsensitive, CaseSensitive);
 ENUM(ReprocessRequest::Outdated, Send, LeaveOut);
-ENUM(ReprocessRequest::Recipients, All, Undelivered, Changed, Edited);
+ENUM(ReprocessRequest::Recipients, All, Undelivered, Edited);
 ENUM(ReprocessRequest::AlreadyResent, LeaveOut, Send);
 ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
 ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
      Removed, LeftOut);
 ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn, NoPatient);
-ENUM(ReprocessRequest::Version, Deployed, Saved);
+ENUM(ReprocessRequest::TakenOut, LeaveOut, Include);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
 ENUM(ReprocessRequest::Waiting, LeaveOut, Include);
 ENUM(ReprocessRequest::Preview, Skip, Run);
@@ -291,7 +291,7 @@ ENUM(ReprocessWay, StoredContent, ProcessAgain);
 ENUM(StoredContentObstacle, NoContent, Script, MapsNotStored, Address, Imported, Waiting);
 ENUM(StoredContentConcern, ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited,
      EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped, EarlierRun,
-     ChannelWriter);
+     ChannelWriter, ResponseTransformer);
 ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
 ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
@@ -447,9 +447,9 @@ STRUCT(JobOutcome, done, failed, failures, abortReason, endedInError, lastMessag
        filtered, waiting, jobId, foreign, scriptsRanAgain, missingAttachments, leftOpen, remaining,
        delivered);
 STRUCT(MessageSelection, query, ids);
-STRUCT(ReprocessRequest, messages, destinations, target, recipients, plannedVersion, results,
-       keyColumn, outdated, ignored, alreadyResent, possiblyReplaced, waiting, way, followers,
-       confirmedServers, preview, extent, editedContent);
+STRUCT(ReprocessRequest, messages, destinations, target, recipients, results, keyColumn, outdated,
+       alreadyResent, possiblyReplaced, waiting, takenOut, way, followers, confirmedServers,
+       preview, extent, editedContent, plannedVersions);
 STRUCT(PlannedMessages, count, ids);
 STRUCT(StoredContentPlan, possible, impossible, obstacles, concerns, servers, serversToConfirm);
 STRUCT(ReprocessPreview::Difference, field, messages, before, after);
@@ -458,15 +458,15 @@ STRUCT(ReprocessPreview, total, unknown, withoutContent, changed, added, same, a
        lackingResponses, differences, examples, servers, obstacle);
 STRUCT(AddedRecords, messages, skipsHeader);
 STRUCT(Replacement, reason, by, wasSent);
-STRUCT(ReprocessPlan, channelId, isRepair, messages, sends, repeats, keptPlaces, scriptsRunAgain,
-       filteredBefore, behindFilter, preview, skippedWithValues, addedRecords, waitingElsewhere,
-       storedContent, followers, skippedEarlier, lackingMaps, routedAgain, skippedBehindRoute,
-       leftUnreached, groups, waiting, copyable, corrected, keyColumn, outdated, unchecked,
-       delivered, filtered, copies, notChosen, routed, resolved, imported, inProgress, unreadable,
-       possiblyReplaced, replacementReasons, replacements, replacedFailures, alreadyResent,
-       unchanged, dropped, uncompared, differences, isDeployScriptBlocked);
+STRUCT(ReprocessPlan, channelId, version, isRepair, notBefore, messages, sends, repeats, keptPlaces,
+       scriptsRunAgain, filteredBefore, behindFilter, preview, skippedWithValues, addedRecords,
+       waitingElsewhere, storedContent, followers, skippedEarlier, lackingMaps, routedAgain,
+       skippedBehindRoute, leftUnreached, groups, waiting, takenOut, copyable, corrected, keyColumn,
+       outdated, unchecked, delivered, filtered, copies, notChosen, routed, resolved, imported,
+       inProgress, unreadable, possiblyReplaced, replacementReasons, replacements, replacedFailures,
+       alreadyResent);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
-       total, results, messages, way);
+       total, results, messages, way, wasOnlyChanged);
 STRUCT(SearchGap, kind, channelId, example);
 STRUCT(Person, name, birthDate, identifier, authority, key, messages);
 STRUCT(PeopleFound, listed, count, messagesWithOthers);
@@ -544,7 +544,7 @@ STRUCT(ChannelAttention, channelId, failed, failedInTransfer, warned, waitingLat
 STRUCT(UndeliveredWork, items, problem, channels);
 STRUCT(AttentionItem, kind, channelId, metaDataId, store, name, connectorName, reason, since, until,
        recovered, isUnreachable, waiting, failed, affected, limitMinutes, firstWaiting, examined,
-       withReason, otherCauses);
+       withReason, otherCauses, jobId, remaining);
 STRUCT(Attention, work, items, isHeld);
 STRUCT(QueueState, channelId, metaDataId, count, oldest, received, attempts, lastError, nextAttempt,
        refusalsLeft, isHeld, longestIntervalMillis);

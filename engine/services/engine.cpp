@@ -530,7 +530,8 @@ struct Engine::Components
     UndeliveredMonitor undelivered{status, *store, embeddedBroker, documents};
     VolumeRecorder volumeRecorder{*store, repository, deployments, deploymentRecord};
     AttentionMonitor attention{{status, deploymentRecord, undelivered, certificates,
-                                [this] { return findDamaged(); }, hold},
+                                [this] { return findDamaged(); }, hold,
+                                [this] { return reprocessing.pausedJobs(); }},
                                store->configuration(),
                                alerts,
                                volumeRecorder};
@@ -692,7 +693,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
             markInterruptedSends(components->repository, components->deploymentRecord,
                                  *components->store, components->events);
         }
-        components->reprocessing.reportInterrupted(components->events);
+        components->reprocessing.recover(components->events);
         if (!damaged.isEmpty()) {
             const Error error{ErrorCode::Corrupt, damaged.join(u", "_s)};
             components->events.publish(auditEvent(u"Damaged items are not used"_s, error, {}));

@@ -38,6 +38,9 @@ def answers_for(link):
     return not answers(link, Behavior.LATE)
 
 
+TAKEN_OUT = ["--include", "taken-out"]
+
+
 class RepairTrial:
     def __init__(self, workspace, seed):
         self.workspace, self.chance = workspace, random.Random(f"operator {seed}")
@@ -46,6 +49,7 @@ class RepairTrial:
         self.spoiler = next((each for each in self.channels if each.spoils), None)
         self.is_fixed = False
         self.findings, self.history = [], []
+        self._taken_out = {}  # by channel name, key and destination: the _attempts_at() then
 
     def run(self):
         """Fills `findings` with the first of each rule."""
@@ -151,6 +155,31 @@ class RepairTrial:
         options = options + [chance.choice(list(Way)).option]
         interruption, at = chance.choice([None, "cancel", "kill"]), chance.randint(1, 2)
         resumes = chance.random() < 0.6
+        if chance.random() < 0.5:
+            return self._repair_until_done(channel, options + TAKEN_OUT, interruption, at, resumes)
+
+        before = {place: self._attempts_at(*place) for place in self._taken_out}
+        untouched = [place for place, then in self._taken_out.items() if before[place] == then]
+        self._repair_until_done(channel, options, interruption, at, resumes)
+        for name, key, number in untouched:
+            if self._attempts_at(name, key, number) != before[name, key, number]:
+                self._note([(Rule.TAKE_OUT, None, f"message {key} of {name} was sent at {number}")])
+
+    def _attempts_at(self, name, key, number):
+        """Returns a value that changes whenever a message runs or is sent again at a destination."""
+        row = self.oracle.rows[name].get(key)
+        connector = row.connectors.get(number, {}) if row else {}
+        return [connector.get(each) for each in ("status", "receivedDate", "sendDate")]
+
+    def _note_taken_out(self, channel, before):
+        """`before` has the channel's rows as they were before a take-out."""
+        for key, row in self.oracle.rows[channel.name].items():
+            for number, status in before[key].statuses.items() if key in before else ():
+                if status == "QUEUED" and row.statuses.get(number) == "ERROR":
+                    place = channel.name, key, number
+                    self._taken_out[place] = self._attempts_at(*place)
+
+    def _repair_until_done(self, channel, options, interruption, at, resumes):
         if not self._run_repair(channel, options, interruption, at)[0]:
             return
         if not resumes:
@@ -229,9 +258,7 @@ class RepairTrial:
         self._deploy(channel)
         self._set_up(lambda: self.chance.random() < 0.7)
         for message_id in channel.spoils:
-            options = self.chance.choice(
-                [["--only-changed"], ["--resend"], ["--resend", "--overwrite"]]
-            )
+            options = self.chance.choice([["--resend"], ["--resend"], ["--resend", "--overwrite"]])
             if not (rows := oracle.rows_of(channel, message_id)):
                 continue
             oracle.corrected.add(message_id)
@@ -243,15 +270,11 @@ class RepairTrial:
             for key in rows:
                 if "--overwrite" in options:
                     oracle.announced[channel.name, key] += 1
-                # What cannot be compared is sent with an ordinary resend.
-                for choice in options, ["--resend"]:
-                    self.history.append(f"resend message {key} {' '.join(choice)}")
-                    selection = ["--channel", channel.name, "--id", str(key)]
-                    selection += ["--include", "possibly-replaced"]
-                    output, errors, _ = self._run_job([*selection, *choice])
-                    assert output, errors
-                    if json.loads(output)["done"]:
-                        break
+                self.history.append(f"resend message {key} {' '.join(options)}")
+                selection = ["--channel", channel.name, "--id", str(key)]
+                selection += ["--include", "possibly-replaced"]
+                output, errors, _ = self._run_job([*selection, *options])
+                assert output, errors
         self._observe()
 
     def _edit(self):
@@ -310,6 +333,7 @@ class RepairTrial:
                 self.history.append(f"take message {key} of {channel.name} out of its queues")
                 self.workspace.run("take-out", "--channel", channel.name, "--id", str(key))
                 self._observe()
+                self._note_taken_out(channel, {key: rows[key]})
 
     def _resolve(self):
         channel, message_id, selection = self._choose_message()
@@ -372,7 +396,7 @@ class RepairTrial:
             return failures, thrown, sum(len(each.attempts) for each in peers)
 
         if failed_in(self.entry) and self.chance.random() < 0.5:
-            self._run_repair(self.entry, ["--all", Way.STORED_CONTENT.option])
+            self._run_repair(self.entry, ["--all", *TAKEN_OUT, Way.STORED_CONTENT.option])
 
         states, last_tried = [], {}
         while state() not in states:
@@ -393,7 +417,7 @@ class RepairTrial:
         for channel in top.tree():
             if channel.filters_duplicates:
                 self._deploy(channel)
-        return self._run_repair(top, [*options, Way.PROCESS_AGAIN.option])
+        return self._run_repair(top, [*options, *TAKEN_OUT, Way.PROCESS_AGAIN.option])
 
     def _repair_one_by_one(self, top):
         for channel in top.tree():

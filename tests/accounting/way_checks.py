@@ -18,6 +18,7 @@ from .way_scenario import (
     POSTPROCESSOR,
     REVISION,
     UNSET,
+    Carrier,
     fields_in,
     links_of,
 )
@@ -62,6 +63,13 @@ class WayOracle:
         self.rows, self.keys = {}, {}  # by message ID
         self._contents = {}  # by place
         self._made = {}  # by place: the last of `_contents` that has got as far as Sent content
+        # Only a destination whose ticket is stored somewhere has a response transformer.
+        values = [value for link in self.entry.destinations for value in link.reads]
+        self._producers = {
+            (each.producer, each.is_ticket)
+            for each in values
+            if each.carrier is not Carrier.RESPONSE_MAP
+        }
         self._may_lack = set()  # places
         self._runs_seen, self._attempts_seen = 0, collections.Counter()
 
@@ -140,6 +148,8 @@ class WayOracle:
             content = self._made[number, row.id]
             if not row.connectors.get(number, {}).get("content", {}).get("sent"):
                 required.add("earlier-run")
+            if (number, True) in self._producers:
+                required.add("response-transformer")
             may_be_regenerated = self.links[number].regenerates and content.edits
             if content.was_interrupted or may_be_regenerated:
                 allowed |= {"edits-unknown", *content.edits}

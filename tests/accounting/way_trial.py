@@ -209,7 +209,7 @@ class WayTrial:
         self._note(self.oracle.check_plan(repair))
 
         if not repair.plan["way"]:
-            self._expect_refusal(options)
+            self._expect_refusal(options, repair.plan)
             repair.way = repair.way or self.chance.choice(list(Way))
         if repair.way:
             options.append(repair.way.option)
@@ -224,12 +224,13 @@ class WayTrial:
                 workspace.run_job(["--resume", str(job["id"])])
         self._observe(repair)
 
-    def _expect_refusal(self, options):
+    def _expect_refusal(self, options, plan):
         command = [self.workspace.options.millrace, "reprocess", *options]
         done = subprocess.run(
             [*command, "--data-dir", self.workspace.data], capture_output=True, text=True
         )
-        if done.returncode != 2 or not all(each.option in done.stderr for each in Way):
+        possible = set(Way) if plan["storedContent"]["possible"] else {Way.PROCESS_AGAIN}
+        if done.returncode != 2 or {each for each in Way if each.option in done.stderr} != possible:
             self._note([(Rule.CHOICE, None, f"exit code {done.returncode}: {done.stderr}")])
         self._observe()
 

@@ -119,23 +119,23 @@ private Q_SLOTS:
         QCOMPARE(editor->line(), 2);
     }
 
-    void repairsAllInEightActions()
+    void repairsAllInNineActions()
     {
         m_person->press(Qt::Key_End, Qt::ShiftModifier); // 1
         m_person->type(u"var year = born.substring(0, 4);"_s); // 2
-        m_person->press(Qt::Key_Left, Qt::AltModifier); // 3
+        m_person->press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier); // 3
+        QVERIFY(waitForIdle());
+        m_person->press(Qt::Key_Left, Qt::AltModifier); // 4
         QVERIFY(waitForIdle() && browser());
-        m_person->press(Qt::Key_R, Qt::ControlModifier); // 4
-        QVERIFY(m_person->choose("reprocessScope", u"All that failed this way"_s)); // 5, 6
+        m_person->press(Qt::Key_R, Qt::ControlModifier); // 5
+        QVERIFY(m_person->choose("reprocessScope", u"All that failed this way"_s)); // 6, 7
         // This skips Archive, so it is not preselected.
-        QVERIFY(waitForIdle() && m_person->click("process-again") && waitForIdle()); // 7
+        QVERIFY(waitForIdle() && m_person->click("process-again") && waitForIdle()); // 8
         QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, oldest first"_s),
                  qPrintable(plan()));
         QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150"_s);
-        QCOMPARE(m_person->see<QAbstractButton>("deployFirst")->text(),
-                 u"Save and deploy the changes first"_s);
         m_person->keepScreen("incident-2-plan");
-        QVERIFY(m_person->click("jobStart")); // 8
+        QVERIFY(m_person->click("jobStart")); // 9
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),
                                   u"150 messages reprocessed and delivered."_s, pollTimeoutMs);
         expectEachSentOnce();

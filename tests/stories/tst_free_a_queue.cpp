@@ -134,6 +134,10 @@ private Q_SLOTS:
 
         browser()->setFilterText(u"id:1..4"_s);
         QVERIFY(m_person->click("reprocess") && waitForIdle());
+        QVERIFY(!isChecked("group-taken-out") && !m_person->find("group-refused"));
+        QVERIFY(!m_person->find("jobStart")->isEnabled());
+        m_person->keepScreen("queue-6-taken-out");
+        QVERIFY(m_person->click("group-taken-out") && waitForIdle());
         QVERIFY(isChecked("stored-content") && !isChecked("group-delivered"));
         QVERIFY(!browser()->findChild<QAction *>(u"messages.takeOut"_s)->isEnabled());
 
@@ -142,6 +146,7 @@ private Q_SLOTS:
         document.set("preprocessingScript", "return message.replace('19701301', '19700113');");
         need(await(engine().channels().saveChannel(need(authoring::readChannel(document)),
                                                    Unconditional())));
+        need(await(engine().deployment().apply(ChannelAction::Deploy, m_id)));
         QVERIFY(m_person->click("group-delivered") && waitForIdle());
         QVERIFY(!isChecked("stored-content") && !isChecked("process-again"));
         QVERIFY(!m_person->find("jobStart")->isEnabled());
@@ -156,6 +161,67 @@ private Q_SLOTS:
         QCOMPARE(browser()->shownMessage(), MessageId(3));
         QVERIFY(m_person->click("jobStart"));
         QTRY_COMPARE_WITH_TIMEOUT(accepted(), admissions(2, 4) + admissions(1, 4), pollTimeoutMs);
+    }
+
+    void includesWhatWasTakenOutOnlyIfItIsNamed()
+    {
+        block(2);
+        QVERIFY(openFromQueues());
+        MessageSelection all;
+        all.query.channelId = m_id;
+        need(await(engine().messages().takeOutOfQueue({all})));
+
+        const auto startsChecked = [this](const QString &filter, int clickedRow = -1) {
+            browser()->setFilterText(filter);
+            QAbstractItemView *table = browser()->table();
+            waitForIdle();
+            if (clickedRow >= 0)
+                m_person->clickItem(table, table->model()->index(clickedRow, 1));
+            m_person->click("reprocess");
+            const bool wasChecked = waitForIdle()
+                && m_person->see<QAbstractButton>("group-taken-out")->isChecked();
+            m_person->click("jobCancel");
+            return wasChecked;
+        };
+        QVERIFY(!startsChecked(u"outcome:failed"_s));
+        QVERIFY(!startsChecked(u"outcome:failed N2"_s));
+        QVERIFY(startsChecked(u"outcome:failed"_s, 1));
+        QVERIFY(startsChecked(u"id:1,2"_s));
+    }
+
+    void resumesOrCancelsAPausedJobInNeedsAttention_data()
+    {
+        QTest::addColumn<int>("column");
+        QTest::newRow("resume") << int(AttentionList::Action);
+        QTest::newRow("cancel") << int(AttentionList::FirstMessage);
+    }
+
+    void resumesOrCancelsAPausedJobInNeedsAttention()
+    {
+        QFETCH(int, column);
+        block(4);
+        MessageSelection first{{}, std::vector<MessageId>{1}};
+        first.query.channelId = m_id;
+        need(await(engine().messages().takeOutOfQueue({first})));
+        need(await(engine().messages().resolve({.messages = first, .note = u"Phoned"_s})));
+        QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
+        need(await(engine().messages().reprocess(
+            {.messages = {first.query, std::vector<MessageId>{2, 3, 4}},
+             .extent = ReprocessRequest::Extent::FirstMessage})));
+
+        const QString row = u"Admissions › Job 1"_s;
+        QTRY_COMPARE_WITH_TIMEOUT(m_person->cell("dashboardAttention", row, u"Messages"_s),
+                                  u"2 to go"_s, pollTimeoutMs);
+        auto *list = m_person->see<QTreeWidget>("dashboardAttention");
+        QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 1, pollTimeoutMs);
+        m_person->keepScreen("queue-10-paused-job");
+        QVERIFY(m_person->clickItem(list, list->model()->index(0, column)) && waitForIdle());
+
+        m_person->window()->navigateTo({PageId::Dashboard});
+        QTRY_VERIFY_WITH_TIMEOUT(!m_person->find("dashboardAttention") && isQueueEmpty(),
+                                 pollTimeoutMs);
+        QCOMPARE(accepted(),
+                 admissions(2, 4) + admissions(2, column == AttentionList::Action ? 4 : 2));
     }
 
     void takesItOutInQueues()

@@ -8,7 +8,7 @@ import pathlib
 import socket
 import threading
 
-PROTOCOL = 15  # the version for session.open
+PROTOCOL = 16  # the version for session.open
 TIMEOUT = 120  # seconds for one call
 
 

@@ -654,6 +654,11 @@ void ChannelCommands::report(const QFuture<Result<void>> &done, const QString &l
     });
 }
 
+void ChannelCommands::cancelJob(qint64 jobId)
+{
+    report(m_messageService.cancelReprocessing(jobId), tr("The job was not canceled."));
+}
+
 void ChannelCommands::remove(const ChannelId &id)
 {
     report(m_channelService.removeChannel(id),

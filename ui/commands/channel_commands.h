@@ -103,6 +103,8 @@ public:
     void clearStatistics(const std::vector<ChannelId> &ids, const ClearStatisticsRequest &what);
     /// Sends the messages of these queues to their destinations' current addresses.
     void readdress(const std::vector<OutdatedQueue> &queues);
+    /// Cancels a repair or resend, so that it no longer needs attention.
+    void cancelJob(qint64 jobId);
     /// The commands that apply to a single connector.
     enum class ConnectorCommand { Start, Stop, Retry };
     /// Starts or stops one connector, or makes its queue try again. Connector 0 is the source.

@@ -128,6 +128,7 @@ struct MessagesPlace
     std::optional<QString> scope = {}; ///< The channels to search; see SearchScopeButton.
     MessageId message = 0;
     bool opensReprocess = false; ///< Also opens Reprocess for the matches. This is never saved.
+    qint64 resumedJob = 0; ///< Also resumes this reprocessing job. This is never saved.
     bool operator==(const MessagesPlace &) const = default;
 };
 

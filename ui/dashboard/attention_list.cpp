@@ -49,6 +49,8 @@ QString whatText(const AttentionItem &item)
         return UndeliveredFeed::label(*item.store) + u" › "_s + item.name;
     if (item.kind == ItemKind::Postprocessor)
         return item.name + u" › "_s + AttentionList::tr("Postprocessor");
+    if (item.kind == ItemKind::PausedJob)
+        return item.name + u" › "_s + AttentionList::tr("Job %1").arg(item.jobId);
     if (!item.metaDataId)
         return item.name;
     return item.name + u" › "_s
@@ -84,6 +86,8 @@ QString whenText(const AttentionItem &item)
 
 QString howManyText(const AttentionItem &item)
 {
+    if (item.kind == ItemKind::PausedJob)
+        return AttentionList::tr("%1 to go").arg(grouped(item.remaining));
     if (item.waiting > 0)
         return AttentionList::tr("%1 waiting").arg(grouped(item.waiting));
     if (item.failed > 0)
@@ -226,7 +230,7 @@ void AttentionList::listCauses()
     // Enter must not run the action of another row that has moved under the selection.
     const auto identity = [](const Row &row) {
         return std::tuple(row.item.kind, row.item.name, row.item.metaDataId, row.item.store,
-                          row.isShared);
+                          row.item.jobId, row.isShared);
     };
     const int row = m_table->currentIndex().row();
     const auto current = row < 0 ? rows.end()
@@ -282,6 +286,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
         return (item.until < now ? tr("Expired on %1") : tr("Expires on %1"))
             .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
     case ItemKind::Stopped: return tr("The destination is stopped until you start it");
+    case ItemKind::PausedJob: return tr("Reprocessing is paused: %1").arg(reason);
     case ItemKind::Storage:
     case ItemKind::Damaged:
     case ItemKind::Broker:
@@ -293,6 +298,8 @@ QString AttentionList::whyText(const AttentionItem &item) const
 
 QString AttentionList::linkText(const Row &row) const
 {
+    if (row.item.kind == ItemKind::PausedJob)
+        return tr("Cancel");
     if (row.heldUp.empty())
         return row.item.firstWaiting > 0 ? tr("Show the first") : QString();
     QSet<ChannelId> channels;
@@ -360,6 +367,10 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show certificates"), {PageId::Certificates});
     if (item.kind == ItemKind::Broker)
         return open(tr("Show the broker"), {PageId::Broker});
+    if (item.kind == ItemKind::PausedJob) {
+        return open(tr("Resume"),
+                    {PageId::Messages, item.channelId, MessagesPlace{.resumedJob = item.jobId}});
+    }
 
     const ChannelSnapshot *channel = m_channels.find(item.channelId);
     if (!channel)
@@ -400,6 +411,8 @@ void AttentionList::activate(int row, int column)
     const AttentionItem &item = chosen.item;
     if (column == Action)
         remedyFor(chosen).run();
+    else if (item.kind == ItemKind::PausedJob && column == FirstMessage)
+        m_commands.cancelJob(item.jobId);
     else if (chosen.isShared || (column >= HowMany && !chosen.heldUp.empty()))
         toggle(foldKey(chosen));
     else if (item.firstWaiting > 0 || (column == HowMany && !howManyText(item).isEmpty()))

@@ -265,15 +265,10 @@ void MainWindow::makeCentralWidget()
     m_rows = new QSplitter(Qt::Vertical, right);
     m_rows->setChildrenCollapsible(false);
     const auto hasUnsavedEdits = [this](const ChannelId &id) { return m_unsaved->affect(id); };
-    const auto saveAndDeploy = [this](const std::vector<ChannelId> &ids,
-                                      const ReviewedDeployment &deploy) {
-        m_unsaved->saveChannelsAndDeploy(ids, deploy);
-    };
 
     m_pages = new PageArea(pageTypes(),
                            {m_services, m_theme, m_channels, m_undelivered, m_commands, m_documents,
                             m_maker, *m_registry, m_problems, m_previews, hasUnsavedEdits,
-                            saveAndDeploy,
                             std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace),
                             m_newChannelMenu, std::bind_front(&MainWindow::offerIsolation, this)},
                            m_rows);

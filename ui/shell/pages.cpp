@@ -40,6 +40,7 @@
 #include "ui/preview/previews.h"
 #include "ui/preview/sample_chooser.h"
 #include "ui/preview/sample_status.h"
+#include "ui/problems/problem_list.h"
 #include "ui/scripts/code_templates_page.h"
 #include "ui/scripts/global_scripts_page.h"
 #include "ui/scripts/reference_page.h"
@@ -137,8 +138,7 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.services.messages, context.services.configuration,
                                   context.documents, context.channels, location.subject, parent);
     page->browser()->setSearchKey(context.services.recoveryKey);
-    page->browser()->messageActions()->setUnsavedWork(
-        {context.hasUnsavedEdits, context.saveAndDeploy});
+    page->browser()->messageActions()->setUnsavedEditsCheck(context.hasUnsavedEdits);
     connectSaveAsTest(context, page);
     page->browser()->setPreviewService(context.services.preview, context.services.history);
     MessagePanes *panes = page->browser()->panes();

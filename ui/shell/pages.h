@@ -6,7 +6,6 @@
 
 #include "engine/api/engine_services.h"
 #include "ui/core/page.h"
-#include "ui/review/deploy_review.h"
 
 #include <functional>
 #include <vector>
@@ -40,10 +39,8 @@ struct PageContext
     CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
     Previews &previews;
-    /// See MessageActions::UnsavedWork.
+    /// See MessageActions::HasUnsavedEdits.
     std::function<bool(const ChannelId &channel)> hasUnsavedEdits = {};
-    std::function<void(const std::vector<ChannelId> &channels, const ReviewedDeployment &deploy)>
-        saveAndDeploy = {};
     /// Adds the commands that rename, export and delete a group of channels.
     std::function<void(QMenu *menu, const QString &groupId)> fillGroupMenu = {};
     QMenu *newChannelMenu = nullptr; ///< Lists the channel templates.

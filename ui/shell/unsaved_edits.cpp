@@ -138,23 +138,6 @@ bool UnsavedEdits::affect(const QString &channelId) const
     });
 }
 
-void UnsavedEdits::saveChannelsAndDeploy(const std::vector<QString> &channelIds,
-                                         const ReviewedDeployment &deploy)
-{
-    const UnsavedPages own = [this, channelIds] {
-        QList<Page *> pages = m_pages->modifiedPages();
-        pages.removeIf([&channelIds](const Page *page) {
-            return std::ranges::count(channelIds, page->location().subject) == 0;
-        });
-        return pages;
-    };
-    const auto next = [this, channelIds, deploy] { whenUsedEditsAreSaved(channelIds, deploy); };
-    if (own().isEmpty())
-        next();
-    else
-        saveAndDeploy(own, next);
-}
-
 // A page reports a failed save itself, but may be hidden. This leaves a link to it.
 void UnsavedEdits::saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy)
 {

@@ -50,9 +50,6 @@ public:
                                const ReviewedDeployment &deploy);
     /// Returns whether a channel, or something that it uses, has unsaved edits.
     bool affect(const QString &channelId) const;
-    /// Saves the edits of these channels, and continues like whenUsedEditsAreSaved().
-    void saveChannelsAndDeploy(const std::vector<QString> &channelIds,
-                               const ReviewedDeployment &deploy);
     /// Discards the edits if the user chose that. Call this when the window closes.
     void leave();
 

@@ -58,11 +58,13 @@ QJsonObject jobJson(const JobOutcome &outcome)
 
 QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QString> &channelNames)
 {
-    // In the order of ReprocessResult and ReprocessRequest::Recipients.
+    // In the order of ReprocessResult.
     constexpr const char *resultNames[] = {"accepted", "waiting",          "filtered",
                                            "not-sent", "refused",          "may-have-arrived",
                                            "failed",   "no-longer-stored", "left-out"};
-    constexpr const char *kinds[] = {"resend", "repair", "resend-changed"};
+    QString kind = job.wasOnlyChanged ? u"resend-changed"_s : u"resend"_s;
+    if (job.recipients == ReprocessRequest::Recipients::Undelivered)
+        kind = u"repair"_s;
     QJsonObject results;
     QStringList summary;
     for (const auto &[result, count] : job.results) {
@@ -81,7 +83,7 @@ QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QStrin
     return {{u"id"_s, job.id},
             {u"state"_s, jobStateName(job.state)},
             {u"reason"_s, job.reason},
-            {u"kind"_s, QLatin1String(kinds[int(job.recipients)])},
+            {u"kind"_s, kind},
             {u"way"_s, job.way ? QJsonValue(reprocessWayName(*job.way)) : QJsonValue()},
             {u"created"_s, timestampToJson(job.created)},
             {u"updated"_s, timestampToJson(job.updated)},
@@ -178,7 +180,13 @@ Result<ExitCode> finishReprocessing(const CommandLine &line,
             u"the job is paused; \"reprocess --resume %1\" sends the rest"_s.arg(outcome->jobId),
             LogLevel::Warning);
     }
-    return finishJob(line, job);
+    ASSIGN_OR_RETURN(const ExitCode code, finishJob(line, job));
+    if (const JobOutcome outcome = *job.result(); outcome.done == 0 && outcome.leftOpen > 0) {
+        return Error{
+            ErrorCode::Invalid,
+            u"nothing was sent, because no stored content can be sent; use --process-again"_s};
+    }
+    return code;
 }
 
 Result<ConnectorCounts> countUndelivered(const CommandLine &line, const EngineServices &services,
@@ -249,12 +257,17 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
                 request.waiting = option == "--include"_L1 ? Include : LeaveOut;
                 continue;
             }
+            if (name == "taken-out"_L1) {
+                using enum ReprocessRequest::TakenOut;
+                request.takenOut = option == "--include"_L1 ? Include : LeaveOut;
+                continue;
+            }
             const std::optional<SendResult> result = sendResultFromName(name);
             if (!result)
                 return Error{
                     ErrorCode::Invalid,
                     option
-                        + u" takes not-sent, refused, may-have-arrived, accepted, possibly-replaced or waiting"_s};
+                        + u" takes not-sent, refused, may-have-arrived, accepted, possibly-replaced, waiting or taken-out"_s};
             if (option == "--include"_L1)
                 request.results.insert(*result);
             else
@@ -273,9 +286,6 @@ Result<void> readRepairChoices(const CommandLine &line, ReprocessRequest &reques
     if (line.has(u"--dry-run"_s))
         request.preview = ReprocessRequest::Preview::Run;
     request.confirmedServers = line.values(u"--confirm-server"_s);
-    request.ignored = line.values(u"--ignore"_s);
-    if (!line.has(u"--only-changed"_s) && !request.ignored.isEmpty())
-        return Error{ErrorCode::Invalid, u"--ignore goes with --only-changed"_s};
     return {};
 }
 
@@ -299,7 +309,7 @@ Result<std::vector<ReprocessRequest>> reprocessRequests(const CommandLine &line)
                              .recipients = Recipients::Undelivered,
                              .way = chosenWay(line)};
 
-    const bool resends = line.has(u"--resend"_s) || line.has(u"--only-changed"_s);
+    const bool resends = line.has(u"--resend"_s);
     if (resends && !request.way) { // The user asks for duplicates.
         request.results.insert({SendResult::MayHaveArrived, SendResult::Accepted});
         request.waiting = ReprocessRequest::Waiting::Include;
@@ -312,7 +322,7 @@ Result<std::vector<ReprocessRequest>> reprocessRequests(const CommandLine &line)
     }
 
     ReprocessRequest resend = request.way ? copiesBeside(request) : request;
-    resend.recipients = line.has(u"--only-changed"_s) ? Recipients::Changed : Recipients::All;
+    resend.recipients = Recipients::All;
     if (line.has(u"--overwrite"_s))
         resend.target = ReprocessRequest::Target::Overwrite;
     return request.way ? std::vector{request, resend} : std::vector{resend};
@@ -330,19 +340,27 @@ QString typedCommand()
     return words.join(u' ');
 }
 
-// Prints the command for each way, with the facts that speak against it.
+// Prints the command for each possible way, with the facts that speak against it. Without `plans`,
+// both are possible.
 ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
                    const std::vector<ChannelSnapshot> &channels)
 {
     const std::pair<ReprocessWay, QString> ways[] = {
         {ReprocessWay::StoredContent,
-         u"If the receiver was down, or its address or password was wrong, send the stored content:"_s},
+         u"If the problem was at the receiver, or with its address or password, send the stored content:"_s},
         {ReprocessWay::ProcessAgain,
-         u"If the content was wrong, or later steps wait for this delivery, process again:"_s}};
+         u"If you have changed the channel, or later steps wait for this delivery, process again:"_s}};
 
-    QString text = u"nothing was sent, because you have to choose how; --dry-run shows a preview"_s;
+    const bool hasChoice = plans.empty() || canSendStoredContent(plans);
+    QString text = hasChoice
+        ? u"nothing was sent, because you have to choose how; --dry-run shows a preview"_s
+        : u"nothing was sent, because you have to confirm the following; --dry-run shows a preview"_s;
     for (const auto &[way, heading] : ways) {
-        text += u"\n\n%1\n  %2 --%3"_s.arg(heading, typedCommand(), reprocessWayName(way));
+        if (!hasChoice && way == ReprocessWay::StoredContent)
+            continue;
+        text += u"\n\n%1\n  %2 --%3"_s.arg(hasChoice ? heading
+                                                     : u"To process the messages again:"_s,
+                                           typedCommand(), reprocessWayName(way));
         for (const ReprocessPlan &plan : plans) {
             const auto channel = findItemBy(channels, &ChannelSnapshot::id, plan.channelId);
             const QString place = channel && plans.size() > 1 ? u"%1: "_s.arg(channel->name)
@@ -394,7 +412,7 @@ Result<ExitCode> cancelJob(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
     RETURN_IF_ERROR(awaitResult(services.messages.cancelReprocessing(*id)));
-    printSuccess(u"Job %1 ends after its current message"_s.arg(*id));
+    printSuccess(u"Job %1 is canceled, and begins no further message"_s.arg(*id));
     return ExitCode::Done;
 }
 
@@ -451,6 +469,9 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const MessageSelection messages, inNamedChannel(line, services, *selection));
     for (ReprocessRequest &each : *requests) {
         each.messages = messages;
+        const bool isById = messages.ids || !messages.query.ids.empty();
+        if (isById && !line.values(u"--exclude"_s).contains(u"taken-out"))
+            each.takenOut = ReprocessRequest::TakenOut::Include;
         if (!each.destinations)
             each.destinations = unlessEmpty(messages.query.destinations());
     }
@@ -468,6 +489,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         return ExitCode::Done;
     }
 
+    RETURN_IF_ERROR(checkClock(earliestStartOf(plans)));
     const auto lacksKeyColumn = [](const ReprocessPlan &each) {
         return each.keyColumn.isEmpty() && each.messages > 0;
     };
@@ -491,6 +513,7 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
         if (requests->size() == 1)
             warnOfEmptyRepair(each);
     }
+    requests->front().plannedVersions = versionsOf(plans);
     return finishReprocessing(line, [&] {
         return requests->size() == 1 ? services.messages.reprocess(requests->front())
                                      : services.messages.reprocessChannels(*requests);
@@ -798,15 +821,15 @@ void addMessageJobCommands(CommandList &list)
         .destinations()
         .flag("--overwrite", "With --resend: add no messages. Otherwise like --process-again")
         .flag("--resend", "Send copies, also of what has been delivered")
-        .option("--include", "RESULT",
-                "Add may-have-arrived, accepted, possibly-replaced or waiting (repeatable)")
-        .choices("may-have-arrived accepted possibly-replaced waiting")
-        .option("--exclude", "RESULT", "Leave out what is not-sent or refused (repeatable)")
-        .choices("not-sent refused")
+        .option(
+            "--include", "RESULT",
+            "Add may-have-arrived, accepted, possibly-replaced, waiting or taken-out (repeatable)")
+        .choices("may-have-arrived accepted possibly-replaced waiting taken-out")
+        .option("--exclude", "RESULT",
+                "Leave out what is not-sent, refused or taken-out (repeatable)")
+        .choices("not-sent refused taken-out")
         .option("--key-column", "NAME", "The metadata column that identifies the patient")
         .flag("--leave-out-outdated", "Leave out what a newer delivered message has overtaken")
-        .flag("--only-changed", "Send again where the output would now differ")
-        .option("--ignore", "FIELD", "With --only-changed: a field that may differ (repeatable)")
         .flag("--include-resent", "Also repeat what an unfinished resend has sent")
         .option("--confirm-server", "SERVER",
                 "Let this server get changed credentials (repeatable)")
@@ -821,7 +844,7 @@ void addMessageJobCommands(CommandList &list)
         .example("reprocess --channel ADT --status ERROR --from 2026-11-30 --dry-run");
     list.add(Topic::Message, "jobs", listJobs, "List the repairs and resends, with their results")
         .option("--channel", "NAME", "Only the jobs of this channel")
-        .option("--cancel", "JOB", "Cancel a running job, whoever has started it")
+        .option("--cancel", "JOB", "Cancel a running or paused job, whoever has started it")
         .exclusive("--cancel", "--channel")
         .example("jobs --channel ADT");
     list.add(Topic::Message, "resolve", resolveMessages, "Mark failures and warnings as resolved")

@@ -2,6 +2,7 @@
 #include "app/cli/commands/reprocess_plan_output.h"
 
 #include "app/cli/commands/console.h"
+#include "app/cli/message_json.h"
 #include "engine/model/run_record.h"
 
 #include <QJsonArray>
@@ -59,6 +60,8 @@ QString concernText(StoredContentConcern concern)
     case EarlierRun: return u"the content is that of an earlier run, because the last made none"_s;
     case ChannelWriter:
         return u"another channel runs its scripts on it, and its files and global values may now be another message's"_s;
+    case ResponseTransformer:
+        return u"the response transformer runs, and the files and global values that it reads may now be another message's"_s;
     }
     Q_UNREACHABLE();
 }
@@ -184,15 +187,13 @@ QJsonObject reprocessPlanJson(const ReprocessPlan &plan, std::optional<Reprocess
         groups.insert(sendResultName(result),
                       plan.groups.contains(result) ? plan.groups.at(result).count : 0);
     groups.insert(u"waiting"_s, plan.waiting.count);
+    groups.insert(u"taken-out"_s, plan.takenOut.count);
 
     const bool runsScripts = way != ReprocessWay::StoredContent;
     return {
         {u"messages"_s, plan.messages},
         {u"alreadyResent"_s, plannedMessagesJson(plan.alreadyResent)},
-        {u"differences"_s, planCountsJson(plan.differences)},
-        {u"unchanged"_s, plan.unchanged},
-        {u"dropped"_s, plannedMessagesJson(plan.dropped)},
-        {u"uncompared"_s, plannedMessagesJson(plan.uncompared)},
+        {u"notBefore"_s, plan.notBefore > 0 ? timestampToJson(plan.notBefore) : QJsonValue()},
         {u"groups"_s, groups},
         {u"keyColumn"_s, plan.keyColumn},
         {u"newer"_s,
@@ -332,14 +333,8 @@ void warnOfPlan(const ReprocessRequest &request, const ReprocessPlan &plan,
             : 0,
         u"%1 {message is|messages are} left out because an unfinished job has sent {it|them}, or is sending {it|them}; --include-resent repeats {it|them}"_s);
     warnOfCount(
-        plan.uncompared.count,
-        u"%1 {message is|messages are} left out because {its|their} output cannot be compared; --dry-run lists {it|them}"_s);
-    warnOfCount(
-        plan.dropped.count,
-        u"%1 {message is|messages are} left out because {it|they} would now be filtered or fail; --dry-run lists {it|them}"_s);
-    warnOfCount(
-        plan.isDeployScriptBlocked ? plan.messages : 0,
-        u"%1 {message differs|messages differ}, but a deploy script could not run completely in the comparison"_s);
+        request.takenOut == ReprocessRequest::TakenOut::LeaveOut ? plan.takenOut.count : 0,
+        u"%1 {message is|messages are} left out where a user has taken {it|them} out of a queue; --include taken-out sends {it|them}"_s);
     for (const auto &[result, group] : plan.groups) {
         const QString name = sendResultName(result);
         if (!request.results.contains(result))
@@ -405,7 +400,7 @@ void warnOfEmptyRepair(const ReprocessPlan &plan)
         u"%1 {message is|messages are} waiting in a queue; \"--include waiting --process-again\" runs {it|them} again in {its place|their places}, and the command take-out ends {its|their} attempts"_s);
     warnOfCount(
         plan.filtered,
-        u"%1 {message was|messages were} filtered, and {has|have} no open failure; after a filter is corrected, --only-changed sends {it|them} once to the destinations that lack {it|them}"_s);
+        u"%1 {message was|messages were} filtered, and {has|have} no open failure; after a filter is corrected, \"--resend --destination N\" sends the selected messages to that destination again"_s);
     const qint64 settled = plan.delivered - plan.filtered + plan.resolved;
     warnOfCount(
         settled,

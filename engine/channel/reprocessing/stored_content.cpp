@@ -40,11 +40,16 @@ QStringList variablesReadBySend(const PropertyTree &sent)
     return names;
 }
 
+bool hasResponseSteps(const ConnectorConfig &destination)
+{
+    return destination.responseTransformer && destination.responseTransformer->hasEnabledStep();
+}
+
 bool needsUnstoredValues(const ConnectorConfig &destination, const PropertyTree &sent,
                          const TemplateScope &scope)
 {
     const bool passesMapsToScripts = !passedVariableNames(sent).isEmpty()
-        || (destination.responseTransformer && destination.responseTransformer->hasEnabledStep());
+        || hasResponseSteps(destination);
     if (passesMapsToScripts && runOf(*scope.message).hasInexactMapsAtSend)
         return true;
 
@@ -236,6 +241,8 @@ std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &mes
         concerns.insert(StoredContentConcern::PostprocessorSkipped);
     if (m_channel.connector(id)->properties.child("channelId"))
         concerns.insert(StoredContentConcern::ChannelWriter);
+    if (hasResponseSteps(*m_channel.connector(id)))
+        concerns.insert(StoredContentConcern::ResponseTransformer);
     return concerns;
 }
 

@@ -83,6 +83,7 @@ public:
         addStoreFailures();
         addPostprocessors();
         addCertificates();
+        addPausedJobs();
         if (!m_seen.stored.brokerProblem.isEmpty())
             addRemembered({.kind = IncidentKind::Broker,
                            .name = u"Broker"_s,
@@ -435,6 +436,20 @@ private:
                                .name = certificate.alias,
                                .since = certificate.validUntil.addDays(-days).toMSecsSinceEpoch(),
                                .until = certificate.validUntil.toMSecsSinceEpoch()});
+        }
+    }
+
+    void addPausedJobs()
+    {
+        for (const PausedJob &job : m_seen.pausedJobs) {
+            std::optional item = itemAt(IncidentKind::PausedJob, job.channelId);
+            if (!item)
+                continue;
+            item->reason = job.reason;
+            item->since = job.since;
+            item->jobId = job.id;
+            item->remaining = job.remaining;
+            m_items.push_back(*item);
         }
     }
 

@@ -71,6 +71,16 @@ struct StoredProblems
     QString brokerProblem = {}; ///< Why the embedded broker cannot listen.
 };
 
+/// A repair or resend that waits for a user to resume or cancel it.
+struct PausedJob
+{
+    qint64 id = 0;
+    ChannelId channelId; ///< The first of its channels.
+    Timestamp since = 0;
+    qint64 remaining = 0;
+    QString reason = {};
+};
+
 /// A channel as the rules see it.
 struct ObservedChannel
 {
@@ -96,6 +106,7 @@ struct Observation
     std::vector<Alert> alerts = {};
     QStringList damaged = {}; ///< The names of the stored items that cannot be used.
     bool isHeld = false; ///< See Attention::isHeld.
+    std::vector<PausedJob> pausedJobs = {};
 };
 
 /// When those incidents began whose start no stored message shows, such as a source that cannot

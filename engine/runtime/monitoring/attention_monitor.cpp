@@ -99,6 +99,7 @@ Attention AttentionMonitor::check()
     Observation seen;
     seen.certificates = m_sources.certificates.list();
     seen.alerts = m_alerts.alerts();
+    seen.pausedJobs = m_sources.pausedJobs();
     const std::lock_guard lock(m_mutex);
     std::tie(seen.work, seen.stored) = m_sources.undelivered.latest();
     seen.work.problem = counted ? counted->problem : counted.error().message;

@@ -37,6 +37,7 @@ public:
         const CertificateStore &certificates;
         std::function<Result<QStringList>()> findDamaged; ///< Reads all stored configuration.
         const RestoreHold &hold;
+        std::function<std::vector<PausedJob>()> pausedJobs; ///< Must not block.
     };
 
     /// The other arguments must outlive this object too.

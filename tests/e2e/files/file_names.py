@@ -203,10 +203,10 @@ def problems_reports_a_name_that_varies_too_slowly(box):
 
 
 @check
-def a_dry_run_leaves_no_gap_in_the_counter(box):
+def a_check_leaves_no_gap_in_the_counter(box):
     box.serve(writer(box, "out", "${COUNT}"))
     box.send_all("out", "ab")
-    box.run("reprocess", "--channel", "out", "--all", "--only-changed", "--dry-run")
+    box.run("check-history", "--channel", "out", code=None)
     box.send_all("out", "c")
     expect(sorted(path.name for path in (box.folder / "out").iterdir()), ["1", "2", "3"])
 

@@ -7,12 +7,11 @@ import json
 import pathlib
 import sys
 import threading
-import uuid
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port
-from harness import QUEUED, SOURCE, check, expect, main, until
-from repair_channels import accept, chain, destination, outcomes, reprocess, script_writer, warnings
+from harness import SOURCE, check, expect, main, until
+from repair_channels import accept, chain, destination, outcomes, reprocess, warnings
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
 
@@ -113,7 +112,7 @@ def a_later_destination_gets_the_new_response_of_an_earlier_one(box):
     box.send_all("out", "ab")
 
     accept(lookup, middle, last, body=b"4711")
-    box.run("reprocess", "--channel", "out", "--id", 2, "--destination", 1)
+    box.run("reprocess", "--channel", "out", "--id", 2, "--destination", 1, "--stored-content")
     reprocess(box, "--process-again")
     expect((last.received, middle.received), ([b"4711 x kept yes"] * 2, []))
     expect((outcomes(box), len(outcomes(box, "audit"))), (["delivered"] * 2, 4))
@@ -216,18 +215,6 @@ def a_stage_that_runs_again_replaces_its_attachments(box):
 
 
 @check
-def a_script_whose_shared_inputs_have_changed_is_not_called_unchanged(box):
-    box.serve(box.channel("out", destination=script_writer("$g('ward', '' + $cfg('ward'));")))
-    box.send_all("out", "a")
-    expect(reprocess(box, "--only-changed", "--dry-run")["unchanged"], 1)
-
-    with Session(box.data) as session:
-        session.call("configuration.saveConfigurationMap", [{"key": "ward", "value": "3A"}], None)
-    plan = reprocess(box, "--only-changed", "--dry-run")
-    expect((plan["unchanged"], plan["uncompared"]["messageIds"]), (0, [1]))
-
-
-@check
 def a_correction_holds_back_a_repair_and_warns_a_resend(box):
     peer = Peer(box, Http, reply(500))
     box.serve(chain(box, destination(box, http_sender(peer)), destination(box, http_sender(peer))))
@@ -245,7 +232,7 @@ def the_hint_for_a_filtered_message_does_not_lead_to_duplicates(box):
     box.serve(chain(box, destination(box, None, rule="return false;")))
     box.send_all("out", "a")
     said = warnings(box)
-    assert "--only-changed" in said and "--resend" not in said, said
+    assert "--resend --destination N" in said and "--resend would" not in said, said
 
 
 def serve_with_stuck_first(box, last):
@@ -327,197 +314,6 @@ def a_deleted_delivery_is_not_repeated_in_raw_mode(box):
     accept(first, last)
     reprocess(box)
     expect((first.received, last.received), ([b"a"], []))
-
-
-@check
-def a_changed_output_is_not_sent_without_the_destination_that_sets_its_global_value(box):
-    peers = [Peer(box, Http, reply(200)) for _ in range(4)]
-
-    def deploy(first, later):
-        box.serve(
-            chain(
-                box,
-                destination(box, http_sender(peers[0], content=first), "$gc('mrn', String(msg));"),
-                destination(
-                    box, http_sender(peers[1], content=later + "${mrn}"), "$g('id', $('mrn'));"
-                ),
-                destination(
-                    box,
-                    http_sender(peers[2], content=later + "${own}"),
-                    "$co('own', globalMap.get('id'));",
-                ),
-                destination(box, http_sender(peers[3], content=later + "${message.rawData}")),
-            )
-        )
-
-    deploy("same", "old ")
-    box.send("out", b"a")
-    deploy("same", "new ")
-    box.send("out", b"z")
-    accept(*peers)
-    assert "1 message is left out because its output cannot" in warnings(box, "--only-changed")
-    expect([peer.received for peer in peers], [[], [], [], [b"new a"]])
-
-    deploy("other", "new ")
-    accept(*peers)
-    reprocess(box, "--only-changed")
-    expect([peer.received for peer in peers], [[b"other"] * 2, [b"new a"], [b"new a"], []])
-
-
-def resend_after_second_changes(box, first, second, messages=(b"a", b"z")):
-    """Returns the plan's warnings. `second` makes the second destination from a changing text."""
-    for text, message in zip(("old ", "new "), messages):
-        box.serve(chain(box, first, second(text)))
-        box.send("out", message)
-    return warnings(box, "--only-changed")
-
-
-def expect_left_out(box, reader, step, messages=(b"a", b"z")):
-    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
-    said = resend_after_second_changes(
-        box,
-        destination(box, http_sender(other), step),
-        lambda text: destination(
-            box, http_sender(peer, content=text + "${own}"), f"$co('own', {reader});"
-        ),
-        messages,
-    )
-    expect(peer.received, [b"old " + messages[0], b"new " + messages[1]])
-    assert "1 message is left out because its output cannot" in said, said
-
-
-@check
-def a_changed_output_is_not_sent_with_a_stale_value_under_a_computed_key(box):
-    expect_left_out(box, "$g('mrn')", step="var key = 'mrn'; $g(key, String(msg));")
-
-
-@check
-def a_changed_output_is_not_sent_with_a_stale_value_in_a_shared_object(box):
-    step = """var map = globalMap;
-        if (!map.containsKey('state')) map.put('state', new java.util.HashMap());
-        $g('state').put('mrn', String(msg));"""
-    expect_left_out(box, "$g('state').get('mrn')", step=step)
-
-
-@check
-def a_changed_output_is_not_sent_while_the_destination_with_its_global_value_waits(box):
-    down, peer = Peer(box, Http, reply(503)), Peer(box, Http, reply(200))
-    for text, message in ("old ", b"a"), ("new ", b"z"):
-        sender = http_sender(down, content=text, **QUEUED)
-        first = destination(box, sender, "$gc('mrn', String(msg));")
-        box.serve(chain(box, first, destination(box, http_sender(peer, content=text + "${mrn}"))))
-        box.send("out", message)
-    said = warnings(box, "--only-changed", "--process-again")
-    expect(peer.received, [b"old a", b"new z"])
-    assert "1 message is left out because its output cannot" in said, said
-
-
-@check
-def a_message_that_is_left_out_does_not_hide_a_stale_value(box):
-    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
-    step = "var key = 'mrn'; $g(key, String(msg).split('|').pop());"
-    first = destination(box, http_sender(other), step)
-    for text, patients in ("old ", "PP"), ("new ", "Q"):
-        second = destination(box, http_sender(peer, content=text + "${mrn}"))
-        box.serve(chain(box, first, second))
-        box.send_all("out", [f"MSH|^~\\&|||||||ADT^A08|1|P|2.5\rPID|1||{id}" for id in patients])
-    warnings(box, "--only-changed", "--leave-out-outdated")
-    expect(peer.received, [b"old P", b"old P", b"new Q"])
-
-
-@check
-def another_messages_uuid_is_not_taken_for_a_new_one(box):
-    patients = [str(uuid.uuid4()).encode() for _ in range(2)]
-    expect_left_out(box, "$g('id')", "var key = 'id'; $g(key, String(msg));", patients)
-
-
-@check
-def a_corrected_choice_of_uuid_is_a_change(box):
-    peer, ids = Peer(box, Http, reply(200)), [str(uuid.uuid4()).encode() for _ in range(2)]
-
-    def deploy(index):
-        step = f"$co('id', String(msg).split(' ')[{index}]);"
-        box.serve(chain(box, destination(box, http_sender(peer, content="${id}"), step)))
-
-    deploy(0)
-    box.send("out", b" ".join(ids))
-    deploy(1)
-    reprocess(box, "--only-changed")
-    expect(peer.received, ids)
-
-
-@check
-def a_second_resend_does_not_repeat_an_output_with_the_response_of_a_skipped_destination(box):
-    other, peer = Peer(box, Http, reply(200, b"found")), Peer(box, Http, reply(200))
-    resend_after_second_changes(
-        box,
-        destination(box, http_sender(other)),
-        lambda text: destination(box, http_sender(peer, content=text + "${d1.message}")),
-    )
-    reprocess(box, "--only-changed")
-    expect(peer.received, [b"old found", b"new found", b"new found"])
-
-
-@check
-def the_output_of_a_channel_with_an_external_script_is_not_compared(box):
-    peer, file = Peer(box, Http, reply(200)), box.folder / "step.js"
-    file.write_text("$gc('mrn', String(msg));")
-    box.serve(chain(box, destination(box, http_sender(peer), file=file)))
-    box.send("out", b"a")
-    refused = box.run("reprocess", "--channel", "out", "--all", "--only-changed", code=1)
-    assert b"reads the External Script" in refused.stderr, refused.stderr
-
-
-@check
-def a_changed_script_does_not_route_a_stale_value(box):
-    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
-    box.serve(box.channel("audit", destination=http_sender(peer)))
-    resend_after_second_changes(
-        box,
-        destination(box, http_sender(other), "var key = 'mrn'; $g(key, String(msg));"),
-        lambda text: destination(
-            box, script_writer(f"router.routeMessage('audit', '{text}' + $g('mrn'));")
-        ),
-    )
-    expect(peer.received, [b"old a", b"new z"])
-
-
-def expect_old_output_is_not_repeated(box, step):
-    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
-    for text, message in ("old ", b"a"), ("new ", b"z"):
-        first = destination(box, http_sender(other), step % text)
-        box.serve(chain(box, first, destination(box, http_sender(peer, content="${own}"))))
-        box.send("out", message)
-    said = warnings(box, "--only-changed")
-    expect(peer.received, [b"old a", b"new z"])
-    assert "1 message is left out because its output cannot" in said, said
-
-
-@check
-def the_old_output_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
-    expect_old_output_is_not_repeated(box, "$c('own', '%s' + msg);")
-
-
-@check
-def the_old_attachment_is_not_repeated_when_a_skipped_destination_has_the_correction(box):
-    step = "$c('own', addAttachment('%s' + msg, 'text/plain').getAttachmentId());"
-    expect_old_output_is_not_repeated(box, step)
-
-
-@check
-def a_changed_output_may_use_the_channel_map_and_response_of_a_skipped_destination(box):
-    other, peer = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
-    step = "$c('own', String(msg)); $c('id', UUIDGenerator.getUUID()); $c('at', '' + Date.now());"
-    content = '{"text": "%s${own} ${d1.status}", "id": "${id}", "at": "${at}", "new": "${UUID}"}'
-    resend_after_second_changes(
-        box,
-        destination(box, http_sender(other), step),
-        lambda text: destination(box, http_sender(peer, content=content % text)),
-    )
-    plan = reprocess(box, "--only-changed", "--dry-run")
-    expect((plan["unchanged"], reprocess(box, "--only-changed")["done"]), (2, 0))
-    texts = [json.loads(each)["text"] for each in peer.received]
-    expect((texts, len(other.received)), (["old a SENT", "new z SENT", "new a SENT"], 2))
 
 
 @check

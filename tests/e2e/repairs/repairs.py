@@ -86,6 +86,7 @@ def a_repair_repeats_only_what_the_receiver_lacks(box):
         box.send("out", text)
     expect(results(box), ["not-sent", "refused", "may-have-arrived", "may-have-arrived"])
     groups = {"not-sent": 1, "refused": 1, "may-have-arrived": 2, "accepted": 0, "waiting": 0}
+    groups["taken-out"] = 0
     expect(repair(box, "--dry-run")[0]["groups"], groups)
 
     peer.answer, peer.received = b"MSA|AA|1", []

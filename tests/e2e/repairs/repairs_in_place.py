@@ -144,7 +144,7 @@ def a_repaired_message_joins_the_end_of_its_queue(box):
 
     peer.answer = reply(503)
     box.send_all("out", "cd")
-    expect(reprocess(box, "--id", 2)["scriptsRanAgain"], 0)
+    expect(reprocess(box, "--id", 2, "--stored-content")["scriptsRanAgain"], 0)
     box.send_all("out", "e")
     box.serve()
     expect(reprocess(box, "--id", 1, "--overwrite")["waiting"], 1)
@@ -201,7 +201,7 @@ def content_that_fails_after_its_correction_was_queued_is_left_out(box):
     box.wait_for("out", sent=2, error=5, queued=0)
     peer.received = []
     expect(reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"], [1, 2, 6])
-    reprocess(box)
+    reprocess(box, "--all", "--stored-content")
     box.wait_for("out", queued=0)
     expect(peer.received, [b"wrong"] * 2)  # 3 was not routed again, and 7 is the last copy.
 
@@ -232,7 +232,7 @@ def a_correction_counts_if_it_was_overwritten_or_went_to_another_channel(box):
     box.wait_for("out", sent=1, error=5, queued=0)
     expect(reprocess(box, "--dry-run")["possiblyReplaced"]["messageIds"], [1, 2, 3])
     peer.received = []
-    reprocess(box)
+    reprocess(box, "--all", "--stored-content")
     box.wait_for("out", queued=0)
     expect(peer.received, [b"wrong"] * 2)
 
@@ -255,7 +255,7 @@ def routing_again_closes_the_failures_below_the_earlier_run(box):
         writer(box, "middle", "out", "${message.rawData}"),
         box.channel("out", destination=http_sender(peer)),
     )
-    for options in ["--only-changed"], ["--resend", "--overwrite"]:
+    for options in ["--resend"], ["--resend", "--overwrite"]:
         box.serve(writer(box, "in", "middle", "wrong"))
         peer.answer = reply(400)
         box.send_all("in", "a")

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests canceling, resuming and listing repairs and resends. Deliveries are counted at the receiver."""
 
-import copy
 import json
 import pathlib
 import signal
@@ -10,13 +9,11 @@ import subprocess
 import sys
 import threading
 import time
-import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import reserve_port, until
-from harness import apply_settings, check, expect, main
+from harness import check, expect, main
 from oie_sandbox import library_xml, template_xml
-from repair_channels import chain, destination
 from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [b"m%d" % number for number in range(1, 9)]
@@ -216,27 +213,6 @@ def a_job_does_not_repeat_what_a_later_one_has_sent(box):
 
 
 @check
-def a_resumed_job_does_not_send_a_changed_output_without_an_earlier_destination(box):
-    first, second = Receiver(box), Peer(box, Http, reply(200))
-
-    def deploy(content):
-        setter = destination(box, http_sender(first, content=content), "$gc('id', String(msg));")
-        box.serve(chain(box, setter, destination(box, http_sender(second, content=content))))
-
-    deploy("old")
-    box.send_all("out", [text.decode() for text in TEXTS])
-    deploy("${id}")
-    first.received, second.received = [], []
-    options = "--channel", "out", "--all", "--only-changed"
-    cancel(box, first, resend_until(box, first, b"m1", *options))
-    box.run("reprocess", "--channel", "out", "--id", 8, "--resend", "--destination", 1)
-
-    result = json.loads(box.run("reprocess", "--resume", 1, code=None).stdout)
-    expect(second.received, TEXTS[:7])
-    assert "must be compared again" in str(result["failures"]), result
-
-
-@check
 def a_killed_resend_is_reported_and_resumed(box):
     peer = delivered(box)
     resend_until(box, peer, b"m3")
@@ -299,87 +275,62 @@ def results_follow_the_queue(box):
     expect(jobs(box)[1]["results"], {"refused": 4})  # Although the second job has replaced them.
 
 
-@check
-def only_changed_output_is_sent_again(box):
-    billing, archive = Receiver(box), Receiver(box)
-
-    def deploy(step, **settings):
-        content = "${charge}\n${UUID}\n${SYSTIME}\n${serial}"
-        step = "$c('serial', Math.random()); $c('charge', msg);" + step
-        sender = http_sender(billing, content=content, **settings)
-        file = box.channel("out", destination=sender, step=step)
-        channel = ET.parse(file).getroot()
-        second = copy.deepcopy(channel.find("destinationConnectors")[0])
-        channel.find("destinationConnectors").append(second)
-        apply_settings(second, {"metaDataId": 2, "name": "archive", "host": archive.url})
-        apply_settings(second, {"properties/content": "${message.rawData}"})
-        apply_settings(channel, {"nextMetaDataId": 3})
-        file.write_bytes(ET.tostring(channel))
-        box.serve(file)
-
-    deploy("if (msg == 'wrong') $c('charge', 'x'); if (msg == 'missing') destinationSet.remove(1);")
-    box.send_all("out", ["right", "wrong", "missing", "unwanted", "outside"])
-    deploy(
-        "if (msg == 'unwanted') destinationSet.remove(1);"
-        f"if (msg == 'outside') FileUtil.read('{box.folder}/out.xml');",
-        socketTimeout=20000,
-    )
-    plan = reprocess(box, "--only-changed", "--dry-run")[0]
-    [serial] = [field for field in plan["differences"] if "4" in field]
-    options = "--only-changed", "--ignore", serial
-    plan = reprocess(box, *options, "--dry-run")[0]
-    expect((plan["messages"], plan["unchanged"]), (2, 1))
-    expect((plan["dropped"]["messageIds"], plan["uncompared"]["messageIds"]), ([4], [5]))
-
-    billing.received.clear()
-    archive.received.clear()
-    assert "1 message is left out because its output cannot" in reprocess(box, *options)[1]
-    expect(reprocess(box, *options)[0]["done"], 0)
-    expect([each.split()[0] for each in billing.received], [b"wrong", b"missing"])
-    expect(archive.received, [])
-    assert not (box.folder / "file").exists()
-
-
 def changed_outputs(box):
-    plan = reprocess(box, "--only-changed", "--dry-run")[0]
-    return plan["messages"], list(plan["differences"])
+    preview = reprocess(box, "--dry-run")[0]["processAgain"]["preview"]
+    return preview["changed"], [each["field"] for each in preview["differences"]]
 
 
 @check
-def a_changed_script_or_attachment_is_changed_output(box):
-    def deploy(script="var a = 1;", attached="x"):
-        step = f"msg = addAttachment('{attached}', 'text/plain').getAttachmentId();"
-        writer = "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
-        box.serve(box.channel("out", destination=writer if script else None, step=step))
-
-    deploy()
-    box.send_all("out", ["a"])
-    deploy("var a = 1; // The same")
-    expect(changed_outputs(box), (0, []))
-    deploy("var a = 2;")
-    expect(changed_outputs(box), (1, ["d1/script"]))
-
-    box.run("delete-messages", "--channel", "out", "--id", 1)
-    deploy(None)
-    box.send_all("out", ["a"])
-    expect(changed_outputs(box), (0, []))
-    deploy(None, "y")
-    expect(changed_outputs(box), (1, ["d1/attachments"]))
-
-
-@check
-def output_is_compared_with_the_deployed_shared_code(box):
+def the_preview_finds_a_changed_attachment_with_the_deployed_shared_code(box):
     def save(text):
         library = library_xml("all", template_xml("t", f"function text() {{ return '{text}'; }}"))
         box.run(
             "import", "--replace", "--accept", "all", "-", stdin=f"<list>{library}</list>".encode()
         )
 
-    save("right")
-    box.serve(box.channel("out", step="msg = text();"))
+    save("first")
+    step = "msg = addAttachment(text(), 'text/plain').getAttachmentId();"
+    sender = http_sender(Peer(box, Http, reply(500)), content="${message.encodedData}")
+    box.serve(box.channel("out", destination=sender, step=step))
     box.send_all("out", ["a"])
-    save("not deployed")
+    save("second")
     expect(changed_outputs(box), (0, []))
+    box.run("deploy", "--channel", "out")
+    expect(changed_outputs(box), (1, ["d1/attachments"]))
+
+
+def paused_jobs(box):
+    items = json.loads(box.output("status", "--json"))["attention"]["items"]
+    return [(each["job"], each["remaining"]) for each in items if each["kind"] == "paused_job"]
+
+
+@check
+def a_job_needs_attention_until_it_is_resumed_or_canceled(box):
+    peer = delivered(box)
+    reprocess(box, "--resend", "--only-first")
+    expect(paused_jobs(box), [(1, 7)])
+    box.serve()
+    expect(paused_jobs(box), [(1, 7)])
+    box.run("jobs", "--cancel", 1)
+    expect((paused_jobs(box), jobs(box)[0]["state"], peer.received), ([], "canceled", TEXTS[:1]))
+
+    resend_until(box, peer, b"m3", "--resume", 1)
+    expect(paused_jobs(box), [])
+    box.kill()
+    peer.released.set()
+    box.serve()
+    expect(paused_jobs(box), [(1, 5)])
+    box.run("reprocess", "--resume", 1)
+    expect(paused_jobs(box), [])
+
+
+@check
+def only_changed_fails_with_an_explanation(box):
+    peer = delivered(box)
+    for options in ["--only-changed"], ["--resend", "--ignore", "MSH-7"]:
+        said = box.run("reprocess", "--channel", "out", "--all", *options, code=2).stderr
+        assert b"have been removed" in said and b"--resend" in said, said
+    expect(peer.received, [])
 
 
 if __name__ == "__main__":

@@ -140,7 +140,8 @@ def an_address_is_current_unless_it_needs_a_global_map(box):
     accept(peer)
     serve("/new/${shared}")
     expect(stored_plan(box)["obstacles"], {"address": 2})
-    expect((reprocess(box, "--stored-content")["leftOpen"], outcomes(box)), (2, ["failed"] * 2))
+    done = box.run("reprocess", "--channel", "out", "--all", "--stored-content", code=1)
+    expect((json.loads(done.stdout)["leftOpen"], outcomes(box)), (2, ["failed"] * 2))
     serve("/${own}")
     reprocess(box, "--stored-content")
     expect(peer.received, [b"/oa", b"/ob"])
@@ -273,7 +274,43 @@ def the_attempts_of_a_regenerating_queue_leave_stored_content_possible(box):
     box.send_all("out", "a")
     until(lambda: len(peer.received) > 2, "the retries")
     box.run("take-out", "--channel", "out", "--id", 1)
-    expect(reprocess(box, "--dry-run")["way"], "stored-content")
+    stored = reprocess(box, "--include", "taken-out", "--dry-run")["storedContent"]
+    expect((stored["possible"], stored["concerns"]), (1, {"response-transformer": 1}))
+
+
+@check
+def a_response_transformer_does_not_get_another_messages_global_value_unasked(box):
+    peer, back = Peer(box, Http, reply(422)), Peer(box, Http, reply(200))
+    step = "$gc('id', String(msg)); $c('own', String(msg));"
+    response = (
+        "if (responseStatus == SENT) router.routeMessage('back', $gc('id') + ':' + $c('own'));"
+    )
+    box.serve(
+        box.channel("back", destination=http_sender(back)),
+        chain(box, destination(box, http_sender(peer), response=response), step=step),
+    )
+    box.send_all("out", ["p1", "p2", "p3"])
+    accept(peer, body=b"ok")
+    expect_question(box)
+    expect((stored_plan(box)["concerns"], back.received), ({"response-transformer": 3}, []))
+    reprocess(box, "--process-again")
+    expect(back.received, [b"p1:p1", b"p2:p2", b"p3:p3"])
+
+
+@check
+def a_way_that_is_possible_for_no_message_is_not_offered_and_fails(box):
+    first, last = Peer(box, Http, reply(200)), Peer(box, Http, reply(200))
+    broken = destination(box, http_sender(last), "if (!$('reprocessed')) throw 'bug';")
+    box.serve(chain(box, destination(box, http_sender(first)), broken))
+    box.send_all("out", "a")
+    said = box.run("reprocess", "--channel", "out", "--all", code=2).stderr.decode()
+    assert " --process-again\n" in said and "(D1) is skipped" in said, said
+    assert "stored" not in said and "choose" not in said, said
+
+    done = box.run("reprocess", "--channel", "out", "--all", "--stored-content", code=1)
+    expect((json.loads(done.stdout)["leftOpen"], last.received), (1, []))
+    reprocess(box, "--process-again")
+    expect((first.received, last.received), ([b"a"], [b"a"]))
 
 
 @check
@@ -323,7 +360,7 @@ def no_way_is_preselected_that_may_send_the_values_of_another_message(box):
     reader = destination(box, http_sender(peer), f"FileUtil.read({file}); throw 'broken';")
     box.serve(chain(box, writer, reader))
     box.send_all("out", "abc")
-    expect_question(box)
+    box.run("reprocess", "--channel", "out", "--all", code=2)
 
     box.run("delete-messages", "--channel", "out", "--all", "--restart")
     route = "Channel Writer", "VmDispatcher", {"channelId": "stopped"}

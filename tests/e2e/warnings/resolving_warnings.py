@@ -142,7 +142,7 @@ def a_copy_does_not_undo_a_possible_duplicate(box):
     box.serve(box.channel("out", destination=sender))
     box.send_all("out", "a")
     correct_the_typo(box)
-    reprocess(box, "--only-changed")
+    reprocess(box, "--resend")
     expect(groups(box), [("possible-duplicate", 1, 1)])
 
 

@@ -3,7 +3,10 @@
 #include "engine/base/literals.h"
 #include "engine/model/message_document.h"
 #include "engine/services/engine.h"
+#include "engine/store/configuration_store.h"
+#include "engine/store/sql_message_store.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -57,6 +60,7 @@ private Q_SLOTS:
     void resendsEachOriginalOnce();
     void resendsARoutedMessageOnce();
     void keepsALimitedNumberOfJobs();
+    void cancelsAnUnfinishedJobOfOnlyChanged();
     void findsMessagesByRevision();
     void reprocessesChannelsInOrderOfReceipt();
     void reprocessingKeepsAttachments();
@@ -240,6 +244,44 @@ void TestMessageJobs::keepsALimitedNumberOfJobs()
     QCOMPARE(m_engine->messages().reprocessJobs({}, 2).result()->size(), 3u);
     QVERIFY(m_engine->messages().reprocessJobs({u"other"_s}, 2).result()->empty());
     QCOMPARE(m_engine->messages().resumeReprocessing(1, {}).result()->done, 1);
+}
+
+void TestMessageJobs::cancelsAnUnfinishedJobOfOnlyChanged()
+{
+    send("one");
+    send("two");
+    need(m_engine->messages()
+             .reprocess(
+                 {.messages = named({1, 2}), .extent = ReprocessRequest::Extent::FirstMessage})
+             .result());
+    m_engine.reset();
+
+    EngineOptions options;
+    options.dataDir = m_folder->filePath(u"data"_s);
+    options.database = m_databases.address();
+    {
+        const QString database = options.database.isEmpty()
+            ? m_folder->filePath(u"data/millrace.db"_s)
+            : options.database;
+        // Version 1.5 has stored the option with the job's request.
+        const auto store = need(
+            SqlMessageStore::open({.database = database, .key = {.folder = options.dataDir}}));
+        ConfigurationStore &settings = store->configuration();
+        QString job = *need(settings.setting(u"reprocess.jobs"_s, u"1"_s));
+        job.replace(uR"("overwrites":)"_s, uR"("onlyChanged":true,"overwrites":)"_s);
+        need(settings.saveSetting(u"reprocess.jobs"_s, u"1"_s, job));
+    }
+
+    for (int start = 0; start < 2; ++start) {
+        m_engine.reset();
+        m_engine = need(Engine::open(options));
+        const ReprocessJob job = need(m_engine->messages().reprocessJobs({}, 0).result()).at(0);
+        QCOMPARE(job.state, ReprocessJob::State::Canceled);
+        QVERIFY(!job.canResume());
+        QVERIFY(m_engine->messages().resumeReprocessing(1, {}).result().error().message.contains(
+            u"--only-changed"));
+    }
+    QCOMPARE(ids().size(), 3u);
 }
 
 void TestMessageJobs::findsMessagesByRevision()

@@ -77,7 +77,7 @@ private Q_SLOTS:
         QVERIFY(!window.find("question"));
     }
 
-    void reprocessingOffersToSaveUsedCode()
+    void reprocessingNeitherSavesNorDeploysUsedCode()
     {
         ExampleWindow window;
         QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, window.id())).ok());
@@ -86,20 +86,15 @@ private Q_SLOTS:
         QVERIFY(await(window.engine().messages().send(window.id(), message)).ok());
         QVERIFY(addLibraries(window) && typeCode(window, u"codeTemplates"_s, u"used"_s));
         QVERIFY(window.open(u"messages"_s, {u"message"_s, u"1"_s}));
-        const auto deployAndReprocess = [&window](const QString &answer) {
-            if (!window.run(u"messages.reprocess"_s) || !waitForIdle()
-                || !window.find("deployFirst"))
-                return false;
-            window.find<QAbstractButton>("group-delivered")->click();
-            return waitForIdle() && window.click(window.find("jobStart"))
-                && (answer.isEmpty() ? window.closeNotice() : window.clickLink(answer));
-        };
-        QVERIFY(deployAndReprocess({}));
-        QCOMPARE(window.snapshot().statistics.lifetime.received, 1);
+        const Timestamp deployed = window.snapshot().deployedDate;
+        QVERIFY(window.run(u"messages.reprocess"_s) && waitForIdle());
+        window.find<QAbstractButton>("group-delivered")->click();
+        QVERIFY(waitForIdle());
+        QVERIFY(window.find<QLabel>("jobMeaning")->text().endsWith(u"without the changes."));
+        QVERIFY(window.click(window.find("jobStart")) && waitForIdle());
 
-        QVERIFY(deployAndReprocess(u"Save and deploy"_s));
-        QVERIFY(window->pages()->modifiedPages().isEmpty());
-        QCOMPARE(window.snapshot().changedCode, QStringList());
+        QCOMPARE(window->pages()->modifiedPages().size(), 1);
+        QCOMPARE(window.snapshot().deployedDate, deployed);
         QCOMPARE(window.snapshot().statistics.lifetime.received, 2);
     }
 

@@ -21,6 +21,7 @@
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/browser/reprocess_form.h"
+#include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/messages/browser/search_results_model.h"
 #include "ui/messages/filter/saved_searches.h"
 #include "ui/viewer/attachments_page.h"
@@ -105,7 +106,10 @@ private Q_SLOTS:
     void newOnesAreThoseOfThisRun();
     void reprocessesInPlace();
     void reprocessNeedsTheChannel();
-    void deploysAndReprocesses();
+    void neverDeploysADraft();
+    void plansAgainAfterADeployment();
+    void comesBackIfItsPlanIsRefused();
+    void addsUpThePreviewsOfSeveralChannels();
     void reportsRepeatedFailure();
     void closesEarlierTriesWithOneClick();
     void choosesAmongTheGroupsOfARepair();
@@ -366,24 +370,25 @@ void tst_MessageActions::reprocessesInPlace()
 void tst_MessageActions::reprocessNeedsTheChannel()
 {
     send(1, 1);
-    QVERIFY(m_engine->deployment().apply(ChannelAction::Undeploy, m_channel).result());
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Stop, m_channel).result());
+    savePreprocessor("throw 'a draft';");
     open();
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
     select({0});
     openForCopies();
-    QVERIFY2(meaning().contains(u"deploy it first"_s), qPrintable(meaning()));
+    QVERIFY2(meaning().contains(u"is not started"_s), qPrintable(meaning()));
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->messageActions()->bar()->kind(), MessageBar::Kind::Error);
     ui::test::keepScreen(*m_browser, u"messages-failed"_s);
-    clickLink(u"Deploy the channel"_s);
+    clickLink(u"Start the channel"_s);
     QVERIFY(waitForIdle());
-    QVERIFY(barText().startsWith(u"The channel is deployed."_s));
+    QVERIFY(barText().startsWith(u"The channel is started."_s));
     clickLink(u"Reprocess…"_s);
     QVERIFY(waitForIdle());
     choose("group-delivered");
-    QVERIFY(!meaning().contains(u"deploy it first"_s));
+    QVERIFY(!meaning().contains(u"is not started"_s));
     QVERIFY(waitForIdle());
     click("jobStart");
     QVERIFY(waitForIdle());
@@ -399,26 +404,88 @@ void tst_MessageActions::savePreprocessor(const char *script)
                 .result());
 }
 
-void tst_MessageActions::deploysAndReprocesses()
+void tst_MessageActions::neverDeploysADraft()
 {
     send(1, 1);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Pause, m_channel).result());
     open();
-    savePreprocessor("return message.replace('GIVEN', 'MENDED');");
+    savePreprocessor("return message.replace('GIVEN', 'DRAFT');");
     QVERIFY(waitForIdle());
     select({0});
     openForCopies();
-    choose("deployFirst");
     QCOMPARE(startText(), u"Reprocess message 1"_s);
     QVERIFY(meaning().contains(u"without the changes"_s));
-    choose("deployFirst");
-    QVERIFY(meaning().contains(u"is deployed again"_s));
-    ui::test::keepScreen(*m_browser, u"messages-deploy-first"_s);
     click("jobStart");
     QTRY_COMPARE_WITH_TIMEOUT(m_browser->shownMessage(), MessageId(2), pollTimeoutMs);
-    QVERIFY(m_browser->panes()->pane(3)->text()->toPlainText().contains(u"MENDED"_s));
-    press(Qt::Key_R, Qt::ControlModifier);
+    QVERIFY(m_browser->panes()->pane(3)->text()->toPlainText().contains(u"GIVEN"_s));
+    QCOMPARE(m_engine->channels().snapshots().front().state, ChannelState::Paused);
+}
+
+void tst_MessageActions::plansAgainAfterADeployment()
+{
+    savePreprocessor("throw 'broken';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 1);
+    open();
     QVERIFY(waitForIdle());
-    QVERIFY(find<QCheckBox>("deployFirst")->isHidden());
+    choose("reprocess");
+    QVERIFY(find<QLabel>("repairPreview")->text().contains(u"nothing to send"_s));
+
+    savePreprocessor("return message;");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("repairPreview")->text().contains(u"new content"_s),
+                             pollTimeoutMs);
+    QVERIFY(waitForIdle());
+    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this is a new plan."_s));
+    ui::test::keepScreen(*m_browser, u"messages-new-plan"_s);
+    choose("jobStart");
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed and delivered."_s);
+}
+
+void tst_MessageActions::comesBackIfItsPlanIsRefused()
+{
+    savePreprocessor("throw 'broken';");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    send(1, 1);
+    open();
+    QVERIFY(waitForIdle());
+    choose("reprocess");
+
+    // Without the event loop, the form cannot learn of this deployment before the click.
+    savePreprocessor("return message;");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    find<QPushButton>("jobStart")->click();
+    QVERIFY(waitForIdle());
+    QVERIFY2(barText().contains(u"Nothing was sent"_s), qPrintable(barText()));
+    QCOMPARE(m_engine->messages().loadMessage(m_channel, 1).result()->outcome(),
+             MessageOutcome::Failed);
+
+    QVERIFY(m_browser->messageActions()->form());
+    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this is a new plan."_s));
+    ui::test::keepScreen(*m_browser, u"messages-refused-plan"_s);
+    choose("jobStart");
+    QCOMPARE(barText().trimmed(), u"1 message reprocessed and delivered."_s);
+}
+
+void tst_MessageActions::addsUpThePreviewsOfSeveralChannels()
+{
+    JobScope scope;
+    scope.channel = [](const ChannelId &) {
+        return JobChannel{.config = {}, .destinations = {{1, {u"EHR"_s}}}};
+    };
+    std::vector<ReprocessPlan> plans(3);
+    for (ReprocessPlan &plan : plans)
+        plan.preview = ReprocessPreview{
+            .total = 3, .changed = 1, .same = 2, .differences = {{u"PID-3"_s, 1}}};
+    QCOMPARE(previewText(plans, scope),
+             u"Preview of all 9: PID-3 changes in 3; the same content in 6"_s);
+
+    // One of the copies skips a destination, to which all others go.
+    ReprocessPlan copies;
+    copies.messages = 36;
+    copies.sends = {{1, 35}, {2, 36}};
+    copies.skippedEarlier = {{1, 1}};
+    QCOMPARE(scriptFacts({copies}, scope).all(), QStringList());
 }
 
 void tst_MessageActions::reportsRepeatedFailure()
@@ -432,7 +499,7 @@ void tst_MessageActions::reportsRepeatedFailure()
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
     QVERIFY(find<QRadioButton>("process-again")->isChecked());
-    QVERIFY(!find<QRadioButton>("stored-content")->isEnabled());
+    QVERIFY(find<QRadioButton>("stored-content")->isHidden());
     choose("jobStart");
     QCOMPARE(model()->rowCount(), 1);
     QCOMPARE(barText().trimmed(), u"1 message reprocessed. It ended with an error."_s);
@@ -606,10 +673,12 @@ void tst_MessageActions::copiesAFixToALaterChannel()
     QVERIFY(waitForIdle());
 
     choose("reprocess");
-    QVERIFY2(meaning().contains(u"whose output differs"_s), qPrintable(meaning()));
-    choose("group-not-sent");
-    toggle("copyChanged");
-    QVERIFY(find<QCheckBox>("onlyChanged")->isVisible());
+    QVERIFY2(meaning().contains(u"mark the failures as resolved"_s), qPrintable(meaning()));
+    choose("jobCancel");
+    MessageSelection first{{}, std::vector<MessageId>{1}};
+    first.query.channelId = m_channel;
+    QVERIFY(m_engine->messages().resolve({.messages = first, .note = u"Sent again"_s}).result());
+    openForCopies();
     choose("jobStart");
     const Result<Message> routed = m_engine->messages().loadMessage(u"Later"_s, 2).result();
     QVERIFY(routed);
@@ -1145,7 +1214,7 @@ void tst_MessageActions::keepsAnEditThatWasNotSent()
     m_browser->setFilterText(u"MSH"_s);
     choose("jobStart");
 
-    clickLink(u"Deploy the channel"_s);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
     QVERIFY(waitForIdle());
     choose("jobStart");
     const Result<Message> copy = m_engine->messages().loadMessage(m_channel, 2).result();

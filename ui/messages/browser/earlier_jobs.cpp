@@ -143,7 +143,8 @@ void EarlierJobs::showJobs(const std::vector<ReprocessJob> &jobs)
         row.progress->setToolTip(job.reason.toHtmlEscaped());
         row.progress->setColorToken(job.canResume() ? Token::Warning : Token::Text);
         row.resume->setVisible(job.canResume());
-        row.cancel->setVisible(job.state == ReprocessJob::State::Running);
+        row.cancel->setVisible(job.state != ReprocessJob::State::Finished
+                               && job.state != ReprocessJob::State::Canceled);
         row.show->setVisible(!job.messages.empty());
         if (job.state == ReprocessJob::State::Running)
             m_refresh.start(); // Its end is not announced.

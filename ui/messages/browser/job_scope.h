@@ -21,9 +21,10 @@ struct JobChannel
     };
 
     ChannelConfig config; ///< The saved version.
-    /// Those that are enabled in the saved or the deployed version.
+    /// Those that are enabled in the deployed version, or else in the saved one.
     std::map<MetaDataId, Destination> destinations;
     bool isRunning = false; ///< Whether the channel is deployed and not stopped.
+    bool isStopped = false; ///< Whether it is deployed, and can be started.
     bool isOutdated = false; ///< Whether it runs something other than its saved version.
     bool hasUnsavedEdits = false; ///< In the channel, or in code that it uses.
 };
@@ -38,6 +39,7 @@ public:
     enum class Extent { Selected, Matching, SameCause };
 
     Timestamp capturedAt = 0;
+    Timestamp newestListed = 0; ///< It is later than that if the clock has been set back.
     std::map<ChannelId, std::vector<MessageId>> selected;
     bool isSelectionAutomatic = false; ///< Whether the browser has selected its first row itself.
     bool isSelectionOnlyWaiting = false; ///< Whether some of it is queued, and none has failed.

@@ -7,7 +7,6 @@
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/earlier_jobs.h"
 #include "ui/messages/browser/reprocess_groups.h"
-#include "ui/review/deploy_review.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/message_bar.h"
@@ -125,7 +124,7 @@ void MessageActions::update(Message message)
 JobScope MessageActions::currentScope() const
 {
     JobScope scope = m_scope();
-    scope.channel = [saved = scope.channel, hasEdits = m_unsaved.exists](const ChannelId &id) {
+    scope.channel = [saved = scope.channel, hasEdits = m_hasUnsavedEdits](const ChannelId &id) {
         JobChannel channel = saved(id);
         channel.hasUnsavedEdits = hasEdits && hasEdits(id);
         return channel;
@@ -176,19 +175,7 @@ void MessageActions::openForm()
 
     delete m_form;
     m_form = new ReprocessForm(m_messageService, currentScope(), m_browser);
-    connect(m_form, &ReprocessForm::reprocessRequested, this,
-            [this](const std::vector<ReprocessRequest> &requests,
-                   const std::vector<ChannelId> &toDeploy) {
-                deployThen(toDeploy, [this, requests] { reprocess(requests); });
-            });
-    connect(m_form, &ReprocessForm::deployRequested, this,
-            [this](const std::vector<ChannelId> &channels) {
-                deployThen(channels, [this, submitted = QPointer(m_form)] {
-                    m_bar->dismiss();
-                    if (submitted)
-                        submitted->sendCopy();
-                });
-            });
+    connect(m_form, &ReprocessForm::reprocessRequested, this, &MessageActions::reprocess);
     connect(m_form, &ReprocessForm::sendRequested, this, &MessageActions::sendCopy);
     connect(m_form, &ReprocessForm::resolveRequested, this, &MessageActions::resolve);
     connect(m_form, &ReprocessForm::filterRequested, this, &MessageActions::filterRequested);
@@ -291,56 +278,24 @@ void MessageActions::runAll(const QString &running, const QList<QFuture<Result<T
         whenReady(this, job, [takeOne](const Result<T> &) { takeOne(); }, takeOne);
 }
 
-void MessageActions::deployThen(const std::vector<ChannelId> &channels,
-                                const std::function<void()> &next)
-{
-    if (channels.empty())
-        return next();
-    // The browser may be closed while the user is being asked.
-    const auto deploy = [self = QPointer(this), channels, next](const QStringList &acceptedQueues) {
-        if (self)
-            self->deployInTurn(channels, acceptedQueues, next);
-    };
-    if (m_unsaved.saveThen)
-        m_unsaved.saveThen(channels, deploy);
-    else
-        whenReviewed(m_deploymentService, channels, this, deploy);
-}
-
-void MessageActions::deployInTurn(std::vector<ChannelId> channels,
-                                  const QStringList &acceptedQueues,
-                                  const std::function<void()> &next)
-{
-    if (channels.empty())
-        return next();
-    const ChannelId id = channels.back();
-    channels.pop_back();
-    m_bar->announce(MessageBar::Kind::Info, tr("Deploying…"));
-    whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id, acceptedQueues),
-              [this, channels, acceptedQueues, next](const Result<void> &result) {
-                  if (result)
-                      deployInTurn(channels, acceptedQueues, next);
-                  else
-                      m_bar->show(MessageBar::Kind::Error, tr("The channel was not deployed."),
-                                  result.error().message);
-              });
-}
-
 void MessageActions::showFailure(const Error &error)
 {
-    const auto offerAgain = [this] {
-        if (form()) {
-            m_form->plan();
-            return m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."));
-        }
-        m_bar->show(MessageBar::Kind::Good, tr("The channel is deployed."), {},
-                    {{tr("Reprocess…"), [this] { openForm(); }}});
+    const auto offerAgain = [this](const Result<void> &started) {
+        if (!started)
+            return showFailure(started.error());
+        std::vector<MessageBar::Link> links;
+        if (!form())
+            links.push_back({tr("Reprocess…"), [this] { openForm(); }});
+        m_bar->show(MessageBar::Kind::Good, tr("The channel is started."), {}, std::move(links));
     };
+    const auto start = [this, offerAgain] {
+        whenReady(this, m_deploymentService.apply(ChannelAction::Start, m_channel), offerAgain);
+    };
+
     std::vector<MessageBar::Link> links;
-    if (error.code == ErrorCode::Stopped && !m_scope().hasSeveralChannels) {
-        links.push_back({tr("Deploy the channel"),
-                         [this, offerAgain] { deployThen({m_channel}, offerAgain); }});
-    }
+    if (const JobScope scope = m_scope(); error.code == ErrorCode::Stopped
+        && !scope.hasSeveralChannels && scope.channel(m_channel).isStopped)
+        links.push_back({tr("Start the channel"), start});
     m_bar->show(MessageBar::Kind::Error, tr("The operation failed."), error.message,
                 std::move(links));
 }
@@ -469,20 +424,38 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
     }
     const bool isNew = !requests.back().isRepair()
         && requests.back().target == ReprocessRequest::Target::NewMessages;
-    runReprocessing(requests.size() > 1 ? m_messageService.reprocessChannels(requests)
-                                        : m_messageService.reprocess(requests.front()),
-                    channels, [this, isNew, channels](const JobOutcome &outcome) {
-                        if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
-                            && channels == std::vector{m_channel})
-                            Q_EMIT messageCreated(outcome.lastMessageId);
-                        if (outcome.remaining > 0 && outcome.abortReason.isEmpty())
-                            showResultsOf(outcome.jobId); // That is only the first message.
-                    });
+    const auto job = requests.size() > 1 ? m_messageService.reprocessChannels(requests)
+                                         : m_messageService.reprocess(requests.front());
+    whenReady(m_form, job, [this](const Result<JobOutcome> &outcome) {
+        const bool wasPlanOutdated = !outcome && outcome.error().code == ErrorCode::Conflict;
+        if (wasPlanOutdated && m_panel->isHidden())
+            m_form->reopen();
+    });
+    runReprocessing(job, channels, [this, isNew, channels](const JobOutcome &outcome) {
+        if (isNew && outcome.done == 1 && outcome.lastMessageId > 0
+            && channels == std::vector{m_channel})
+            Q_EMIT messageCreated(outcome.lastMessageId);
+        if (outcome.remaining > 0 && outcome.abortReason.isEmpty())
+            showResultsOf(outcome.jobId); // That is only the first message.
+    });
 }
 
 void MessageActions::resume(qint64 jobId, std::optional<ReprocessWay> way)
 {
     runReprocessing(m_messageService.resumeReprocessing(jobId, way), {});
+}
+
+void MessageActions::resumeJob(qint64 jobId)
+{
+    whenReady(this, m_messageService.reprocessJobs({}, 0),
+              [this, jobId](const Result<std::vector<ReprocessJob>> &jobs) {
+                  const auto job = jobs ? findItemBy(*jobs, &ReprocessJob::id, jobId)
+                                        : std::nullopt;
+                  if (job)
+                      resumeOrAsk(*job);
+                  else
+                      resume(jobId); // The engine says why it cannot.
+              });
 }
 
 void MessageActions::resumeOrAsk(const ReprocessJob &job)

@@ -5,7 +5,6 @@
 #include "engine/api/message_service.h"
 #include "ui/messages/browser/job_panel.h"
 #include "ui/messages/browser/reprocess_form.h"
-#include "ui/review/deploy_review.h"
 
 #include <QAction>
 #include <QFuture>
@@ -59,18 +58,11 @@ public:
     MessageBar *bar() const { return m_bar; }
     /// Sets the channel that exports, imports and deletions apply to.
     void setChannel(const ChannelId &channel) { m_channel = channel; }
-    /// Gives access to the edits that the window has not saved yet.
-    struct UnsavedWork
-    {
-        /// Returns whether there are any in a channel, or in code that it uses.
-        std::function<bool(const ChannelId &channel)> exists;
-        /// Saves those in the channels, offers to save the others, and continues like
-        /// whenReviewed().
-        std::function<void(const std::vector<ChannelId> &channels,
-                           const ReviewedDeployment &deploy)>
-            saveThen;
-    };
-    void setUnsavedWork(UnsavedWork work) { m_unsaved = std::move(work); }
+    /// Returns whether the window has unsaved edits in a channel, or in code that it uses.
+    using HasUnsavedEdits = std::function<bool(const ChannelId &channel)>;
+    void setUnsavedEditsCheck(HasUnsavedEdits check) { m_hasUnsavedEdits = std::move(check); }
+    /// Resumes a stored job, and shows its progress and result.
+    void resumeJob(qint64 jobId);
     /// Whether the browser is showing a message.
     enum class Message { None, Shown };
     /// Enables the actions that currently apply.
@@ -132,16 +124,13 @@ private:
     void importMessages(const QStringList &files, const QString &password);
     void showOutcome(const QString &done, const JobOutcome &outcome);
     void showReprocessed(const JobOutcome &outcome);
-    void deployThen(const std::vector<ChannelId> &channels, const std::function<void()> &next);
-    void deployInTurn(std::vector<ChannelId> channels, const QStringList &acceptedQueues,
-                      const std::function<void()> &next);
     void showFailure(const Error &error);
 
     DeploymentService &m_deploymentService;
     MessageService &m_messageService;
     ChannelId m_channel;
     const std::function<JobScope()> m_scope;
-    UnsavedWork m_unsaved;
+    HasUnsavedEdits m_hasUnsavedEdits;
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;

@@ -106,16 +106,13 @@ JobChannel jobChannelOf(ChannelService &service, const ChannelId &id)
     channel.config.id = id;
     if (const Result<ChannelConfig> config = service.channelConfig(id))
         channel.config = *config;
-    for (const ConnectorConfig &destination : channel.config.destinations) {
-        if (destination.enabled)
-            channel.destinations[destination.metaDataId] = {destination.name};
-    }
 
     for (const ChannelSnapshot &snapshot : service.snapshots()) {
         if (snapshot.id != id)
             continue;
         channel.isRunning = snapshot.state == ChannelState::Started
             || snapshot.state == ChannelState::Paused;
+        channel.isStopped = snapshot.state == ChannelState::Stopped;
         channel.isOutdated = snapshot.isChangedSinceDeployed();
         for (const ConnectorSnapshot &connector : snapshot.connectors) {
             if (connector.enabled && connector.metaDataId != sourceMetaDataId)
@@ -249,6 +246,8 @@ void MessageBrowser::followChanges()
             [this](const std::vector<ChannelSnapshot> &changed) {
                 for (const ChannelSnapshot &snapshot : changed)
                     noteChanged(snapshot.id);
+                if (ReprocessForm *form = m_actions->form())
+                    form->followDeployments(changed);
             });
     connect(&m_channelService, &ChannelService::channelListChanged, this,
             &MessageBrowser::loadChannel);
@@ -359,6 +358,7 @@ QWidget *MessageBrowser::buildFormArea()
     connect(panel, &JobPanel::dismissed, this, focusList);
     connect(m_actions, &MessageActions::formOpened, this, [=, this](ReprocessForm *form) {
         m_formLine = m_ranLine;
+        form->followDeployments(m_channelService.snapshots());
         area->addWidget(form);
         form->show();
         makeRoomFor(form);
@@ -1099,6 +1099,8 @@ JobScope MessageBrowser::jobScope()
         && !rowOf(shownMessage()).isValid())
         scope.selected[m_channelId] = {shownMessage()};
     scope.capturedAt = QDateTime::currentMSecsSinceEpoch();
+    if (const MessageSummary *newest = m_model->summary(m_model->index(0, 0)))
+        scope.newestListed = newest->receivedDate;
     scope.isSelectionAutomatic = scope.selected == m_selectedFirst;
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;

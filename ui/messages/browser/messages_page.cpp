@@ -216,6 +216,8 @@ void MessagesPage::goTo(const NavigationTarget &location)
         m_browser->setFilterText(*place->filter);
     if (place->opensReprocess)
         m_browser->reprocessMatches();
+    if (place->resumedJob > 0)
+        m_browser->messageActions()->resumeJob(place->resumedJob);
     if (place->scope && m_scope)
         m_scope->setScope(*place->scope);
     if (place->message > 0 && !m_scope && place->message != m_browser->shownMessage()) {

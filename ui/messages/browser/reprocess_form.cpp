@@ -57,7 +57,7 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
       m_to(new ComboMenuButton), m_edits(new QCheckBox(tr("Edit the message first"))),
       m_takeOut(new LinkButton(tr("Take out of queue…"))), m_groups(new ReprocessGroups(scope)),
       m_ways(new ReprocessWays(scope)), m_questions(new CopyQuestions(scope)),
-      m_deploysFirst(new QCheckBox), m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
+      m_summary(createPlanLabel(u"jobMeaning"_s, Token::Text)),
       m_warning(createPlanLabel(u"jobWarning"_s, Token::Error)),
       m_start(new QPushButton(tr("Reprocess"))), m_startFirst(new QPushButton(tr("Only the first")))
 {
@@ -66,6 +66,9 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
     setProperty("helpKeyword", u"Reprocess"_s);
     setFocusProxy(m_extent);
 
+    // Messages that seem to come from the future have not arrived since the form was opened.
+    m_scope.capturedAt = std::max(scope.capturedAt, scope.newestListed);
+
     QVBoxLayout *body = createBody();
     layOutSidePanel(this, tr("Reprocess"), body, createFooter());
     if (!m_scope.selected.empty() && m_scope.isSelectionAutomatic && !m_scope.filter.isEmpty())
@@ -73,7 +76,6 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
 
     connect(m_extent, &QComboBox::currentIndexChanged, this, &ReprocessForm::scopeChanged);
     connect(m_edits, &QCheckBox::clicked, this, &ReprocessForm::editingToggled);
-    connect(m_deploysFirst, &QCheckBox::toggled, this, &ReprocessForm::plan);
     connect(m_ways, &ReprocessWays::wayChanged, this, &ReprocessForm::planKeepingPreview);
     connect(m_ways, &ReprocessWays::followersChanged, this, &ReprocessForm::plan);
     connect(m_ways, &ReprocessWays::comparisonRequested, this,
@@ -145,9 +147,6 @@ QLayout *ReprocessForm::createScopeRows()
 
 QLayout *ReprocessForm::createFooter()
 {
-    m_deploysFirst->setObjectName(u"deployFirst"_s);
-    m_deploysFirst->setChecked(true);
-    m_deploysFirst->hide();
     m_warning->hide();
     m_start->setObjectName(u"jobStart"_s);
     m_start->setProperty("primary", true);
@@ -173,7 +172,6 @@ QLayout *ReprocessForm::createFooter()
     m_severalPeople = new SeveralPeopleLabel(m_service);
     footer->addWidget(m_severalPeople);
     footer->addWidget(m_questions);
-    footer->addWidget(m_deploysFirst);
     footer->addWidget(m_summary);
     footer->addWidget(m_warning);
     footer->addLayout(buttons);
@@ -183,11 +181,6 @@ QLayout *ReprocessForm::createFooter()
 QWidget *ReprocessForm::createOptions()
 {
     auto *menu = new QMenu(this);
-    QAction *changed = menu->addAction(tr("Copy messages whose output differs"), m_groups,
-                                       &ReprocessGroups::includeChangedCopies);
-    changed->setObjectName(u"copyChanged"_s);
-    connect(m_edits, &QCheckBox::toggled, changed, &QAction::setDisabled);
-
     m_overwrites = menu->addAction(tr("Overwrite delivered messages instead of copying them"), this,
                                    &ReprocessForm::plan);
     m_overwrites->setObjectName(u"overwrite"_s);
@@ -236,14 +229,41 @@ void ReprocessForm::followSelection(const JobScope &current)
         scopeChanged();
 }
 
+void ReprocessForm::followDeployments(const std::vector<ChannelSnapshot> &changed)
+{
+    bool isOutdated = false;
+    for (const ChannelSnapshot &channel : changed) {
+        const std::tuple now(channel.deployedDate, channel.state, channel.isChangedSinceDeployed());
+        auto &known = m_deployments.try_emplace(channel.id, now).first->second;
+        if (std::exchange(known, now) != now)
+            isOutdated |= m_scope.covers(channel.id) || versionsOf(m_plans).contains(channel.id);
+    }
+    if (!isOutdated)
+        return;
+    fillDestinations();
+    plan();
+}
+
+void ReprocessForm::reopen()
+{
+    show();
+    setFocus(Qt::OtherFocusReason);
+    fillDestinations();
+    plan();
+}
+
 // What the user has decided for some messages need not be right for others.
 void ReprocessForm::scopeChanged()
 {
     const std::vector<MessageSelection> before = std::exchange(m_selections,
                                                                m_scope.seenSelections(extent()));
     const auto channelOf = [](const MessageSelection &each) { return each.query.channelId; };
-    if (!std::ranges::equal(before, m_selections, {}, channelOf, channelOf))
+    if (!std::ranges::equal(before, m_selections, {}, channelOf, channelOf)) {
+        m_destinations = m_selections.size() == 1
+            ? searchedDestinationsIn(m_selections.front().query.channelId)
+            : std::nullopt;
         fillDestinations();
+    }
 
     m_severalPeople->check(m_scope, m_selections);
 
@@ -253,8 +273,11 @@ void ReprocessForm::scopeChanged()
     m_overwrites->setChecked(false);
     m_groups->resetChoices(isOne && m_scope.isSelectionOnlyWaiting
                                ? ReprocessRequest::Waiting::Include
-                               : ReprocessRequest::Waiting::LeaveOut);
+                               : ReprocessRequest::Waiting::LeaveOut,
+                           namesMessages() ? ReprocessRequest::TakenOut::Include
+                                           : ReprocessRequest::TakenOut::LeaveOut);
     m_ways->forgetChoice();
+    m_changeNotice.clear();
     plan();
 }
 
@@ -262,9 +285,6 @@ void ReprocessForm::fillDestinations()
 {
     QMenu *menu = m_to->menu();
     menu->clear();
-    m_destinations = m_selections.size() == 1
-        ? searchedDestinationsIn(m_selections.front().query.channelId)
-        : std::nullopt;
     const auto takeChoice = [this, menu] {
         m_destinations.emplace();
         for (const QAction *action : menu->actions()) {
@@ -326,7 +346,7 @@ QStringList ReprocessForm::searchedDestinationNames() const
 void ReprocessForm::showDestinations()
 {
     const auto isIncluded = [this](MetaDataId id) {
-        if (!isEditing())
+        if (!isEditing() || m_plans.empty())
             return !m_destinations || std::ranges::count(*m_destinations, id) > 0;
         const ReprocessPlan &plan = m_plans.front();
         if (plan.messages == 0 && m_destinations)
@@ -410,12 +430,20 @@ MessageId ReprocessForm::onlyMessage() const
                                                        : 0;
 }
 
+// Several selected rows do not count, because one key selects them all.
+bool ReprocessForm::namesMessages() const
+{
+    const bool isChosenSingly = onlyMessage() > 0 && !m_scope.isSelectionAutomatic;
+    const auto hasIds = [](const MessageQuery &query) { return !query.ids.empty(); };
+    return isChosenSingly
+        || (extent() != JobScope::Extent::SameCause
+            && std::ranges::any_of(m_scope.matching, hasIds));
+}
+
 ReprocessRequest ReprocessForm::requestFor(const MessageSelection &messages) const
 {
     ReprocessRequest request{messages, destinationsIn(messages.query.channelId)};
     request.recipients = ReprocessRequest::Recipients::Undelivered;
-    if (m_deploysFirst->isChecked())
-        request.plannedVersion = ReprocessRequest::Version::Saved;
     request.way = m_ways->chosen();
     request.confirmedServers = m_ways->confirmedServers();
     if (request.destinations || m_ways->restrictedChannels().contains(messages.query.channelId))
@@ -456,8 +484,6 @@ std::vector<ReprocessRequest> ReprocessForm::requests() const
 
     for (const MessageSelection &messages : m_selections) {
         ReprocessRequest &copies = all.emplace_back(copiesBeside(requestFor(messages)));
-        if (m_groups->copiesOnlyChanged())
-            copies.recipients = ReprocessRequest::Recipients::Changed;
         if (m_overwrites->isChecked())
             copies.target = ReprocessRequest::Target::Overwrite;
     }
@@ -474,30 +500,6 @@ std::set<ChannelId> ReprocessForm::affectedChannels() const
     if (ids.empty() && m_selections.size() == 1)
         ids.insert(m_selections.front().query.channelId);
     return ids;
-}
-
-std::vector<ChannelId> ReprocessForm::changedChannels() const
-{
-    std::vector<ChannelId> ids;
-    for (const ChannelId &id : affectedChannels()) {
-        const JobChannel channel = m_scope.channel(id);
-        if (channel.isRunning && (channel.isOutdated || channel.hasUnsavedEdits))
-            ids.push_back(id);
-    }
-    return ids;
-}
-
-// A channel that was edited after the plan was shown must not be deployed unannounced.
-std::vector<ChannelId> ReprocessForm::channelsToDeploy() const
-{
-    const bool deploys = !m_deploysFirst->isHidden() && m_deploysFirst->isChecked();
-    return deploys ? changedChannels() : std::vector<ChannelId>();
-}
-
-bool ReprocessForm::hasUnsavedEdits(const std::vector<ChannelId> &channels) const
-{
-    return std::ranges::any_of(
-        channels, [this](const ChannelId &id) { return m_scope.channel(id).hasUnsavedEdits; });
 }
 
 void ReprocessForm::cancelPlanning()
@@ -545,29 +547,34 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
         return loadOriginal();
 
     m_planning = m_service.planReprocess(requests());
-    whenReady(this, m_planning,
-              [this, arrived,
-               ticket = m_latestPlan.current()](const Result<std::vector<ReprocessPlan>> &plans) {
-                  if (ticket.isStale())
-                      return;
-                  if (!plans)
-                      return m_summary->setText(plans.error().message);
-                  m_plans = *plans;
-                  addPreviewsToPlans();
-                  showPlans();
-                  if (!m_previews && !isEditing() && !m_ways->isHidden())
-                      requestPreview();
-                  arrived();
-              });
+    whenReady(
+        this, m_planning,
+        [this, arrived,
+         ticket = m_latestPlan.current()](const Result<std::vector<ReprocessPlan>> &plans) {
+            if (ticket.isStale())
+                return;
+            if (!plans)
+                return m_summary->setText(plans.error().message);
+            const ChannelVersions before = versionsOf(std::exchange(m_plans, *plans));
+            for (const auto &[id, version] : versionsOf(m_plans)) {
+                if (before.contains(id) && before.at(id) != version) {
+                    m_changeNotice =
+                        tr("“%1” or a value that it can use has changed, so this is a new plan.")
+                            .arg(m_scope.channel(id).config.name);
+                }
+            }
+            addPreviewsToPlans();
+            showPlans();
+            if (!m_previews && !isEditing() && !m_ways->isHidden())
+                requestPreview();
+            arrived();
+        });
 }
 
 // A preview takes a while, and chooses nothing. So it follows the plan, and holds nothing up.
 void ReprocessForm::requestPreview()
 {
     m_previews.emplace();
-    if (hasUnsavedEdits(channelsToDeploy()))
-        return m_ways->setPreviewNotice(tr("Save the changes to see a preview."));
-
     std::vector<ReprocessRequest> repairs = requests();
     std::erase_if(repairs, std::not_fn(&ReprocessRequest::isRepair));
     for (ReprocessRequest &request : repairs)
@@ -598,17 +605,9 @@ void ReprocessForm::addPreviewsToPlans()
 
 void ReprocessForm::showPlans()
 {
-    const std::vector<ChannelId> changed = changedChannels();
-    m_deploysFirst->setText(hasUnsavedEdits(changed) ? tr("Save and deploy the changes first")
-                                                     : tr("Deploy the saved version first"));
-    m_deploysFirst->setHidden(changed.empty());
-
     const bool wasForStoredContent = !isEditing()
         && m_ways->chosen() == ReprocessWay::StoredContent;
-    m_ways->setPlans(m_plans,
-                     hasUnsavedEdits(channelsToDeploy())
-                         ? ReprocessWays::UnsavedEdits::DeployedFirst
-                         : ReprocessWays::UnsavedEdits::None);
+    m_ways->setPlans(m_plans);
     if (wasForStoredContent && !m_ways->chosen())
         return planKeepingPreview();
 
@@ -618,8 +617,7 @@ void ReprocessForm::showPlans()
     showDestinations();
     const QString missing = missingStep();
     m_summary->setText(missing.isEmpty() ? summary() : missing);
-    m_warning->setText(reprocessPlanWarning(m_plans));
-    m_warning->setHidden(m_warning->text().isEmpty());
+    showWarning();
 
     qint64 messages = 0;
     for (const ReprocessPlan &each : m_plans)
@@ -628,6 +626,12 @@ void ReprocessForm::showPlans()
     m_start->setEnabled(messages > 0 && missing.isEmpty());
     m_startFirst->setVisible(messages > 1 && onlyMessage() == 0);
     m_startFirst->setEnabled(m_start->isEnabled());
+}
+
+void ReprocessForm::showWarning()
+{
+    m_warning->setText(QString(m_changeNotice + u'\n' + reprocessPlanWarning(m_plans)).trimmed());
+    m_warning->setHidden(m_warning->text().isEmpty());
 }
 
 QString ReprocessForm::missingStep() const
@@ -641,11 +645,18 @@ QString ReprocessForm::missingStep() const
         return tr("Select at least one destination.");
     if (isEditing())
         return {};
-    if (m_groups->copiesOnlyChanged() && hasUnsavedEdits(channelsToDeploy()))
-        return tr("Save the changes first. Only a saved version can be compared.");
+    if (const Timestamp earliest = earliestStartOf(m_plans); earliest > 0) {
+        return tr("These messages cannot be repaired or overwritten until %1, because they were "
+                  "processed while the clock was ahead.")
+            .arg(dateAndTime(earliest));
+    }
     if (m_ways->lacksConfirmation())
         return tr("Confirm that the server may get the credentials, or process again.");
-    return m_ways->way() ? QString() : tr("Choose how the failed messages are sent again.");
+    if (m_ways->way())
+        return {};
+    return canSendStoredContent(m_plans)
+        ? tr("Choose how the failed messages are sent again.")
+        : tr("Confirm that the failed messages are processed again.");
 }
 
 QString ReprocessForm::summary() const
@@ -673,15 +684,13 @@ QString ReprocessForm::summary() const
     lines += laterChannelNotes();
     for (const ChannelId &id : affectedChannels()) {
         const JobChannel channel = m_scope.channel(id);
-        if (!channel.isRunning)
+        if (channel.isStopped)
+            lines += tr("“%1” is not started: start it first.").arg(channel.config.name);
+        else if (!channel.isRunning)
             lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
-    }
-
-    for (const ChannelId &id : changedChannels()) {
-        const QString text = m_deploysFirst->isChecked()
-            ? tr("“%1” is deployed again, so new messages get its changes too.")
-            : tr("“%1” runs as it was deployed, without the changes.");
-        lines += text.arg(m_scope.channel(id).config.name);
+        else if (channel.isOutdated || channel.hasUnsavedEdits)
+            lines +=
+                tr("“%1” runs as it was deployed, without the changes.").arg(channel.config.name);
     }
     return lines.join(u'\n');
 }
@@ -726,8 +735,8 @@ QStringList ReprocessForm::laterChannelNotes() const
             });
         if (isLater && each.messages > 0) {
             notes += tr("“%1” reprocesses what it has received. To apply a change that was made "
-                        "before that channel, uncheck the failures, and choose Options > Copy "
-                        "messages whose output differs.")
+                        "before that channel, mark the failures as resolved, and then send "
+                        "copies.")
                          .arg(m_scope.channel(each.channelId).config.name);
         }
         if (each.skippedBehindRoute > 0) {
@@ -762,24 +771,26 @@ void ReprocessForm::submit(ReprocessRequest::Extent extent)
 {
     m_submittedExtent = extent;
     m_submitted = m_plans;
+    m_changeNotice.clear();
     if (isEditing())
-        Q_EMIT deployRequested(channelsToDeploy());
-    else if (m_groups->includesCopies() && !m_groups->copiesOnlyChanged())
+        sendCopy();
+    else if (m_groups->includesCopies())
         ifStillAsSubmitted([this] { startJob(); });
     else
         startJob();
 }
 
-// A queue may have delivered a message while the form was open, or because of the deployment. Its
-// copy would then be a duplicate that the user has not been told about.
+// A queue may have delivered a message while the form was open. Its copy would then be a duplicate
+// that the user has not been told about.
 void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
 {
     const auto isSame = [this](const ReprocessPlan &now, const ReprocessPlan &before) {
         // Among many messages of a busy channel, that count never stands still.
         const bool isNewlyOutdated = isEditing() && now.outdated.count > before.outdated.count;
-        return now.messages == before.messages && now.sends == before.sends
-            && now.filteredBefore == before.filteredBefore && now.repeats == before.repeats
-            && now.keptPlaces == before.keptPlaces && !isNewlyOutdated;
+        return now.version == before.version && now.messages == before.messages
+            && now.sends == before.sends && now.filteredBefore == before.filteredBefore
+            && now.repeats == before.repeats && now.keptPlaces == before.keptPlaces
+            && !isNewlyOutdated;
     };
     requestPlans([this, isSame, proceed] {
         if (m_start->isEnabled() && std::ranges::equal(m_plans, m_submitted, isSame))
@@ -787,10 +798,8 @@ void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
         if (isEditing() && !m_questions->missingStep().isEmpty())
             return; // The form now asks a question.
 
-        const QString notice = tr(
-            "Nothing was sent, because the plan has changed. Check it again.");
-        m_warning->setText((notice + u'\n' + m_warning->text()).trimmed());
-        m_warning->show();
+        m_changeNotice = tr("Nothing was sent, because the plan has changed. Check it again.");
+        showWarning();
     });
 }
 
@@ -802,18 +811,14 @@ void ReprocessForm::startJob()
         request.way = m_ways->way();
         request.extent = m_submittedExtent;
     }
+    all.front().plannedVersions = versionsOf(m_submitted);
 
-    const std::vector<ChannelId> toDeploy = channelsToDeploy();
     dismiss();
-    Q_EMIT reprocessRequested(all, toDeploy);
+    Q_EMIT reprocessRequested(all);
 }
 
 void ReprocessForm::sendCopy()
 {
-    // During a deployment, the user may have canceled the form or submitted it once more.
-    if (isHidden() || !isEnabled() || !isEditing())
-        return;
-
     ifStillAsSubmitted([this] {
         const ReprocessPlan &now = m_plans.front();
         RawMessage copy = m_editor->message();

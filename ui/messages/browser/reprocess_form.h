@@ -3,6 +3,7 @@
 
 #include "engine/base/latest_request.h"
 #include "engine/base/result.h"
+#include "engine/model/channel_state.h"
 #include "engine/model/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
 
@@ -52,17 +53,16 @@ public:
     void followSelection(const JobScope &current);
     /// Makes a new plan, as is needed when messages or channels have changed.
     void plan();
-    /// Emits sendRequested() if the plan that the user has submitted still holds.
-    void sendCopy();
+    /// Makes a new plan if one of its channels has been deployed, started, stopped or saved since
+    /// the last call. Call it first with the snapshots of all channels.
+    void followDeployments(const std::vector<ChannelSnapshot> &changed);
+    /// Shows the form again with a new plan, after the engine has refused the submitted one.
+    void reopen();
     /// Hides the form and emits dismissed().
     void dismiss();
 
 Q_SIGNALS:
-    /// The user wants the channels `toDeploy` saved and deployed, and then `requests` run.
-    void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests,
-                            const std::vector<millrace::ChannelId> &toDeploy);
-    /// The user wants `channels` saved and deployed. Call sendCopy() afterwards.
-    void deployRequested(const std::vector<millrace::ChannelId> &channels);
+    void reprocessRequested(const std::vector<millrace::ReprocessRequest> &requests);
     /// The user wants an edited copy sent. The form stays open, so that an error does not lose it.
     void sendRequested(const millrace::ChannelId &channel, const millrace::RawMessage &copy);
     void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
@@ -86,7 +86,7 @@ private:
     QLayout *createFooter();
     QWidget *createOptions();
     void scopeChanged();
-    void fillDestinations();
+    void fillDestinations(); ///< Keeps the choice.
     void showDestinations();
     /// Returns where the messages of a channel go. Unset means to all destinations.
     std::optional<std::vector<MetaDataId>> destinationsIn(const ChannelId &id) const;
@@ -98,12 +98,11 @@ private:
     JobScope::Extent extent() const;
     /// Returns the ID of the message in scope, or 0 unless there is exactly one.
     MessageId onlyMessage() const;
+    /// Returns whether the user has chosen one particular message, or has searched for IDs.
+    bool namesMessages() const;
     ReprocessRequest requestFor(const MessageSelection &messages) const;
     std::vector<ReprocessRequest> requests() const;
     std::set<ChannelId> affectedChannels() const;
-    std::vector<ChannelId> changedChannels() const;
-    std::vector<ChannelId> channelsToDeploy() const;
-    bool hasUnsavedEdits(const std::vector<ChannelId> &channels) const;
 
     void cancelPlanning();
     void planKeepingPreview();
@@ -121,6 +120,8 @@ private:
     /// Plans again, and calls `proceed` unless the result differs from what the user has submitted.
     void ifStillAsSubmitted(const std::function<void()> &proceed);
     void startJob();
+    void sendCopy();
+    void showWarning();
 
     MessageService &m_service;
     JobScope m_scope;
@@ -132,6 +133,9 @@ private:
     std::vector<ReprocessPlan> m_plans;
     std::vector<ReprocessPlan> m_submitted;
     ReprocessRequest::Extent m_submittedExtent = ReprocessRequest::Extent::AllMessages;
+    QString m_changeNotice; ///< Says that the plan is no longer the one that the user has read.
+    /// For each channel, when it was deployed, its state, and whether it has been edited since.
+    std::map<ChannelId, std::tuple<Timestamp, ChannelState, bool>> m_deployments;
     bool m_awaitsFirstPlan = true;
     SeveralPeopleLabel *m_severalPeople = nullptr;
     QFuture<Result<std::vector<ReprocessPlan>>> m_previewing;
@@ -146,7 +150,6 @@ private:
     ReprocessGroups *m_groups;
     ReprocessWays *m_ways;
     CopyQuestions *m_questions;
-    QCheckBox *m_deploysFirst;
     QLabel *m_summary;
     QLabel *m_warning;
     QPushButton *m_start;

@@ -7,11 +7,8 @@
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
-#include "ui/viewer/patient_mask.h"
-#include "ui/widgets/color_label.h"
 #include "ui/widgets/drop_down_button.h"
 #include "ui/widgets/link_button.h"
-#include "ui/widgets/mask_switch.h"
 #include "ui/widgets/text.h"
 
 #include <QBoxLayout>
@@ -122,7 +119,6 @@ void chooseFilter(QWidget *link, const MessagesByChannel &messages, const JobSco
 ReprocessGroups::ReprocessGroups(const JobScope &scope, QWidget *parent)
     : QWidget(parent), m_scope(scope)
 {
-    onMaskChanged(this, [this] { showFields(); });
     auto *title = new QLabel(tr("Include"));
     title->setFont(semibold(font()));
     auto *column = new QVBoxLayout(this);
@@ -135,8 +131,12 @@ ReprocessGroups::ReprocessGroups(const JobScope &scope, QWidget *parent)
                  explanationOf(result));
     addGroup(m_waiting, u"waiting"_s, tr("Waiting in a queue"),
              tr("A message that is processed again keeps its place in the queue."));
+    addGroup(m_takenOut, u"taken-out"_s, tr("Taken out of a queue"),
+             tr("A user has ended their attempts on purpose."));
     addReplacedGroup();
-    addCopyGroup();
+    addGroup(m_copies, u"delivered"_s, tr("Already delivered, as a copy"),
+             tr("Sends linked copies to the destinations where a message has no open failure and "
+                "is not queued."));
     createRemarks();
     setPlans({});
 }
@@ -190,47 +190,6 @@ void ReprocessGroups::addReplacedGroup()
     m_replaced.details->addWidget(m_resolveReplaced, 0, Qt::AlignLeft);
 }
 
-void ReprocessGroups::addCopyGroup()
-{
-    addGroup(m_copies, u"delivered"_s, tr("Already delivered, as a copy"),
-             tr("Sends linked copies to the destinations where a message has no open failure and "
-                "is not queued."));
-    m_onlyChanged = new QCheckBox(tr("Only if the output differs"));
-    m_onlyChanged->setObjectName(u"onlyChanged"_s);
-    m_onlyChanged->setToolTip(tr("Runs each message in a preview, and sends it again to the "
-                                 "destinations that would get something else"));
-    m_copies.details->addWidget(m_onlyChanged);
-    connect(m_onlyChanged, &QCheckBox::clicked, this, [this] {
-        m_copies.box->setChecked(true);
-        Q_EMIT changed();
-    });
-    connect(m_copies.box, &QCheckBox::toggled, this, [this](bool isChecked) {
-        if (!isChecked)
-            m_onlyChanged->setChecked(false);
-    });
-
-    m_fieldRow = new QWidget;
-    m_copies.details->addWidget(m_fieldRow);
-    auto *fields = new QVBoxLayout(m_fieldRow);
-    fields->setContentsMargins(m_copies.details->contentsMargins());
-    fields->setSpacing(scaled(2, this));
-    fields->addWidget(new ColorLabel(tr("Differences that count"), Token::Text2));
-    constexpr int maxFields = 4;
-    for (int at = 0; at < maxFields; ++at) {
-        QCheckBox *box = m_fields.emplace_back(new QCheckBox);
-        box->setObjectName(u"difference%1"_s.arg(at));
-        fields->addWidget(box);
-        connect(box, &QCheckBox::clicked, this, [this, at](bool counts) {
-            m_ignored.removeAll(m_fieldNames[at]);
-            if (!counts)
-                m_ignored += m_fieldNames[at];
-            Q_EMIT changed();
-        });
-    }
-    m_moreFields = new ColorLabel(Token::Text2);
-    fields->addWidget(m_moreFields);
-}
-
 void ReprocessGroups::createRemarks()
 {
     m_remarks = new QWidget(this);
@@ -239,12 +198,6 @@ void ReprocessGroups::createRemarks()
     column->addWidget(createRemark(m_outdated, u"Outdated"_s, &m_leavesOutOutdated));
     column->addWidget(createRemark(m_corrected, u"Corrected"_s, nullptr));
     column->addWidget(createRemark(m_resent, u"Resent"_s, &m_leavesOutResent));
-    column->addWidget(createRemark(m_dropped, u"Dropped"_s, nullptr));
-    column->addWidget(createRemark(m_uncompared, u"Uncompared"_s, nullptr));
-    m_uncompared.text->setToolTip(
-        tr("Their output is not stored, they are unfinished, or a script "
-           "needs files, the network, Java or a value from a skipped destination, "
-           "or sends with shared code that has changed."));
 
     m_newerUnchecked = createPlanLabel(u"newerUnchecked"_s, Token::Text2);
     m_keyColumnButton = new DropDownButton(tr("The column that identifies the patient"),
@@ -305,7 +258,8 @@ LinkButton *ReprocessGroups::createShowLink(const MessagesByChannel &messages)
     return link;
 }
 
-void ReprocessGroups::resetChoices(ReprocessRequest::Waiting waiting)
+void ReprocessGroups::resetChoices(ReprocessRequest::Waiting waiting,
+                                   ReprocessRequest::TakenOut takenOut)
 {
     for (const auto &[result, group] : m_groups)
         group.box->setChecked(ReprocessRequest().results.contains(result));
@@ -314,23 +268,12 @@ void ReprocessGroups::resetChoices(ReprocessRequest::Waiting waiting)
     m_leavesOutResent = true;
     m_keyColumn.reset();
     m_waiting.box->setChecked(waiting == ReprocessRequest::Waiting::Include);
+    m_takenOut.box->setChecked(takenOut == ReprocessRequest::TakenOut::Include);
 }
 
 bool ReprocessGroups::includesCopies() const
 {
     return m_copies.box->isChecked();
-}
-
-bool ReprocessGroups::copiesOnlyChanged() const
-{
-    return m_onlyChanged->isChecked();
-}
-
-void ReprocessGroups::includeChangedCopies()
-{
-    m_copies.box->setChecked(true);
-    m_onlyChanged->setChecked(true);
-    Q_EMIT changed();
 }
 
 void ReprocessGroups::setPlans(const std::vector<ReprocessPlan> &plans)
@@ -354,13 +297,18 @@ void ReprocessGroups::setPlans(const std::vector<ReprocessPlan> &plans)
                                    : messagesIn(leading, &ReprocessPlan::waiting));
     m_waiting.setNote(m_waiting.box->isChecked() ? QStringList(m_waiting.box->toolTip())
                                                  : QStringList());
+    m_takenOut.setMessages(isEdited ? MessagesByChannel()
+                                    : messagesIn(leading, &ReprocessPlan::takenOut));
+    m_takenOut.setNote(m_takenOut.box->isChecked()
+                           ? QStringList(tr("They also count in the groups above."))
+                           : QStringList());
     showPossiblyReplaced(plans);
-    hasUndelivered |= !m_waiting.messages.empty() || !m_replaced.messages.empty();
+    hasUndelivered |= !m_waiting.messages.empty() || !m_takenOut.messages.empty()
+        || !m_replaced.messages.empty();
 
     showCopies(plans);
     if (includesCopies() && !isEdited)
         m_copies.widget->show();
-    m_onlyChanged->setVisible(includesCopies() || !hasUndelivered);
     showRemarks(plans);
     setVisible(hasUndelivered || !m_copies.widget->isHidden());
 }
@@ -376,7 +324,6 @@ void ReprocessGroups::showCopies(const std::vector<ReprocessPlan> &plans)
     }
     m_copies.setNote(note);
     m_copies.setMessages(messagesIn(plans, &ReprocessPlan::copyable));
-    offerFields(plans);
 }
 
 void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
@@ -420,10 +367,6 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
                       ? tr("Left out because an unfinished job has sent them: %1.")
                       : tr("Sent again, although an unfinished job has sent them: %1."));
     m_resent.toggle->setChecked(m_leavesOutResent);
-    m_dropped.show(plans, &ReprocessPlan::dropped,
-                   tr("Left out where they would now be filtered or fail: %1."));
-    m_uncompared.show(plans, &ReprocessPlan::uncompared,
-                      tr("Left out where their output cannot be compared: %1."));
 }
 
 void ReprocessGroups::offerKeyColumns(const std::vector<ReprocessPlan> &plans)
@@ -480,40 +423,6 @@ void ReprocessGroups::showReplacements()
     m_allReplacements->setHidden(shown.size() == m_replacements.size());
 }
 
-void ReprocessGroups::offerFields(const std::vector<ReprocessPlan> &plans)
-{
-    m_fieldCounts.clear();
-    for (const ReprocessPlan &plan : plans) {
-        for (const auto &[field, count] : plan.differences)
-            m_fieldCounts[field] += count;
-    }
-    showFields();
-}
-
-void ReprocessGroups::showFields()
-{
-    const QMap<QString, qint64> &counts = m_fieldCounts;
-    m_fieldNames = counts.keys();
-    std::ranges::stable_sort(m_fieldNames, std::greater(),
-                             [&counts](const QString &field) { return counts.value(field); });
-    for (size_t at = 0; at < m_fields.size(); ++at) {
-        const QString field = m_fieldNames.value(qsizetype(at));
-        // The names in XML and JSON can be data, such as a patient's ID.
-        const bool isHidden = isMaskOn() && (field.startsWith(u'/') || field.startsWith(u'$'));
-        const QString name = isHidden ? masked(field) : field;
-        QString label = fontMetrics().elidedText(name, Qt::ElideLeft, scaled(240, this));
-        m_fields[at]->setText(
-            u"%1 (%2)"_s.arg(label.replace(u'&', u"&&"_s), grouped(counts.value(field))));
-        m_fields[at]->setToolTip(name.toHtmlEscaped());
-        m_fields[at]->setChecked(!m_ignored.contains(field));
-        m_fields[at]->setHidden(field.isEmpty());
-    }
-    const qsizetype more = m_fieldNames.size() - std::ssize(m_fields);
-    m_moreFields->setText(tr("and %1 more").arg(more));
-    m_moreFields->setVisible(more > 0);
-    m_fieldRow->setHidden(counts.isEmpty());
-}
-
 void ReprocessGroups::applyTo(ReprocessRequest &request) const
 {
     request.results.clear();
@@ -523,6 +432,8 @@ void ReprocessGroups::applyTo(ReprocessRequest &request) const
     }
     if (m_waiting.box->isChecked())
         request.waiting = ReprocessRequest::Waiting::Include;
+    if (m_takenOut.box->isChecked())
+        request.takenOut = ReprocessRequest::TakenOut::Include;
     if (m_replaced.box->isChecked())
         request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
     request.keyColumn = m_keyColumn;
@@ -530,7 +441,6 @@ void ReprocessGroups::applyTo(ReprocessRequest &request) const
         request.outdated = ReprocessRequest::Outdated::LeaveOut;
     if (!m_leavesOutResent)
         request.alreadyResent = ReprocessRequest::AlreadyResent::Send;
-    request.ignored = m_ignored;
 }
 
 } // namespace millrace::ui

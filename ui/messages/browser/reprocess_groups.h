@@ -38,14 +38,9 @@ public:
     /// Returns the warnings about the chosen messages, for the form to place below its choices.
     QWidget *remarks() const { return m_remarks; }
     /// Checks the groups that a new scope starts with, without emitting changed().
-    void resetChoices(ReprocessRequest::Waiting waiting);
+    void resetChoices(ReprocessRequest::Waiting waiting, ReprocessRequest::TakenOut takenOut);
     /// Returns whether the messages that have not failed are to be copied.
     bool includesCopies() const;
-    /// Returns whether that is limited to those whose output would differ.
-    bool copiesOnlyChanged() const;
-    /// Checks that option, and emits changed(). It can apply even if the group of copies is empty,
-    /// because it also covers messages that have failed in a later channel.
-    void includeChangedCopies();
     /// Puts the choices into the request for one channel.
     void applyTo(ReprocessRequest &request) const;
 
@@ -86,7 +81,6 @@ private:
 
     void addGroup(Group &group, const QString &name, const QString &label, const QString &help);
     void addReplacedGroup();
-    void addCopyGroup();
     void createRemarks();
     void showCopies(const std::vector<ReprocessPlan> &plans);
     void showRemarks(const std::vector<ReprocessPlan> &plans);
@@ -96,15 +90,13 @@ private:
     /// If `isLeftOut` is not null, the remark gets a check box that toggles it.
     QWidget *createRemark(Remark &remark, const QString &name, bool *isLeftOut);
     LinkButton *createShowLink(const MessagesByChannel &messages);
-    void showFields();
-    void offerFields(const std::vector<ReprocessPlan> &plans);
 
     const JobScope m_scope;
     std::map<SendResult, Group> m_groups;
     Group m_waiting;
+    Group m_takenOut;
     Group m_replaced;
     Group m_copies;
-    QCheckBox *m_onlyChanged = nullptr;
     QWidget *m_remarks = nullptr;
     QStringList m_replacements; ///< See replacementFacts().
     LinkButton *m_allReplacements = nullptr;
@@ -114,20 +106,12 @@ private:
     Remark m_outdated;
     Remark m_corrected;
     Remark m_resent;
-    Remark m_dropped;
-    Remark m_uncompared;
     bool m_leavesOutOutdated = false;
     bool m_leavesOutResent = true;
-    QStringList m_ignored;
-    QMap<QString, qint64> m_fieldCounts; ///< How many messages differ in each field.
-    QStringList m_fieldNames; ///< Those of `m_fields`, the most frequent first.
-    std::vector<QCheckBox *> m_fields;
     QLabel *m_newerUnchecked = nullptr;
     QWidget *m_uncheckedRow = nullptr;
     DropDownButton *m_keyColumnButton = nullptr;
     std::optional<QString> m_keyColumn; ///< Unset until the user chooses one.
-    QLabel *m_moreFields = nullptr;
-    QWidget *m_fieldRow = nullptr;
 };
 
 } // namespace millrace::ui

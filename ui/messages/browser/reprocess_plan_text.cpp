@@ -82,6 +82,9 @@ QString concernText(StoredContentConcern concern)
         return ReprocessPlanTr::tr(
             "Another channel runs its scripts on it. Files and global values "
             "may now be those of another message.");
+    case ResponseTransformer:
+        return ReprocessPlanTr::tr("The response transformer runs. Files and global values that it "
+                                   "reads may now be those of another message.");
     }
     Q_UNREACHABLE();
 }
@@ -118,10 +121,10 @@ QString replacementText(MessageId id, const Replacement &replacement)
     return text.arg(QString::number(id), QString::number(replacement.by));
 }
 
-// Returns an empty string if the address depends on the message or may be about to change.
+// Returns an empty string if the address depends on the message.
 QString settledEndpoint(const JobChannel &channel, MetaDataId id)
 {
-    if (channel.isOutdated || channel.hasUnsavedEdits || !channel.destinations.contains(id))
+    if (!channel.destinations.contains(id))
         return {};
     const QString endpoint = channel.destinations.at(id).endpoint;
     return endpoint.contains(u':') && !endpoint.contains(u'$') ? endpoint : QString();
@@ -192,7 +195,6 @@ QStringList plannedOmissions(std::vector<ReprocessPlan> plans)
         std::erase_if(plans, [](const ReprocessPlan &plan) { return plan.isRepair; });
 
     const std::pair<qint64 ReprocessPlan::*, QString> reasons[] = {
-        {&ReprocessPlan::unchanged, ReprocessPlanTr::tr("%1 with the same output")},
         {&ReprocessPlan::routed,
          ReprocessPlanTr::tr("%1 passed on to another channel, AS4 or the publisher")},
         {&ReprocessPlan::copies, ReprocessPlanTr::tr("%1 copies of selected messages")},
@@ -234,6 +236,24 @@ QStringList destinationsIn(const std::vector<ReprocessPlan> &plans,
     return names;
 }
 
+// Names the skipped earlier destinations, with a count unless all messages skip them.
+QStringList skippedDestinations(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
+{
+    QStringList names;
+    for (const ReprocessPlan &plan : plans) {
+        for (const auto &[id, count] : plan.skippedEarlier) {
+            // Some copies skip it because they are repaired there instead.
+            if (!plan.isRepair && plan.sends.contains(id))
+                continue;
+            const QString name = scope.destinationName(plan.channelId, id);
+            names += count >= plan.messages
+                ? name
+                : ReprocessPlanTr::tr("%1 for %2 of them").arg(name, grouped(count));
+        }
+    }
+    return names;
+}
+
 // Returns a text such as "OBX-6 MEQ → mmol/L".
 QString differenceText(const ReprocessPreview::Difference &difference)
 {
@@ -258,32 +278,50 @@ QString differenceText(const ReprocessPreview::Difference &difference)
     return u"%1 %2 → %3"_s.arg(name, shown(*difference.before), shown(*difference.after));
 }
 
-QStringList previewFindings(const ReprocessPlan &plan, qint64 covered, const JobScope &scope)
+// Adds up the previews of all channels.
+QStringList previewFindings(const std::vector<ReprocessPlan> &plans, qint64 covered,
+                            const JobScope &scope)
 {
-    QStringList findings;
-    const auto add = [&findings, covered](const QString &text, qint64 count) {
-        if (count == covered)
-            findings += text;
+    std::vector<std::pair<QString, qint64>> counts;
+    const auto add = [&counts](const QString &text, qint64 count) {
+        const auto known = std::ranges::find(counts, text, &std::pair<QString, qint64>::first);
+        if (known != counts.end())
+            known->second += count;
         else if (count > 0)
-            findings += ReprocessPlanTr::tr("%1 in %2").arg(text, grouped(count));
+            counts.emplace_back(text, count);
     };
 
-    constexpr size_t maxFields = 2;
-    const ReprocessPreview &preview = *plan.preview;
-    for (size_t at = 0; at < std::min(maxFields, preview.differences.size()); ++at)
-        add(differenceText(preview.differences[at]), preview.differences[at].messages);
-    if (preview.differences.size() > maxFields)
-        findings += ReprocessPlanTr::tr("more fields change");
-    for (const auto &[id, count] : preview.addedAt) {
-        add(ReprocessPlanTr::tr("new content for “%1”")
-                .arg(scope.destinationName(plan.channelId, id)),
-            count);
+    std::vector<ReprocessPlan> previewed = plans;
+    std::erase_if(previewed, [](const ReprocessPlan &plan) { return !plan.preview; });
+    for (const ReprocessPlan &plan : previewed) {
+        for (const ReprocessPreview::Difference &difference : plan.preview->differences)
+            add(differenceText(difference), difference.messages);
     }
-    add(ReprocessPlanTr::tr("nothing to send, because of a filter or an error"),
-        preview.withoutContent);
-    add(ReprocessPlanTr::tr("the same content"), preview.same);
-    add(ReprocessPlanTr::tr("unknown, because a script needs more than a preview has"),
-        preview.unknown);
+    constexpr size_t maxFields = 2;
+    if (counts.size() > maxFields) {
+        std::ranges::stable_sort(counts, std::greater(), &std::pair<QString, qint64>::second);
+        counts.resize(maxFields);
+        counts.emplace_back(ReprocessPlanTr::tr("more fields change"), covered); // Has no count.
+    }
+
+    for (const ReprocessPlan &plan : previewed) {
+        const ReprocessPreview &preview = *plan.preview;
+        for (const auto &[id, count] : preview.addedAt) {
+            add(ReprocessPlanTr::tr("new content for “%1”")
+                    .arg(scope.destinationName(plan.channelId, id)),
+                count);
+        }
+        add(ReprocessPlanTr::tr("nothing to send, because of a filter or an error"),
+            preview.withoutContent);
+        add(ReprocessPlanTr::tr("the same content"), preview.same);
+        add(ReprocessPlanTr::tr("unknown, because a script needs more than a preview has"),
+            preview.unknown);
+    }
+
+    QStringList findings;
+    for (const auto &[text, count] : counts)
+        findings += count == covered ? text
+                                     : ReprocessPlanTr::tr("%1 in %2").arg(text, grouped(count));
     return findings;
 }
 
@@ -309,12 +347,7 @@ QString previewText(const std::vector<ReprocessPlan> &plans, const JobScope &sco
                                   : ReprocessPlanTr::tr("There is no preview: %1").arg(obstacle);
     }
 
-    QStringList findings;
-    for (const ReprocessPlan &plan : plans) {
-        if (plan.preview)
-            findings += previewFindings(plan, covered, scope);
-    }
-    const QString list = findings.join(u"; "_s);
+    const QString list = previewFindings(plans, covered, scope).join(u"; "_s);
     if (total == 1)
         return ReprocessPlanTr::tr("Preview: %1").arg(list);
     if (covered == total)
@@ -333,9 +366,9 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, ReprocessWay 
         ? ReprocessPlanTr::tr("Sends nothing.")
         : ReprocessPlanTr::tr("Sends %1, oldest first.").arg(sends.join(u", "_s));
     const bool hasOthers = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
-        return plan.alreadyResent.count + plan.possiblyReplaced.count + plan.dropped.count
-            + plan.uncompared.count + plan.copyable.count + plan.waiting.count + plan.notChosen
-            + plan.delivered + plan.resolved
+        return plan.alreadyResent.count + plan.possiblyReplaced.count + plan.takenOut.count
+            + plan.copyable.count + plan.waiting.count + plan.notChosen + plan.delivered
+            + plan.resolved
             > 0;
     });
 
@@ -351,11 +384,6 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, ReprocessWay 
         text += u' ' + ReprocessPlanTr::tr("No stored message is in the chosen scope.");
     if (!leftOut.isEmpty())
         text += u' ' + ReprocessPlanTr::tr("Left out: %1.").arg(leftOut.join(u", "_s));
-    if (std::ranges::any_of(plans, &ReprocessPlan::isDeployScriptBlocked))
-        text +=
-            u' '
-            + ReprocessPlanTr::tr(
-                "A deploy script could not run completely in the comparison, which may affect it.");
     return text;
 }
 
@@ -372,10 +400,13 @@ WayFacts storedContentFacts(const std::vector<ReprocessPlan> &plans)
 
     WayFacts facts;
     for (const auto &[obstacle, count] : all.obstacles) {
-        facts.notable += all.possible == 0
-            ? ReprocessPlanTr::tr("Not possible: %1.").arg(obstacleText(obstacle))
-            : ReprocessPlanTr::tr("Leaves %1 undelivered: %2.")
-                  .arg(grouped(count), obstacleText(obstacle));
+        if (all.possible == 0) {
+            facts.details += ReprocessPlanTr::tr("The stored content cannot be sent: %1.")
+                                 .arg(obstacleText(obstacle));
+        } else {
+            facts.notable += ReprocessPlanTr::tr("Leaves %1 undelivered: %2.")
+                                 .arg(grouped(count), obstacleText(obstacle));
+        }
     }
     for (const auto &[concern, count] : all.concerns) {
         (isCommonConcern(concern) ? facts.details : facts.notable) += count == all.possible
@@ -393,12 +424,9 @@ WayFacts scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &sc
                              .arg(routesText(routes, scope));
     }
 
-    if (const QStringList skipped = destinationsIn(plans, &ReprocessPlan::skippedEarlier, scope);
-        !skipped.isEmpty()) {
+    if (const QStringList skipped = skippedDestinations(plans, scope); !skipped.isEmpty()) {
         // If there is no other way, this is the reason why none is preselected.
-        const bool isOnlyWay = std::ranges::all_of(
-            plans, [](const ReprocessPlan &plan) { return plan.storedContent.possible == 0; });
-        (isOnlyWay ? facts.notable : facts.details) +=
+        (canSendStoredContent(plans) ? facts.details : facts.notable) +=
             ReprocessPlanTr::tr("Skips %1. If a later destination reads a file or a global value "
                                 "from there, it may get that of another message.")
                 .arg(skipped.join(u", "_s));

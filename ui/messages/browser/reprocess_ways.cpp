@@ -36,12 +36,12 @@ ReprocessWays::ReprocessWays(const JobScope &scope, QWidget *parent)
     column->setSpacing(scaled(4, this));
     column->addLayout(heading);
     m_stored = addWay(ReprocessWay::StoredContent, u"storedContent"_s,
-                      tr("If the receiver was down, or its address or password was wrong."));
+                      tr("If the problem was at the receiver, or with its address or password."));
     m_confirms->setObjectName(u"confirmServers"_s);
     m_stored.layout->addWidget(m_serverWarning);
     m_stored.layout->addWidget(m_confirms);
     m_again = addWay(ReprocessWay::ProcessAgain, u"processAgain"_s,
-                     tr("If the content was wrong, or later steps wait for this delivery."));
+                     tr("If you have changed the channel, or later steps wait for this delivery."));
     addPreview();
     addDetails();
     hide();
@@ -62,13 +62,13 @@ ReprocessWays::Choice ReprocessWays::addWay(ReprocessWay way, const QString &nam
     m_buttons->addButton(button, int(way));
     layout()->addWidget(button);
 
-    const Choice choice{createPlanLabel(name + "Facts"_L1, Token::Warning),
+    const Choice choice{createPlanLabel(name + "Use"_L1, Token::Text2),
+                        createPlanLabel(name + "Facts"_L1, Token::Warning),
                         createPlanLabel(name + "Details"_L1, Token::Text2), new QVBoxLayout};
-    QLabel *advice = createPlanLabel(name + "Use"_L1, Token::Text2);
-    advice->setText(use);
+    choice.advice->setText(use);
     choice.layout->setContentsMargins(scaled(22, this), 0, 0, scaled(6, this));
     choice.layout->setSpacing(scaled(2, this));
-    choice.layout->addWidget(advice);
+    choice.layout->addWidget(choice.advice);
     choice.layout->addWidget(choice.notable);
     static_cast<QBoxLayout *>(layout())->addLayout(choice.layout);
     return choice;
@@ -112,12 +112,11 @@ void ReprocessWays::addDetails()
     layout()->addWidget(details);
 }
 
-void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edits)
+void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans)
 {
     const bool hasCopies =
         std::erase_if(plans, [](const ReprocessPlan &plan) { return !plan.isRepair; }) > 0;
-    const bool canSendStored = std::ranges::any_of(
-        plans, [](const ReprocessPlan &plan) { return plan.storedContent.possible > 0; });
+    const bool canSendStored = canSendStoredContent(plans);
     const bool hasOthers = std::ranges::any_of(
         plans, [](const ReprocessPlan &plan) { return plan.storedContent.impossible.count > 0; });
     setVisible(canSendStored || hasOthers);
@@ -126,12 +125,10 @@ void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edit
     m_preselected = preselectedWay(plans);
     if (!canSendStored && m_chosen == ReprocessWay::StoredContent)
         m_chosen.reset();
-    if (canSendStored && edits == UnsavedEdits::DeployedFirst) {
-        storedFacts.notable.prepend(tr("It was made without the unsaved changes."));
-        m_preselected.reset();
+    if (canSendStored) {
+        storedFacts.details.prepend(
+            tr("The stored content is sent unchanged. Only the response transformer runs."));
     }
-    storedFacts.details.prepend(
-        tr("The stored content is sent unchanged. Only the response transformer runs."));
     WayFacts againFacts = scriptFacts(plans, m_scope);
     againFacts.details.prepend(tr("Processing again runs all scripts, which repeat their effects. "
                                   "The earlier content is kept."));
@@ -140,7 +137,7 @@ void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edit
     if (hasCopies)
         prompts += tr("Only for the failures.");
     if (!m_preselected && !m_chosen)
-        prompts += tr("Choose one.");
+        prompts += canSendStored ? tr("Choose one.") : tr("Select it to confirm.");
     m_prompt->setText(prompts.join(u' '));
     showFacts(ReprocessWay::StoredContent, storedFacts);
     showFacts(ReprocessWay::ProcessAgain, againFacts);
@@ -150,7 +147,9 @@ void ReprocessWays::setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edit
 
     QAbstractButton *stored = m_buttons->button(int(ReprocessWay::StoredContent));
     QAbstractButton *again = m_buttons->button(int(ReprocessWay::ProcessAgain));
-    stored->setEnabled(canSendStored);
+    stored->setVisible(canSendStored);
+    m_stored.advice->setVisible(canSendStored);
+    m_again.advice->setVisible(canSendStored);
     m_buttons->setExclusive(false); // Otherwise one button would stay checked.
     stored->setChecked(way() == ReprocessWay::StoredContent);
     again->setChecked(way() == ReprocessWay::ProcessAgain);

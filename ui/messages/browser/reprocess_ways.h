@@ -24,13 +24,10 @@ class ReprocessWays : public QWidget
     Q_OBJECT
 
 public:
-    /// Whether edits that the plans do not know of will be deployed before the job.
-    enum class UnsavedEdits { None, DeployedFirst };
-
     explicit ReprocessWays(const JobScope &scope, QWidget *parent = nullptr);
 
     /// Shows the facts of `plans`. Forgets the user's choice if it has become impossible.
-    void setPlans(std::vector<ReprocessPlan> plans, UnsavedEdits edits);
+    void setPlans(std::vector<ReprocessPlan> plans);
     /// Shows `text` in place of the preview, until the plans have one.
     void setPreviewNotice(const QString &text);
     /// Returns the way that the user has clicked.
@@ -62,6 +59,7 @@ private:
     /// The widgets of one way.
     struct Choice
     {
+        QLabel *advice = nullptr;
         QLabel *notable = nullptr; ///< See WayFacts.
         QLabel *details = nullptr;
         QVBoxLayout *layout = nullptr; ///< Indented below its button.
