@@ -673,6 +673,14 @@ Error ChannelDeployer::skipForPort(const ChannelId &id, const ChannelId &owner)
     return error;
 }
 
+Error ChannelDeployer::skipForClash(const ChannelId &id, const QString &clash)
+{
+    const Error error{ErrorCode::Busy, u"Channel \"%1\" was skipped: %2"_s.arg(nameOf(id), clash)};
+    m_deployments.setProblem(id, error.message);
+    Log::warning("engine", error.message);
+    return error;
+}
+
 QString ChannelDeployer::nameOf(const ChannelId &id) const
 {
     const auto config = m_repository.find(id);

@@ -110,6 +110,9 @@ public:
     /// Records and returns the error for a channel that is skipped because `owner`, which has the
     /// better claim to their port, has not finished starting.
     Error skipForPort(const ChannelId &id, const ChannelId &owner);
+    /// Records and returns the error for a channel that is skipped because of the `clash` with
+    /// another one, which has an equal claim to their port.
+    Error skipForClash(const ChannelId &id, const QString &clash);
     /// Records and returns an error if the channel is deployed and its saved version could not
     /// replace it. See ChannelCompiler::checkRedeploy() for the first three arguments.
     std::optional<Error> checkRedeploy(const ChannelId &id,

@@ -6,6 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/validation/channel_check.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/endpoint_list.h"
@@ -439,6 +440,40 @@ ChannelOperations::PortOwners ChannelOperations::findPortOwners(const std::vecto
     return owners;
 }
 
+// Returns the channels that certainly want the same port as another, while neither has a claim to
+// it. Chance would decide which of them gets the messages, so neither is deployed. The
+// values describe the clashes.
+std::map<ChannelId, QString> ChannelOperations::findPortRivals(const std::vector<ChannelId> &ids,
+                                                               const Versions &versions) const
+{
+    std::map<ChannelId, QString> rivals;
+    if (m_connectors.limits().gate.isIsolated())
+        return rivals; // Their listeners may have been given different ports.
+
+    std::map<QByteArray, std::vector<OtherChannel>> usersByPort;
+    for (const ChannelId &id : ids) {
+        if (!versions.contains(id) || m_record.portClaim(id) != PortClaim::None)
+            continue;
+        for (const QByteArray &port : listeningPorts(*versions.at(id), m_workspace, m_connectors))
+            usersByPort[port].push_back({versions.at(id)});
+    }
+
+    for (const auto &[port, users] : usersByPort) {
+        for (const OtherChannel &user : users) {
+            ValidationContext others{users};
+            std::erase_if(others.otherChannels, [&user](const OtherChannel &other) {
+                return other.config == user.config;
+            });
+            for (const ChannelProblem &problem :
+                 checkChannelConflicts(*user.config, m_connectors, others)) {
+                if (problem.is("shared-port/both-start"_code))
+                    rivals.emplace(user.config->id, problem.text());
+            }
+        }
+    }
+    return rivals;
+}
+
 // The operation does not wait for an owner whose recovery is held up, so its port may still be
 // free.
 std::optional<ChannelId> ChannelOperations::findStartingOwner(const ChannelId &id,
@@ -474,6 +509,10 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                                  isStartup(task) ? ChannelDependencies::Order::DependenciesFirst
                                                  : ChannelDependencies::Order::DependentsFirst);
 
+    std::map<ChannelId, QString> rivals;
+    if (task == Task::Deploy)
+        rivals = findPortRivals(ids, versions);
+
     Failures failures;
     std::map<ChannelId, ChannelId> blocked; // Maps to the channel that failed.
 
@@ -484,8 +523,11 @@ ChannelOperations::Failures ChannelOperations::runTiers(Task task,
                 failures.push_back({id, m_deployer.skip(id, task, found->second)});
                 continue;
             }
-            if (const std::optional<ChannelId> owner = findStartingOwner(id, owners)) {
-                failures.push_back({id, m_deployer.skipForPort(id, *owner)});
+            const std::optional<ChannelId> owner = findStartingOwner(id, owners);
+            if (owner || rivals.contains(id)) {
+                failures.push_back({id,
+                                    owner ? m_deployer.skipForPort(id, *owner)
+                                          : m_deployer.skipForClash(id, rivals.at(id))});
                 for (const ChannelId &dependent : dependencies.dependentsOf(id))
                     blocked.emplace(dependent, id);
                 continue;

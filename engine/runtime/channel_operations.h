@@ -92,6 +92,8 @@ private:
     bool waitForStart(const ChannelId &id, std::future<Result<void>> &outcome);
     PortOwners findPortOwners(const std::vector<ChannelId> &ids, const Versions &versions) const;
     std::optional<ChannelId> findStartingOwner(const ChannelId &id, const PortOwners &owners) const;
+    std::map<ChannelId, QString> findPortRivals(const std::vector<ChannelId> &ids,
+                                                const Versions &versions) const;
     Versions versionsFor(Task task) const;
     Failures runTiers(Task task, const std::vector<ChannelId> &ids, const std::stop_token &stop,
                       const QStringList &acceptedQueues = {});

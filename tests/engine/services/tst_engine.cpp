@@ -78,6 +78,7 @@ private Q_SLOTS:
     void redeployedTogetherNoChannelTakesAnothersPlace();
     void aRunningChannelKeepsItsPort_data();
     void aRunningChannelKeepsItsPort();
+    void neitherStartsIfNoneHasAClaimToThePort();
     void aFailedStartDoesNotGiveUpThePort();
     void aRunningChannelComesBeforeAPausedOne();
     void channelsWithOtherPortsStartInParallel();
@@ -262,6 +263,22 @@ void TestEngine::aRunningChannelKeepsItsPort()
     QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, copy).result());
     QCOMPARE(m_engine->deployment().redeployAll().result().size(), size_t(1));
     QCOMPARE(snapshot(copy).state, ChannelState::Started);
+}
+
+void TestEngine::neitherStartsIfNoneHasAClaimToThePort()
+{
+    const ChannelId original = importListener("original", QByteArray::number(m_port), slowScript);
+    const ChannelId copy = importListener("copy", QByteArray::number(m_port));
+    const ChannelId other = importListener("other", QByteArray::number(freePort()));
+
+    const auto failures =
+        m_engine->deployment().applyToSet(ChannelAction::Deploy, {original, copy, other}).result();
+    QCOMPARE(failures.size(), size_t(2));
+    QCOMPARE(snapshot(original).state, ChannelState::Undeployed);
+    QCOMPARE(snapshot(copy).state, ChannelState::Undeployed);
+    QVERIFY2(snapshot(copy).problem.contains(u"\"original\""), qPrintable(snapshot(copy).problem));
+    QCOMPARE(snapshot(other).state, ChannelState::Started);
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, original).result());
 }
 
 void TestEngine::aFailedStartDoesNotGiveUpThePort()
