@@ -149,6 +149,9 @@ struct MessageQuery
     QStringList warningCauses = {};
     QStringList withoutWarningCauses = {};
     std::vector<MessageId> withoutIds = {}; ///< Such as the matches that the caller has already.
+    /// No condition. Of several patients, `patientField` names the one that matches these terms, or
+    /// else those of searchedPatients().
+    QStringList shownPatient = {};
 
     /// Returns the destinations that outcomes are about, and that reprocessing goes to by default.
     /// Empty means all. That includes a query that names the source, whose path is the whole one.

@@ -429,7 +429,7 @@ STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
        withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, wasRetried, delay,
-       fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds);
+       fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds, shownPatient);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,

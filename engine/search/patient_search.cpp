@@ -223,12 +223,20 @@ bool PatientSearch::matches(const Patient &patient) const
         && (m_key.isEmpty() || m_key == patient.person().key);
 }
 
+QStringList searchedPatients(const MessageQuery &query)
+{
+    QStringList terms;
+    for (const ContentCondition &condition : query.contents) {
+        if (condition.kind == ContentCondition::Kind::Patient
+            && condition.wanted == Wanted::Present)
+            terms += condition.text;
+    }
+    return terms;
+}
+
 bool searchesPatient(const MessageQuery &query)
 {
-    return std::ranges::any_of(query.contents, [](const ContentCondition &condition) {
-        return condition.kind == ContentCondition::Kind::Patient
-            && condition.wanted == Wanted::Present;
-    });
+    return !searchedPatients(query).isEmpty();
 }
 
 QString personLabel(const Person &person, const std::vector<Person> &all)

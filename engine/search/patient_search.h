@@ -65,6 +65,8 @@ private:
     QString m_key; ///< See Person::key.
 };
 
+/// Returns the text of each `patient:` term that `query` requires.
+QStringList searchedPatients(const MessageQuery &query);
 /// Returns whether `query` requires a patient.
 bool searchesPatient(const MessageQuery &query);
 /// Returns a text such as "Doe, Jane · 1944-02-11 · 4711". It includes the authority if another of

@@ -104,6 +104,7 @@ struct ColumnField
 {
     QString path;
     FieldStages stages;
+    QStringList patients = {}; // See MessageQuery::shownPatient.
 };
 
 ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel)
@@ -116,10 +117,11 @@ ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel)
     return {field.path, FieldStages(condition)};
 }
 
-QString textInStage(const ColumnStage &stage, const QString &path)
+QString textInStage(const ColumnStage &stage, const ColumnField &field)
 {
+    const QString &path = field.path;
     if (path == patientField)
-        return patientCellText(stage.content, stage.dataType.name);
+        return patientCellText(stage.content, stage.dataType.name, field.patients);
 
     const QStringList values = valuesInStage(stage, path);
     if (std::ranges::all_of(values, &QString::isEmpty))
@@ -148,7 +150,7 @@ QString fieldCell(const std::vector<ColumnStage> &stages, const ColumnField &fie
     for (const ColumnStage &stage : stages) {
         if (field.stages.roleOf(stage.connector, stage.type) != role)
             continue;
-        const QString text = textInStage(stage, field.path);
+        const QString text = textInStage(stage, field);
         if (text.isEmpty())
             continue;
         if (field.stages.coversAllStages())
@@ -165,12 +167,13 @@ QString fieldCell(const std::vector<ColumnStage> &stages, const ColumnField &fie
 } // namespace
 
 Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
-                            const QStringList &fields, std::vector<MessageSummary> &messages)
+                            const MessageQuery &query, std::vector<MessageSummary> &messages)
 {
     std::vector<ColumnField> columns;
     std::set<ContentType> needed;
-    for (const QString &name : fields) {
+    for (const QString &name : query.fields) {
         columns.push_back(columnFieldOf(name, channel));
+        columns.back().patients = query.shownPatient + searchedPatients(query);
         std::ranges::copy(columns.back().stages.types(), std::inserter(needed, needed.end()));
     }
     const std::vector<ContentType> omitted = contentTypesExcept(needed);

@@ -8,13 +8,14 @@ namespace millrace {
 
 class MessageReader;
 
-/// Sets MessageSummary::fields of `messages`, which belong to `channel`, from their stored content.
+/// Sets MessageSummary::fields of `messages`, which `query` has found in `channel`, from their
+/// stored content.
 ///
 /// A field is `patientField`, a path that a search takes, or the name that the Message Browser
 /// gives a value of any data type. It can have a stage; see FieldStages. With `all:`, its values
 /// come from the first stage that has any. They are joined by " ~ ". Blocks, and fails only if the
 /// store cannot be read.
 Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
-                            const QStringList &fields, std::vector<MessageSummary> &messages);
+                            const MessageQuery &query, std::vector<MessageSummary> &messages);
 
 } // namespace millrace

@@ -128,7 +128,7 @@ QFuture<Result<MessagePage>> LocalMessageService::findMessages(const MessageQuer
             return page;
 
         if (const auto channel = repository.find(query.channelId))
-            RETURN_IF_ERROR(addFieldValues(reader, *channel, query.fields, page->messages));
+            RETURN_IF_ERROR(addFieldValues(reader, *channel, query, page->messages));
         return page;
     });
 }

@@ -527,15 +527,21 @@ std::vector<Patient> patientsIn(const QByteArray &content, const QString &dataTy
     return patients;
 }
 
-QString patientCellText(const QByteArray &content, const QString &dataType)
+QString patientCellText(const QByteArray &content, const QString &dataType,
+                        const QStringList &searched)
 {
     Patients patients = patientsIn(content, dataType);
     std::erase_if(patients, [](const Patient &each) { return each.isFormer; });
     if (patients.empty())
         return {};
 
-    const Person first = patients.front().person();
-    return joinKnownParts({first.name, first.identifier, patients.size() > 1 ? u"…"_s : QString()},
+    const auto match = std::ranges::find_if(patients, [&searched](const Patient &patient) {
+        return std::ranges::any_of(searched, [&patient](const QString &term) {
+            return PatientSearch(term).matches(patient);
+        });
+    });
+    const Person shown = (match == patients.end() ? patients.front() : *match).person();
+    return joinKnownParts({shown.name, shown.identifier, patients.size() > 1 ? u"…"_s : QString()},
                           u" · "_s);
 }
 

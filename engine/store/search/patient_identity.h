@@ -11,8 +11,10 @@ namespace millrace {
 
 /// Returns each patient that has a name or an identifier. `dataType` is that of the stored content.
 std::vector<Patient> patientsIn(const QByteArray &content, const QString &dataType);
-/// Returns the text of the Patient column, such as "Doe, Jane · 4711".
-QString patientCellText(const QByteArray &content, const QString &dataType);
+/// Returns the text of the Patient column, such as "Doe, Jane · 4711". Of several patients, it
+/// names the first that matches one of the `patient:` terms `searched`, or else the first.
+QString patientCellText(const QByteArray &content, const QString &dataType,
+                        const QStringList &searched = {});
 /// Returns the first identifier of the first patient that is not confidential, which stays the same
 /// when a sender adds others. It is empty for X12 and DICOM, where one claim or image does not
 /// replace another.

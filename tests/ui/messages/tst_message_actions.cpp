@@ -138,6 +138,7 @@ private Q_SLOTS:
     void filtersByCells();
     void filtersByFields();
     void listsThePeopleOfASearch();
+    void namesThePatientThatWasSearchedFor();
     void reloadsOnlyNewAndVisibleRows();
     void followsRowsThatStopOrStartMatching();
     void aFieldHasTheStageOfItsPane();
@@ -1277,6 +1278,27 @@ void tst_MessageActions::filtersByCells()
     QVERIFY2(m_browser->filterText().endsWith(u"-status:S"_s), qPrintable(m_browser->filterText()));
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 0);
+}
+
+void tst_MessageActions::namesThePatientThatWasSearchedFor()
+{
+    RawMessage message;
+    message.content = adt(1).replace("1001||FAM1^GIVEN",
+                                     "123||First^Robin\rPID|2||871||Second^Kim");
+    need(m_engine->messages().send(m_channel, message).result());
+    open();
+    const auto cell = [this] {
+        for (int column = 0; column < model()->columnCount(); ++column) {
+            if (model()->headerData(column, Qt::Horizontal, Qt::DisplayRole) == patientField)
+                return model()->index(0, column).data().toString();
+        }
+        return QString();
+    };
+
+    type(u"patient:second"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(cell(), u"Second, Kim · 871 · …"_s, pollTimeoutMs);
+    type(u"patient:robin"_s);
+    QTRY_COMPARE_WITH_TIMEOUT(cell(), u"First, Robin · 123 · …"_s, pollTimeoutMs);
 }
 
 void tst_MessageActions::listsThePeopleOfASearch()

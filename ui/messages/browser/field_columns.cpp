@@ -36,8 +36,9 @@ FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QSt
             });
 }
 
-void FieldColumns::setAutomatic(const QStringList &fields)
+void FieldColumns::setAutomatic(const QStringList &fields, const QStringList &patients)
 {
+    m_patients = patients;
     m_automatic = fields;
     apply();
 }
@@ -126,20 +127,21 @@ void FieldColumns::readWanted()
         query.ids = ids;
         query.limit = int(ids.size());
         query.fields = m_model.fieldColumns();
+        query.shownPatient = m_patients;
 
-        whenReady(this, m_service.findMessages(query),
-                  [this, query](const Result<MessagePage> &page) {
-                      if (query.fields != m_model.fieldColumns())
-                          return;
-                      QHash<MessageId, QStringList> values;
-                      for (const MessageSummary &message :
-                           page ? page->messages : std::vector<MessageSummary>())
-                          values.insert(message.messageId, message.fields);
+        whenReady(
+            this, m_service.findMessages(query), [this, query](const Result<MessagePage> &page) {
+                if (query.fields != m_model.fieldColumns() || query.shownPatient != m_patients)
+                    return;
+                QHash<MessageId, QStringList> values;
+                for (const MessageSummary &message :
+                     page ? page->messages : std::vector<MessageSummary>())
+                    values.insert(message.messageId, message.fields);
 
-                      const QStringList unread(query.fields.size(), u"?"_s);
-                      for (const MessageId id : query.ids)
-                          m_model.setFieldValues(query.channelId, id, values.value(id, unread));
-                  });
+                const QStringList unread(query.fields.size(), u"?"_s);
+                for (const MessageId id : query.ids)
+                    m_model.setFieldValues(query.channelId, id, values.value(id, unread));
+            });
     }
 }
 

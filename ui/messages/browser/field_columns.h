@@ -23,8 +23,8 @@ public:
     FieldColumns(MessageService &service, MessageListModel &model, QString settingsKey,
                  QObject *parent);
 
-    /// Sets the result of automaticFields() for a new search.
-    void setAutomatic(const QStringList &fields);
+    /// Sets the result of automaticFields() and of searchedPatients() for a new search.
+    void setAutomatic(const QStringList &fields, const QStringList &patients);
     void add(const QString &field);
     /// A searched field returns with the next search for it. Others stay away.
     void remove(const QString &field);
@@ -48,6 +48,7 @@ private:
     MessageListModel &m_model;
     const QString m_settingsKey;
     QStringList m_automatic;
+    QStringList m_patients;
     QStringList m_chosen;
     bool m_hidesPatient = false;
     bool m_hasLookedForPatient = false;

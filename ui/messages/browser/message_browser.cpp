@@ -1293,7 +1293,8 @@ void MessageBrowser::runFilter()
     m_model->setQueries(m_queries);
     // The name of a connector depends on the channel, which only a query has.
     const MessageQuery &searched = m_queries.empty() ? filter.conditions : m_queries.front();
-    m_fieldColumns->setAutomatic(automaticFields(m_searched, m_model->metaDataColumns(), searched));
+    m_fieldColumns->setAutomatic(automaticFields(m_searched, m_model->metaDataColumns(), searched),
+                                 searchedPatients(searched));
     if (view() != View::List)
         showView();
     updateState();
