@@ -3,11 +3,11 @@
 
 #include "engine/base/literals.h"
 
+#include <QHash>
 #include <QLocale>
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <vector>
 
 namespace millrace::authoring {
 
@@ -15,8 +15,19 @@ namespace {
 
 bool isAmongHl7Names(const QString &name, QStringView names)
 {
-    // Splitting is slow, and most names do not occur at all.
-    return !name.isEmpty() && names.contains(name) && names.split(u' ').contains(name);
+    // Splitting would be slow.
+    for (qsizetype at = 0; !name.isEmpty() && (at = names.indexOf(name, at)) >= 0; ++at) {
+        const qsizetype end = at + name.size();
+        if ((at == 0 || names[at - 1] == u' ') && (end == names.size() || names[end] == u' '))
+            return true;
+    }
+    return false;
+}
+
+const std::vector<Hl7Names> &allHl7Versions()
+{
+    static const std::vector<Hl7Names> versions = Hl7Names::allVersions();
+    return versions;
 }
 
 // Gives a type to the fields whose own, such as ST, does not show what they hold.
@@ -46,9 +57,9 @@ std::optional<FieldContent> personalContent(const QString &type, int component)
     using enum FieldContent;
     const auto personalIf = [](bool identifies) { return identifies ? Personal : PersonalCode; };
     if (isAmongHl7Names(type, u"XPN PN"))
-        return personalIf(component <= 3 || component >= 15);
+        return personalIf(component <= 4 || component >= 15);
     if (isAmongHl7Names(type, u"XCN CN CNN PPN CM_PRACTITIONER"))
-        return personalIf(component <= 4);
+        return personalIf(component <= 5);
     if (isAmongHl7Names(type, u"XAD AD"))
         return personalIf(component != 4 && component != 6 && component != 7);
     if (isAmongHl7Names(type, u"XTN TN"))
@@ -83,13 +94,15 @@ FieldContent impersonalContent(const Hl7Names &names, const FieldPath &path,
     const Hl7Element leaf = names.element(path.segment, path.field, path.component,
                                           path.subcomponent, valueType);
     const int position = leaf.inType == whole.dataType ? path.component : path.subcomponent;
-    const bool isAnswer = isAmongHl7Names(path.segment, u"ERR MSA");
+    // People write the text of an error or a result for the one patient.
+    const bool isWritten = isAmongHl7Names(path.segment, u"ERR MSA")
+        || (path.segment == u"OBX" && path.field == 5);
 
     if (isTextHl7Type(whole.dataType))
         return FreeText;
     if (isCodedHl7Type(leaf.inType)) {
         if (position == 2 || position == 5)
-            return isAnswer ? FreeText : Label;
+            return isWritten ? FreeText : CodeText;
         return position < 9 ? Code : FreeText;
     }
     if (leaf.inType == u"HD" || (whole.dataType == u"PL" && leaf.dataType == u"IS"))
@@ -105,6 +118,13 @@ bool isQueryParameter(const FieldPath &path)
         || (path.segment == u"QRF" && path.field == 5);
 }
 
+bool startsWithDate(QStringView text)
+{
+    const QString digits = text.left(10).toString().remove(u'-').left(8);
+    const QDate date(digits.left(4).toInt(), digits.mid(4, 2).toInt(), digits.mid(6).toInt());
+    return digits.size() == 8 && date.isValid() && date.year() >= 1900 && date.year() < 2100;
+}
+
 // Each query defines the types of its own parameters, and most of them describe a patient.
 FieldContent queryParameterContent(QStringView value)
 {
@@ -112,21 +132,18 @@ FieldContent queryParameterContent(QStringView value)
     if (isFlagOrFieldName)
         return FieldContent::FreeText;
 
-    const bool isDate = (value.startsWith(u"19") || value.startsWith(u"20"))
-        && QDate::fromString(value.left(8), u"yyyyMMdd").isValid();
-    return isDate ? FieldContent::PersonalDate : FieldContent::Personal;
+    return startsWithDate(value) ? FieldContent::PersonalDate : FieldContent::Personal;
 }
 
 FieldContent contentByType(const Hl7Names &own, const FieldPath &path, const QString &valueType)
 {
     using enum FieldContent;
-    static const std::vector<Hl7Names> versions = Hl7Names::allVersions();
     const QString field = u"%1-%2"_s.arg(path.segment).arg(path.field);
     const QString implied = impliedHl7Type(field);
 
     QStringList types{implied};
     QList<std::optional<FieldContent>> personal{personalContent(implied, path.component)};
-    for (const Hl7Names &names : versions) {
+    for (const Hl7Names &names : allHl7Versions()) {
         types += names.element(path.segment, path.field, 0, 0, valueType).dataType;
         const Hl7Element part = names.element(path.segment, path.field, path.component, 0,
                                               valueType);
@@ -163,44 +180,308 @@ FieldContent contentByType(const Hl7Names &own, const FieldPath &path, const QSt
     return impersonalContent(field == u"OBX-5" ? Hl7Names() : own, path, valueType);
 }
 
+bool isPersonalContent(FieldContent content)
+{
+    return content == FieldContent::Personal || content == FieldContent::PersonalDate;
+}
+
+bool hasForm(QStringView text, const QRegularExpression &form)
+{
+    return text.toString().contains(form);
+}
+
+// Senders also write ISO 8601, their local form, or zeros for a date that they do not know.
+bool hasDateForm(QStringView text)
+{
+    static const QRegularExpression date(
+        uR"(\A(?:(?:1\d|2[01]|00|99)\d\d(?:-?[019]\d(?:-?[0-39]\d.*)?)?(?:[-+]\d{4})?)"
+        uR"(|\d\d?[-./]\d\d?[-./]\d{4}.*)\z)"_s);
+    static const QRegularExpression characters(uR"(\A[-+\d:.,/ TZ]+\z)"_s);
+    return hasForm(text, characters) && hasForm(text, date);
+}
+
+bool isSetId(QStringView text)
+{
+    return text.size() <= 4 && std::ranges::all_of(text, [](QChar c) { return c.isDigit(); });
+}
+
+// Some senders write a sentence where a code belongs.
+bool hasCodeForm(const Hl7Value &value)
+{
+    static const QRegularExpression words(uR"(\p{L}[,.:;]? +[\p{L}\d])"_s);
+    constexpr qsizetype longestCode = 64; // Enough for an OID.
+    const bool isUnit = value.path.segment == u"OBX" && value.path.field == 6;
+    const bool hasOtherAlphabet = !isUnit
+        && std::ranges::any_of(value.text, [](QChar c) { return c.unicode() >= 0x80; });
+    const bool hasWords = value.text.contains(u' ') && hasForm(value.text, words);
+    return !hasOtherAlphabet && !hasWords && value.text.size() <= longestCode;
+}
+
+bool isCodingSystem(QStringView text)
+{
+    static const QRegularExpression system(
+        uR"(\A(?:HL7\d{4}|ISO ?\d{3,4}(?:[-_]\d)?|CDCREC|LN|SCT|SNM3?|CVX|MVX|NDC|UCUM|I9C?|I10)\z)"_s);
+    return hasForm(text, system);
+}
+
+bool hasNoLowerCase(QStringView text)
+{
+    return std::ranges::none_of(text, [](QChar c) { return c.isLower(); });
+}
+
+using Hl7Values = std::span<const Hl7Value>;
+
+// Returns the leading values that have the same `part` of their path as the first one.
+template<typename Part>
+Hl7Values leadingValues(Hl7Values values, Part part)
+{
+    const auto end = std::ranges::find_if(values, [&](const Hl7Value &value) {
+        return part(value.path) != part(values.front().path);
+    });
+    return {values.begin(), end};
+}
+
+QStringView componentText(Hl7Values repetition, int component)
+{
+    const auto found = std::ranges::find_if(repetition, [component](const Hl7Value &value) {
+        return value.path.component == component;
+    });
+    return found == repetition.end() ? QStringView() : found->text;
+}
+
+// Returns whether `value` ends with the name of a segment that starts without a line break, as in
+// "2.5PID|1|" or "2.5\rPID|1|" with a backslash. `next` is the value after it.
+bool startsAnotherSegment(const Hl7Value &value, const Hl7Value &next)
+{
+    const bool endsField = next.path.field == value.path.field + 1;
+    if (!endsField || value.text.size() < 3 || !value.text.at(value.text.size() - 3).isUpper())
+        return false;
+    const QString name = value.text.last(3).toString();
+    if (!isSegmentName(name))
+        return false;
+
+    static const QRegularExpression writtenBreak(
+        uR"((?i)(?:[\\/][rn]|\\x0[ad]\\?|\\\.br\\|<(?:cr|lf)>|&#(?:1[03]|x0?[ad]);|[\x00-\x1f]) *\z)"_s);
+    const QStringView before = value.text.chopped(3);
+    if (hasForm(before.right(8), writtenBreak))
+        return true;
+
+    // Words such as LIPID and CHOLESTEROL end like a segment, and an error names the one it is in.
+    const bool mayBeWord = isAmongHl7Names(name, u"PID ROL") && !before.isEmpty()
+        && before.back().isLetter();
+    const bool isCommon = isAmongHl7Names(
+        name,
+        u"AIP EVN FT1 GT1 IN1 IN2 IN3 MRG MSH NK1 NTE OBR OBX ORC PD1 PID PRT PV1 PV2 ROL RXA "
+        u"RXE RXO SCH SPM TXA");
+    const bool hasSetId = !next.text.isEmpty() && isSetId(next.text);
+    if (value.path.segment == u"ERR" && before.isEmpty())
+        return false;
+    return (isCommon && !mayBeWord) || (hasSetId && !name.startsWith(u'Z'));
+}
+
+class ValueClassifier
+{
+public:
+    explicit ValueClassifier(const Hl7Names &names) : m_names(names) {}
+
+    // Appends the contents of one segment.
+    void classify(Hl7Values segment, std::vector<FieldContent> &contents)
+    {
+        const auto type = std::ranges::find_if(segment, [](const Hl7Value &value) {
+            return value.path.segment == u"OBX" && value.path.field == 2;
+        });
+        m_valueType = type == segment.end() ? QString() : type->text.toString();
+
+        const Hl7Values sound = segment.first(soundCount(segment));
+        for (Hl7Values rest = sound; !rest.empty();) {
+            const Hl7Values repetition = leadingValues(
+                rest, [](const FieldPath &path) { return std::pair(path.field, path.repetition); });
+            for (const Hl7Value &value : repetition)
+                contents.push_back(contentOf(value, repetition));
+            rest = rest.subspan(repetition.size());
+        }
+        contents.insert(contents.end(), segment.size() - sound.size(), FieldContent::Misplaced);
+    }
+
+private:
+    // What the dictionary says about a position in a segment.
+    struct Position
+    {
+        FieldContent content = FieldContent::FreeText;
+        bool isDate = false;
+        bool isTiming =
+            false; // The start or end in a field such as SCH-11, which 2.7 has withdrawn.
+        bool isSetId = false;
+        bool isInCodedField = false;
+    };
+
+    Position positionOf(const FieldPath &path)
+    {
+        const std::pair key(
+            FieldPath{path.segment, 1, path.field, 1, path.component, path.subcomponent},
+            m_valueType);
+        auto known = m_positions.find(key);
+        if (known == m_positions.end())
+            known = m_positions.insert(key, lookUp(path));
+        return *known;
+    }
+
+    Position lookUp(const FieldPath &path) const
+    {
+        const QString type = m_names.element(path.segment, path.field, 0, 0, m_valueType).dataType;
+        const bool isFirst = path.component == 1 && path.subcomponent == 1;
+        return {.content = contentByType(m_names, path, m_valueType),
+                .isDate = isFirst && isAmongHl7Names(type, u"DT DTM TS"),
+                .isTiming = (path.component == 4 || path.component == 5)
+                    && Hl7Names().element(path.segment, path.field).dataType == u"TQ",
+                .isSetId = isFirst && type == u"SI",
+                .isInCodedField = isCodedHl7Type(type)};
+    }
+
+    // Returns whether personal data can get to `path` by slipping. In the segments that describe a
+    // person, it can come from further away.
+    bool isNearPerson(const FieldPath &path)
+    {
+        const auto isPersonal = [&](int field) {
+            return field > 0 && isPersonalContent(positionOf({path.segment, 1, field}).content);
+        };
+        return isAmongHl7Names(path.segment, u"GT1 IN1 IN2 MRG NK1 PD1 PID")
+            || isPersonal(path.field - 1) || isPersonal(path.field) || isPersonal(path.field + 1);
+    }
+
+    // Returns how many of the first values of `segment` can be trusted to be in their places.
+    size_t soundCount(Hl7Values segment)
+    {
+        const auto attached = std::ranges::adjacent_find(segment, startsAnotherSegment);
+        if (segment.front().path.segment != u"MSH")
+            return attached != segment.end() || isShifted(segment) ? 0 : segment.size();
+
+        // A header has no personal fields, so its start can still say what the message is.
+        static const QRegularExpression version(uR"(\A\s*(?:[23](?:\.\d)+\w?)?\s*\z)"_s);
+        const auto wrongVersion = std::ranges::find_if(segment, [](const Hl7Value &value) {
+            const FieldPath &path = value.path;
+            return path.field == 12 && path.component == 1 && !hasForm(value.text, version);
+        });
+        return size_t(std::min(attached, wrongVersion) - segment.begin());
+    }
+
+    // Returns whether `segment` has personal data, and a value that shows a wrong count of fields.
+    bool isShifted(Hl7Values segment)
+    {
+        bool hasPerson = false;
+        bool hasMisfit = false;
+        for (const Hl7Value &value : segment) {
+            const QStringView text = value.text.trimmed();
+            if (text.isEmpty() || text == u"\"\"" || value.path.field == 0)
+                continue;
+            const Position position = positionOf(value.path);
+            hasPerson = hasPerson || isPersonalContent(position.content);
+            // Senders put a flag where a rarely used date belongs, but not for the date of birth.
+            const bool isFlag = text.size() == 1 && position.content != FieldContent::PersonalDate;
+            hasMisfit = hasMisfit || (position.isDate && !isFlag && !hasDateForm(text))
+                || (position.isSetId && !isSetId(text));
+        }
+        return hasPerson && hasMisfit;
+    }
+
+    FieldContent contentOf(const Hl7Value &value, Hl7Values repetition)
+    {
+        using enum FieldContent;
+        if (value.text.isEmpty())
+            return FreeText;
+        if (isQueryParameter(value.path))
+            return queryParameterContent(value.text);
+
+        const Position position = positionOf(value.path);
+        const FieldContent content = position.content;
+        if (position.isTiming && startsWithDate(value.text) && hasDateForm(value.text))
+            return Code;
+        if (content == FreeText || isPersonalContent(content))
+            return content;
+
+        if (position.isDate && content == Code && !hasDateForm(value.text))
+            return FreeText;
+        if (content == Code && !position.isDate && !hasCodeForm(value))
+            return FreeText;
+        if (content == CodeText && position.isInCodedField && lacksCode(value, repetition))
+            return FreeText;
+        if (isNearPerson(value.path) && !isEvidentCode(value, repetition))
+            return content == Reference ? Personal : FreeText;
+        return content;
+    }
+
+    // A text without a code is not the name of one.
+    static bool lacksCode(const Hl7Value &value, Hl7Values repetition)
+    {
+        return std::ranges::none_of(repetition, [&value](const Hl7Value &other) {
+            return other.path.component < value.path.component && !other.text.isEmpty();
+        });
+    }
+
+    // Returns whether `value` could not also be a part of a name, an address or a number.
+    bool isEvidentCode(const Hl7Value &value, Hl7Values repetition)
+    {
+        const QStringView text = value.text;
+        const int component = value.path.component;
+        const Position position = positionOf(value.path);
+        const bool isCoded = position.isInCodedField;
+        if (position.isDate && startsWithDate(text) && hasDateForm(text))
+            return true;
+        if (isCoded && component <= 3 && isCodingSystem(componentText(repetition, 3)))
+            return true;
+        if (text.size() <= 2 || isCodingSystem(text))
+            return true;
+
+        // SPO^Spouse is a code, but LEE^ANN is a name.
+        const QStringView second = componentText(repetition, 2);
+        const bool mayBeName = isCoded && component <= 2 && !second.isEmpty()
+            && hasNoLowerCase(second);
+        if (text.size() == 3 && hasNoLowerCase(text))
+            return !mayBeName;
+
+        // The authority of an identifier stands before its type, as in 4711^^^MAIN^MR.
+        static const QRegularExpression identifierType(uR"(\A[A-Z]{2,3}\z)"_s);
+        static const QRegularExpression shortName(uR"(\A[A-Z]{4}\z)"_s);
+        const Hl7Element field = m_names.element(value.path.segment, value.path.field);
+        const bool isAuthority = component == 4 && field.dataType == u"CX";
+        return isAuthority
+            && (hasForm(componentText(repetition, 5), identifierType) || hasForm(text, shortName));
+    }
+
+    const Hl7Names m_names;
+    QHash<std::pair<FieldPath, QString>, Position> m_positions; // By path and value type.
+    QString m_valueType; // OBX-2 of the current segment.
+};
+
 } // namespace
 
-FieldContent FieldClassifier::classify(const FieldPath &path, QStringView value)
+std::vector<FieldContent> classifyValues(const Hl7Names &names, std::span<const Hl7Value> values)
 {
-    if (path.segment != m_previous.segment || path.occurrence != m_previous.occurrence)
-        m_valueType.clear();
-    if (path.segment == u"OBX" && path.field == 2 && path.component == 1)
-        m_valueType = value.toString();
-    const bool startsField = path.segment != m_previous.segment
-        || path.occurrence != m_previous.occurrence || path.field != m_previous.field
-        || path.repetition != m_previous.repetition;
-    if (!value.isEmpty())
-        m_previous = path;
-    if (isQueryParameter(path))
-        return queryParameterContent(value);
+    std::vector<FieldContent> contents;
+    contents.reserve(values.size());
+    ValueClassifier classifier(names);
+    while (!values.empty()) {
+        const Hl7Values segment = leadingValues(
+            values, [](const FieldPath &path) { return std::tie(path.occurrence, path.segment); });
+        classifier.classify(segment, contents);
+        values = values.subspan(segment.size());
+    }
+    return contents;
+}
 
-    const std::pair key(
-        FieldPath{path.segment, 1, path.field, 1, path.component, path.subcomponent}, m_valueType);
-    auto known = m_known.find(key);
-    if (known == m_known.end())
-        known = m_known.insert(key, contentByType(m_names, path, m_valueType));
-
-    // Some senders write a sentence where a code belongs.
-    static const QRegularExpression words(uR"(\p{L}[,.:;]? +[\p{L}\d])"_s);
-    const bool isUnit = path.segment == u"OBX" && path.field == 6;
-    const bool hasOtherAlphabet = !isUnit
-        && std::ranges::any_of(value, [](QChar c) { return c.unicode() >= 0x80; });
-    const bool isSentence = *known == FieldContent::Code
-        && (hasOtherAlphabet || (value.contains(u' ') && value.toString().contains(words)));
-    const bool lacksCode = *known == FieldContent::Label && startsField && path.component > 1
-        && isCodedHl7Type(m_names.element(path.segment, path.field, 0, 0, m_valueType).dataType);
-    return isSentence || lacksCode ? FieldContent::FreeText : *known;
+bool isSegmentName(const QString &name)
+{
+    static const QRegularExpression custom(uR"(\AZ[A-Z0-9]{2}\z)"_s);
+    const auto isDefined = [&name](const Hl7Names &names) {
+        return !names.segment(name).isEmpty();
+    };
+    return name.size() == 3
+        && (std::ranges::any_of(allHl7Versions(), isDefined) || name.contains(custom));
 }
 
 bool isPersonalField(const QString &segment, int field)
 {
-    const FieldContent content = contentByType(Hl7Names(), {segment, 1, field}, {});
-    return content == FieldContent::Personal || content == FieldContent::PersonalDate;
+    return isPersonalContent(contentByType(Hl7Names(), {segment, 1, field}, {}));
 }
 
 QStringList dateSpellings(QDate date)

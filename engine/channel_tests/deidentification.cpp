@@ -26,7 +26,8 @@ using authoring::FieldContent;
 // Channels decide by codes such as the assigning authority, so those stay.
 bool isIdentifying(FieldContent content)
 {
-    return content == FieldContent::Personal || content == FieldContent::Reference;
+    return content == FieldContent::Personal || content == FieldContent::Reference
+        || content == FieldContent::Misplaced;
 }
 
 // Whose values are looked for outside their own fields. Those of the patient are replaced even in
@@ -35,6 +36,9 @@ enum class Subject { Patient, Anyone };
 
 Subject subjectOf(const FieldPath &path, FieldContent content)
 {
+    if (content == FieldContent::Misplaced) // It may as well be a code.
+        return Subject::Anyone;
+
     static const QStringList segments = u"ACC GT1 IN1 IN2 MRG NK1 PD1 PID"_s.split(u' ');
     const bool isVisitNumber = path.segment == u"PV1"
         && (path.field == 5 || path.field == 19 || path.field == 50);
@@ -70,30 +74,29 @@ bool mayBeFreeText(const ContentField &field, FieldContent content)
 // A coded result is kept, unlike in mayBeFreeText(), where the user is only asked to look at it.
 bool cannotBeChecked(const ContentField &field, FieldContent content)
 {
-    if (field.range.path.segment.startsWith(u'Z') || content == FieldContent::FreeText)
-        return true;
-    return !isIdentifying(content) && field.value.size() > longestCodedValue;
+    return field.range.path.segment.startsWith(u'Z') || content == FieldContent::FreeText
+        || content == FieldContent::CodeText;
 }
 
-// A line break in a note turns the rest of the note into a line of its own.
-QByteArray withoutStrayLines(const QByteArray &er7)
+// Applies `change` to the lines of `er7` that are no segment, with their line breaks. A line break
+// in a value turns the rest of its segment into such a line.
+template<typename Change>
+QByteArray withStrayLinesChanged(const QByteArray &er7, Change change)
 {
-    static const std::vector<Hl7Names> versions = Hl7Names::allVersions();
     static const QRegularExpression lines(uR"(([^\r\n]*)[\r\n]*)"_s);
-    static const QRegularExpression custom(u"^Z[A-Z0-9]{2}$"_s);
+    static const QRegularExpression header(uR"((?:MSH|BHS|FHS)(\W))"_s);
+    static const QRegularExpression framing(uR"(\A[\x00-\x20\x{feff}]+)"_s);
 
     const QString text = QString::fromUtf8(er7);
-    const QString separator = text.mid(3, 1);
-    QString kept;
+    const QString separator = header.match(text).captured(1);
+    QString result;
     for (const QRegularExpressionMatch &line : lines.globalMatch(text)) {
-        const QString name = line.captured(1).section(separator, 0, 0);
-        const auto isDefined = [&name](const Hl7Names &names) {
-            return !names.segment(name).isEmpty();
-        };
-        if (name.contains(custom) || std::ranges::any_of(versions, isDefined))
-            kept += line.capturedView();
+        const QString name = line.captured(1).section(separator, 0, 0).remove(framing);
+        const bool isBlank = line.captured(1).remove(framing).isEmpty();
+        const bool isStray = !isBlank && !authoring::isSegmentName(name);
+        result += isStray ? change(line.captured()) : line.captured();
     }
-    return kept.toUtf8();
+    return result.toUtf8();
 }
 
 // Returns the date of a time stamp, or an invalid one. Senders also use the forms of ISO 8601, and
@@ -132,9 +135,13 @@ struct ContentToReplace
     std::vector<ContentField> fields;
     bool isXml = false; ///< Whether the values are decoded from XML.
 
-    authoring::FieldClassifier classifier() const
+    std::vector<FieldContent> classified() const
     {
-        return authoring::FieldClassifier(Hl7Names::ofMessage(QString::fromUtf8(*bytes)));
+        std::vector<authoring::Hl7Value> values;
+        values.reserve(fields.size());
+        for (const ContentField &field : fields)
+            values.push_back({field.range.path, field.value});
+        return authoring::classifyValues(Hl7Names::ofMessage(QString::fromUtf8(*bytes)), values);
     }
 };
 
@@ -159,9 +166,10 @@ public:
     // Collects the values to look for outside their fields. Call it for all contents first.
     void learn(const ContentToReplace &content)
     {
-        authoring::FieldClassifier classifier = content.classifier();
-        for (const ContentField &field : content.fields) {
-            const FieldContent data = classifier.classify(field.range.path, field.value);
+        const std::vector<FieldContent> contents = content.classified();
+        for (size_t i = 0; i < contents.size(); ++i) {
+            const ContentField &field = content.fields[i];
+            const FieldContent data = contents[i];
             if (field.value.isEmpty())
                 continue;
             // A date that stayed as it is would reveal how far the others have moved.
@@ -181,17 +189,21 @@ public:
     {
         QByteArray result;
         qsizetype copied = 0;
-        authoring::FieldClassifier classifier = content.classifier();
-        for (const ContentField &field : content.fields) {
-            const FieldContent data = classifier.classify(field.range.path, field.value);
+        const std::vector<FieldContent> contents = content.classified();
+        const bool keepsCodeTexts = !hasKnownValueInCodeText(content.fields, contents);
+        for (size_t i = 0; i < contents.size(); ++i) {
+            const ContentField &field = content.fields[i];
+            const FieldContent data = contents[i];
             const FieldPath &path = field.range.path;
             // An empty segment is listed after its own fields.
-            if (field.value.isEmpty() || field.range.start < copied || controlsParsing(path)
-                || field.value == path.segment)
+            if (field.value.isEmpty() || field.range.start < copied || field.value == path.segment)
+                continue;
+            if (controlsParsing(path) && data != FieldContent::Misplaced)
                 continue;
             if (!isIdentifying(data) && mayBeFreeText(field, data))
                 report.unverified += wholeFieldName(field);
-            const bool isEmptied = m_freeText == FreeText::Emptied && cannotBeChecked(field, data);
+            const bool isEmptied = (m_freeText == FreeText::Emptied && cannotBeChecked(field, data))
+                || (data == FieldContent::CodeText && !keepsCodeTexts);
             const QString replacement = isEmptied ? QString() : replaceValue(field.value, data);
             if (replacement == field.value)
                 continue;
@@ -221,7 +233,38 @@ public:
         return result;
     }
 
+    QString replaceWords(const QString &text)
+    {
+        QString result = text;
+        for (auto found = words().globalMatch(text); found.hasNext();) {
+            const QRegularExpressionMatch match = found.next();
+            const QString word = match.captured(1);
+            if (word.isEmpty())
+                continue;
+            const QString substitute = substituteFor(word);
+            for (qsizetype at = 0; at < word.size(); ++at) {
+                result[match.capturedStart(1) + at] = word[at].isUpper() ? substitute[at].toUpper()
+                                                                         : substitute[at];
+            }
+        }
+        return result;
+    }
+
 private:
+    // Anyone can restore "6690-2^Nopip blood cells", and would then know that Nopip stands for
+    // White. Emptying only that text would hint at it too.
+    bool hasKnownValueInCodeText(const std::vector<ContentField> &fields,
+                                 const std::vector<FieldContent> &contents)
+    {
+        for (size_t i = 0; i < fields.size(); ++i) {
+            const QString &text = fields[i].value;
+            if (contents[i] == FieldContent::CodeText
+                && replaceKnown(text, Subject::Patient) != text)
+                return true;
+        }
+        return false;
+    }
+
     // Captures a word or number, and skips HL7 escape sequences.
     static const QRegularExpression &words()
     {
@@ -299,23 +342,6 @@ private:
             return replaceWords(value);
         return replaceKnown(value,
                             data == FieldContent::FreeText ? Subject::Anyone : Subject::Patient);
-    }
-
-    QString replaceWords(const QString &text)
-    {
-        QString result = text;
-        for (auto found = words().globalMatch(text); found.hasNext();) {
-            const QRegularExpressionMatch match = found.next();
-            const QString word = match.captured(1);
-            if (word.isEmpty())
-                continue;
-            const QString substitute = substituteFor(word);
-            for (qsizetype at = 0; at < word.size(); ++at) {
-                result[match.capturedStart(1) + at] = word[at].isUpper() ? substitute[at].toUpper()
-                                                                         : substitute[at];
-            }
-        }
-        return result;
     }
 
     // Has the size of `word`, and its leading zeros.
@@ -488,8 +514,12 @@ Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed)
             return Error{
                 ErrorCode::Invalid,
                 u"The message or a reply is not valid UTF-8, so it cannot be de-identified"_s};
-        Result<std::vector<ContentField>> fields = hl7Values(*text);
         const TextKind kind = authoring::textKindOf(*text, {});
+        if (kind == TextKind::Hl7 && hl7Values(*text)) {
+            *text = withStrayLinesChanged(
+                *text, [&](const QString &line) { return deidentifier.replaceWords(line); });
+        }
+        Result<std::vector<ContentField>> fields = hl7Values(*text);
         if (fields) {
             contents.push_back({text, std::move(*fields), kind == TextKind::Xml});
         } else if (text == &test.input) {
@@ -534,10 +564,20 @@ Result<QByteArray> MessageDeidentifier::deidentify(QByteArray message)
 
     const TextKind kind = authoring::textKindOf(message, {});
     if (kind == TextKind::Hl7)
-        message = withoutStrayLines(message.sliced(std::max(message.indexOf("MSH"), qsizetype(0))));
+        message = message.sliced(std::max(message.indexOf("MSH"), qsizetype(0)));
     ASSIGN_OR_RETURN(std::vector<ContentField> fields, hl7Values(message));
-
     const ContentToReplace content{&message, std::move(fields), kind == TextKind::Xml};
+
+    const auto drop = [](const QString &) { return QString(); };
+    if (kind == TextKind::Hl7 && withStrayLinesChanged(message, drop) != message)
+        return Error{ErrorCode::Invalid, u"it has a line that is no segment"_s};
+    const std::vector<FieldContent> contents = content.classified();
+    if (const auto misplaced = std::ranges::find(contents, FieldContent::Misplaced);
+        misplaced != contents.end()) {
+        const FieldPath &path = content.fields[size_t(misplaced - contents.begin())].range.path;
+        return Error{ErrorCode::Invalid, u"its segment %1 is damaged"_s.arg(path.segment)};
+    }
+
     Deidentifier &deidentifier = m_private->deidentifier;
     Deidentified unused;
     deidentifier.forget();

@@ -17,8 +17,9 @@ namespace millrace {
 Result<Deidentified> deidentify(const TestDraft &draft, quint64 seed);
 
 /// De-identifies messages that leave without anybody checking them. It replaces what deidentify()
-/// replaces, and also empties free text, embedded documents and Z segments. A word gets the same
-/// replacement in all messages, so those of one patient still belong together. Not thread-safe.
+/// replaces, and also empties free text, the texts of codes, embedded documents and Z segments. A
+/// word gets the same replacement in all messages, so those of one patient still belong together.
+/// Not thread-safe.
 class MessageDeidentifier
 {
 public:
@@ -26,7 +27,9 @@ public:
     explicit MessageDeidentifier(quint64 seed);
     ~MessageDeidentifier();
 
-    /// Fails with Invalid unless `message` is HL7 v2 in ER7 or XML, and valid UTF-8.
+    /// Fails with Invalid unless `message` is HL7 v2 in ER7 or XML, and valid UTF-8. It also
+    /// fails for a message with a damaged segment or a line that is no segment, because nobody can
+    /// tell which of its values are personal.
     Result<QByteArray> deidentify(QByteArray message);
 
 private:

@@ -267,8 +267,8 @@ Error nothingToExport(const ExportRequest &request)
 {
     if (request.isDeidentified())
         return {ErrorCode::NotFound,
-                u"None of the selected messages has HL7 v2 as its Raw content, "
-                "and nothing else can be de-identified"_s};
+                u"None of the selected messages can be de-identified. Their Raw content must be "
+                "HL7 v2, without missing or extra separators and line breaks"_s};
     if (request.content->connector == sourceMetaDataId)
         return {ErrorCode::NotFound,
                 u"None of the selected messages has this content at its source. "

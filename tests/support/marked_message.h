@@ -13,7 +13,7 @@
 namespace millrace::test {
 
 /// A message with a different word in each field of each segment of HL7 2.8, except for the
-/// headers.
+/// headers. Dates are different dates, and set IDs are numbers, or the segments would be damaged.
 struct MarkedMessage
 {
     using Markers = std::map<QString, QString>; ///< By the name of the field.
@@ -53,7 +53,8 @@ private:
         QFile file(u":/hl7/names.txt"_s);
         for (const QByteArray &line :
              (file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).split('\n')) {
-            if (line.startsWith("S\t") && !QByteArray("MSH BHS FHS").contains(line.mid(2, 3)))
+            if (line.startsWith("S\t") && line.indexOf('\t', 2) == 5
+                && !QByteArray("MSH BHS FHS").contains(line.mid(2, 3)))
                 names.insert(QString::fromLatin1(line.mid(2, 3)));
         }
         return names;
@@ -76,6 +77,21 @@ private:
         QString marker = u"Xq"_s;
         for (const QChar digit : QString::number(content.size() + 100'000))
             marker += QChar(u'a' + digit.digitValue());
+        const QString segment = field.left(3);
+        const int number = field.mid(4).toInt();
+        bool isDate = false;
+        for (const Hl7Names &names : Hl7Names::allVersions()) {
+            const QString type = names.element(segment, number).dataType;
+            isDate = isDate || type == u"DT" || type == u"DTM" || type == u"TS";
+            if (type == u"SI") {
+                content += "|1";
+                return;
+            }
+        }
+        if (isDate)
+            marker = u"19500101%1"_s.arg(1000 + m_dates);
+        m_dates += isDate ? 1 : 0;
+
         content += '|' + marker.toLatin1();
         if (element.dataType.contains(personalType) || element.name.contains(personalName)
             || field.contains(listed))
@@ -84,6 +100,8 @@ private:
                  || (element.dataType.contains(textType) && !field.contains(numberAsText)))
             freeText[field] = marker;
     }
+
+    int m_dates = 0;
 };
 
 } // namespace millrace::test

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/viewer/patient_mask.h"
 
-#include "engine/authoring/content/harmless_characters.h"
 #include "engine/authoring/hl7_names.h"
 #include "engine/authoring/patient_fields.h"
 #include "engine/base/literals.h"
@@ -13,9 +12,9 @@
 #include "ui/widgets/mask_switch.h"
 
 #include <QDate>
-#include <QSet>
 
 #include <algorithm>
+#include <deque>
 #include <vector>
 
 namespace millrace::ui {
@@ -64,9 +63,9 @@ using authoring::FieldContent;
 
 // `fields` has positions in `text`, which may be UTF-8 that was read as Latin-1.
 void hideAllButHarmless(QString &text, TextKind kind, const std::vector<FieldRange> &fields,
-                        QChar replacement)
+                        authoring::CodeTexts codeTexts, QChar replacement)
 {
-    const std::vector<bool> harmless = authoring::harmlessCharacters(text, kind, fields);
+    const std::vector<bool> harmless = authoring::harmlessCharacters(text, kind, fields, codeTexts);
     for (qsizetype at = 0; at < text.size(); ++at) {
         if (!harmless[size_t(at)] && !QStringView(u" \t\r\n").contains(text.at(at)))
             text[at] = replacement;
@@ -118,20 +117,26 @@ QString maskedField(const QString &name, const QString &value)
     const int firstComponent = std::max(1, named.component);
     FieldPath path{
         named.segment, 1, named.field, 1, firstComponent, std::max(1, named.subcomponent)};
-    authoring::FieldClassifier classifier;
-    for (const QString &repetition : value.split(u'~')) {
+    std::deque<FieldPath> paths;
+    std::vector<authoring::Hl7Value> values;
+    for (const QStringView repetition : QStringView(value).split(u'~')) {
         path.component = firstComponent;
-        for (const QString &component : repetition.split(u'^')) {
-            // A control ID is sometimes made from that of the patient, who is not known here.
-            const FieldContent content = classifier.classify(path, component);
-            const bool isShown = content == FieldContent::Code || content == FieldContent::Label;
-            if (!component.isEmpty() && (!isShown || component.contains(u'&')))
-                return masked(value);
+        for (const QStringView component : repetition.split(u'^')) {
+            if (!component.isEmpty())
+                values.push_back({paths.emplace_back(path), component});
             ++path.component;
         }
         ++path.repetition;
     }
-    return value;
+
+    // A control ID is sometimes made from that of the patient, who is not known here.
+    const auto isShown = [](FieldContent content) {
+        return content == FieldContent::Code || content == FieldContent::CodeText
+            || content == FieldContent::Label;
+    };
+    const bool isHarmless = !value.contains(u'&')
+        && std::ranges::all_of(authoring::classifyValues(Hl7Names(), values), isShown);
+    return isHarmless ? value : masked(value);
 }
 
 QString shownReason(const QString &summary)
@@ -141,20 +146,21 @@ QString shownReason(const QString &summary)
 
 PatientMask::PatientMask(const Message &message)
 {
+    QSet<QString> codeTexts;
     for (const ConnectorMessage &connector : message.connectorMessages) {
         for (const std::optional<Content> *content : {&connector.raw, &connector.processedRaw,
                                                       &connector.transformed, &connector.encoded}) {
             if (*content)
-                learn((*content)->data, (*content)->dataType);
+                learn((*content)->data, (*content)->dataType, codeTexts);
         }
         if (connector.response)
-            learn(connector.response->message, {});
+            learn(connector.response->message, {}, codeTexts);
         if (connector.sent) {
             if (const auto sent = readSentProperties(connector.sent->data)) {
-                learn(sent->payload, {});
+                learn(sent->payload, {}, codeTexts);
                 // The payload of an unknown connector is among its properties.
                 for (const SentProperty &property : sent->all)
-                    learn(property.value.toUtf8(), {});
+                    learn(property.value.toUtf8(), {}, codeTexts);
             }
         }
     }
@@ -164,27 +170,47 @@ PatientMask::PatientMask(const Message &message)
                   [](const QString &a, const QString &b) { return a.size() > b.size(); });
     for (const QString &value : std::as_const(m_values))
         m_utf8 += value.toUtf8();
+
+    // Anyone can complete "6690-2^••••• blood cells", and would then know that the patient is
+    // called White. So if one such text has a known value, all of them are hidden.
+    if (std::ranges::any_of(codeTexts,
+                            [this](const QString &text) { return withoutKnown(text) != text; }))
+        m_codeTexts = authoring::CodeTexts::Hidden;
 }
 
-void PatientMask::learn(const QByteArray &content, const QString &dataType)
+void PatientMask::learn(const QByteArray &content, const QString &dataType,
+                        QSet<QString> &codeTexts)
 {
     const QByteArray start = startOfText(content, maxScannedBytes).toByteArray();
     const TextKind kind = authoring::textKindOf(start, dataType);
     if (kind != TextKind::Hl7 && kind != TextKind::Xml)
         return;
 
+    const std::vector<FieldRange> ranges = authoring::hl7Fields(start, kind);
+    QStringList texts;
+    std::vector<authoring::Hl7Value> values;
+    for (const FieldRange &range : ranges) {
+        texts += QString::fromUtf8(start.mid(range.start, range.end - range.start));
+        values.push_back({range.path, texts.last()});
+    }
+    const std::vector<FieldContent> contents = authoring::classifyValues(
+        Hl7Names::ofMessage(QString::fromUtf8(start)), values);
+
     QSet<QString> known(m_values.begin(), m_values.end());
-    authoring::FieldClassifier classifier(Hl7Names::ofMessage(QString::fromUtf8(start)));
-    for (const FieldRange &range : authoring::hl7Fields(start, kind)) {
-        const QByteArray bytes = start.mid(range.start, range.end - range.start);
-        const QString written = QString::fromUtf8(bytes);
-        const FieldContent held = classifier.classify(range.path, written);
+    for (size_t i = 0; i < ranges.size(); ++i) {
+        const FieldRange &range = ranges[i];
+        const FieldContent held = contents[i];
+        const QString &written = texts.at(qsizetype(i));
+        if (held == FieldContent::CodeText)
+            codeTexts.insert(written);
         if (held == FieldContent::FreeText && written.size() >= shortestValue)
             m_freeTexts += written;
-        if (held != FieldContent::Personal && held != FieldContent::PersonalDate)
+        if (held != FieldContent::Personal && held != FieldContent::PersonalDate
+            && held != FieldContent::Misplaced)
             continue;
         m_knowsPatient |= range.path.segment == u"PID" && written.size() >= shortestValue;
 
+        const QByteArray bytes = start.mid(range.start, range.end - range.start);
         if (!bytes.isValidUtf8() && !known.contains(written)) // Encoding would not restore them.
             m_utf8 += bytes;
         // Senders use '&' between subcomponents even if the header does not declare it. In XML, a
@@ -209,7 +235,7 @@ void PatientMask::learn(const QByteArray &content, const QString &dataType)
 void PatientMask::hide(DisplayText &text, TextKind kind) const
 {
     const FieldMap fields(text, kind);
-    hideAllButHarmless(text.text, kind, fields.ranges(), maskCharacter);
+    hideAllButHarmless(text.text, kind, fields.ranges(), m_codeTexts, maskCharacter);
     // A value may cross a wrap, so search the text without those line breaks.
     std::vector<qsizetype> ends = wrapPositions(text);
     ends.push_back(text.text.size());
@@ -263,7 +289,8 @@ QByteArray PatientMask::hidden(const QByteArray &content, char replacement) cons
 {
     const TextKind kind = authoring::textKindOf(content, {});
     QString bytes = QString::fromLatin1(content.constData(), content.size());
-    hideAllButHarmless(bytes, kind, authoring::hl7Fields(content, kind), QLatin1Char(replacement));
+    hideAllButHarmless(bytes, kind, authoring::hl7Fields(content, kind), m_codeTexts,
+                       QLatin1Char(replacement));
     QByteArray result = bytes.toLatin1();
     for (const QByteArray &value : m_utf8)
         result.replace(value, QByteArray(value.size(), replacement));

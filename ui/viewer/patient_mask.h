@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/content/harmless_characters.h"
 #include "engine/model/message.h"
 #include "ui/viewer/display_text.h"
 #include "ui/viewer/field_map.h"
 
 #include <QByteArrayList>
+#include <QSet>
 #include <QStringList>
 
 namespace millrace::ui {
 
 /// Hides patient data on screen. It shows only what it knows to be harmless: the markup of XML,
-/// JSON and X12, and the HL7 v2 values that authoring::FieldClassifier takes for codes. Even there,
-/// it hides the values that identify the patient, also in another case or common date format.
-/// Characters are replaced one for one, so offsets stay valid.
+/// JSON and X12, and the HL7 v2 values that authoring::classifyValues() takes for codes. Even
+/// there, it hides the values that identify the patient, also in another case or common date
+/// format. Characters are replaced one for one, so offsets stay valid.
 ///
 /// This is not de-identification. It learns only values of three or more characters from the first
 /// 1 MiB of each HL7 v2 content (ER7 or XML). Immutable, and usable from any thread.
@@ -35,11 +37,13 @@ public:
     QString withoutKnown(const QString &text) const;
 
 private:
-    void learn(const QByteArray &content, const QString &dataType);
+    /// Adds the texts of the content's codes to `codeTexts`.
+    void learn(const QByteArray &content, const QString &dataType, QSet<QString> &codeTexts);
 
     QStringList m_values; ///< Longest first.
     QByteArrayList m_utf8;
     QStringList m_freeTexts; ///< Longest first.
+    authoring::CodeTexts m_codeTexts = authoring::CodeTexts::Shown;
     bool m_knowsPatient = false;
 };
 

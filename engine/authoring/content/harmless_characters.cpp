@@ -13,8 +13,10 @@ namespace millrace::authoring {
 
 namespace {
 
-bool isHarmless(FieldContent content)
+bool isHarmless(FieldContent content, CodeTexts codeTexts)
 {
+    if (content == FieldContent::CodeText)
+        return codeTexts == CodeTexts::Shown;
     return content == FieldContent::Code || content == FieldContent::Label
         || content == FieldContent::Reference;
 }
@@ -96,31 +98,40 @@ void allowX12Markup(const QString &text, Harmless &harmless)
         allow(harmless, each.capturedStart(), each.capturedEnd());
 }
 
-void allowHl7Fields(const QString &text, const std::vector<FieldRange> &fields, Harmless &harmless)
+void allowHl7Fields(const QString &text, TextKind kind, const std::vector<FieldRange> &fields,
+                    CodeTexts codeTexts, Harmless &harmless)
 {
     const Hl7Names names = Hl7Names::ofMessage(text);
-    FieldClassifier classifier(names);
+    std::vector<Hl7Value> values;
+    values.reserve(fields.size());
+    for (const FieldRange &range : fields)
+        values.push_back(
+            {range.path, QStringView(text).sliced(range.start, range.end - range.start)});
+    const std::vector<FieldContent> contents = classifyValues(names, values);
+
     const FieldPath *last = nullptr;
-    for (const FieldRange &range : fields) {
+    bool isSegment = true;
+    for (size_t i = 0; i < fields.size(); ++i) {
+        const FieldRange &range = fields[i];
         const FieldPath &path = range.path;
         if (!last || last->segment != path.segment || last->occurrence != path.occurrence) {
             const qsizetype from = std::max(0, range.start - 4);
             const qsizetype name = QStringView(text).mid(from, 4).indexOf(path.segment);
-            if (name >= 0
-                && (path.segment.startsWith(u'Z') || !names.segment(path.segment).isEmpty()))
+            // The rest of a wrapped line can start with the letters of a segment, as in ROLAND.
+            isSegment = kind != TextKind::Hl7 || name >= 0;
+            if (name >= 0 && isSegmentName(path.segment))
                 allow(harmless, from + name, from + name + path.segment.size());
         }
         last = &path;
-        const QStringView value = QStringView(text).sliced(range.start, range.end - range.start);
         std::fill(harmless.begin() + range.start, harmless.begin() + range.end,
-                  isHarmless(classifier.classify(path, value)));
+                  isSegment && isHarmless(contents[i], codeTexts));
     }
 }
 
 } // namespace
 
 std::vector<bool> harmlessCharacters(const QString &text, TextKind kind,
-                                     const std::vector<FieldRange> &fields)
+                                     const std::vector<FieldRange> &fields, CodeTexts codeTexts)
 {
     Harmless harmless(size_t(text.size()));
     if (kind == TextKind::Xml)
@@ -132,7 +143,7 @@ std::vector<bool> harmlessCharacters(const QString &text, TextKind kind,
     for (qsizetype at = 0; kind == TextKind::Hl7 && at < text.size(); ++at) // The delimiters.
         harmless[size_t(at)] = text.at(at).unicode() < 0x80 && !text.at(at).isLetterOrNumber();
     if (!fields.empty())
-        allowHl7Fields(text, fields, harmless);
+        allowHl7Fields(text, kind, fields, codeTexts, harmless);
     return harmless;
 }
 

@@ -11,7 +11,7 @@ namespace tst_deidentification {
 
 using namespace millrace;
 
-const QByteArray message =
+const QByteArray soundMessage =
     "MSH|^~\\&|LAB|HOSP|EHR|WARD|20260302101530||ORU^R01|M1|P|2.5\r"
     "PID|1||00481516^^^HOSP^MR~987654321^^^SSA^SS||Müller\\T\\Sampleson^Robin^^^Dr^^L||19440211|F"
     "|||12 Elmwood Road^^Testtown^NY^10452^USA^H||555-867-5309^PRN^PH\r"
@@ -20,8 +20,8 @@ const QByteArray message =
     "OBR|1|ORD77123|||||20260301080000+0100\r"
     "OBX|1|NM|WT||63.4|kg\r"
     "OBX|2|TX|NOTE||Ms Sampleson, born 02/11/1944, MRN00481516, seen by Dr Unrelated\r"
-    "ZPI|robin\r"
-    "call Robin";
+    "ZPI|robin";
+const QByteArray message = soundMessage + "\rcall Robin";
 
 QByteArray xmlMessage(const QByteArray &segments)
 {
@@ -96,13 +96,13 @@ private Q_SLOTS:
     void anExportKeepsNothingThatNobodyHasChecked()
     {
         const QByteArray more = "\rOBX|3|ED|PDF||^AP^PDF^Base64^JVBERi0xLjQK\r"
-                                "NTE|1||Told\nher neighbor|Stranger\nANN\r"
+                                "NTE|1||Told her neighbor|Stranger ANN\r"
                                 "OBX|4|CE|HIV||POS^Positive\rZIN|1|19991231|Outsider^Pat\r";
         MessageDeidentifier deidentifier(7);
-        const QByteArray first = *deidentifier.deidentify(message + more);
+        const QByteArray first = *deidentifier.deidentify(soundMessage + more);
         for (const char *secret :
              {"481516", "Sampleson", "Robin", "19440211", "Unrelated", "JVBER", "Told", "neighbor",
-              "Stranger", "ANN", "Outsider", "1999", "call"})
+              "Stranger", "ANN", "Outsider", "1999", "Positive"})
             QVERIFY2(!first.contains(secret), secret);
         QCOMPARE(valueOf(first, "OBX-5"), u"63.4"_s);
         QCOMPARE(valueOf(first, "OBX[4]-5.1"), u"POS"_s);
@@ -124,11 +124,69 @@ private Q_SLOTS:
         }
     }
 
+    void damageLeavesNoName_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        const QByteArray header = "MSH|^~\\&|A||||||ADT^A01|1|P|2.5";
+        QTest::newRow("written line break")
+            << QByteArray(header + "\\rPID|1||4711001^^^MAIN^MR||Family^Given||19440211");
+        QTest::newRow("missing separator") << QByteArray(
+            header + "\rPID|1||4711001^^^MAIN^MR|Family^Given||19440211|F|||Elmwood^^Testtown");
+        QTest::newRow("wrapped line")
+            << QByteArray(header + "\rPID|1||4711001^^^MAIN^MR||\nFamily^Given||19440211");
+        QTest::newRow("no version")
+            << QByteArray("MSH|^~\\&|A||||||ADT^A01|1|P|4711001|Family^Given");
+    }
+    void damageLeavesNoName()
+    {
+        QFETCH(QByteArray, content);
+        QVERIFY(!MessageDeidentifier(7).deidentify(content));
+
+        // A test keeps the damage, because that is often what it is about.
+        const QByteArray input = deidentify({{.input = content}}, 1)->draft.test.input;
+        QCOMPARE(input.size(), content.size());
+        QVERIFY(input.startsWith("MSH|^~\\&|A||||||ADT^A01|"));
+        for (const char *secret : {"4711001", "Family", "Given", "19440211", "Elmwood", "Testtown"})
+            QVERIFY2(!input.contains(secret), secret);
+    }
+
+    void theTextOfACodeDoesNotGiveTheNameAway()
+    {
+        const QByteArray content =
+            "MSH|^~\\&|A||||||ORU^R01|1|P|2.5\rPID|1||4711^^^MAIN^MR||White^Ann\r"
+            "OBR|1|||80061^LIPID|||20260301\r"
+            "OBX|1|NM|6690-2^White blood cells^LN||7\r"
+            "OBX|2|CE|X^Seen||POS^Told Mr Stranger";
+        const QByteArray exported = *MessageDeidentifier(7).deidentify(content);
+        for (const QByteArray &output :
+             {exported, deidentify({{.input = content}}, 1)->draft.test.input})
+            QVERIFY2(output.contains("|6690-2^^LN||7") && output.contains("|80061^|"), output);
+        QVERIFY2(exported.endsWith("|X^||POS^") && exported.contains("^^^MAIN^MR|"), exported);
+    }
+
+    void anAppointmentKeepsItsTime_data()
+    {
+        QTest::addColumn<QByteArray>("version");
+        for (const char *version : {"2.3", "2.5.1", "2.8"})
+            QTest::newRow(version) << QByteArray(version);
+    }
+    void anAppointmentKeepsItsTime()
+    {
+        QFETCH(QByteArray, version);
+        const QByteArray output = *MessageDeidentifier(7).deidentify(
+            "MSH|^~\\&|A||||20260301||SIU^S12|1|P|" + version
+            + "\rSCH|1||||||||||^^^202603050930^202603051000\rORC|NW||||||^^^202603050930");
+        const QDate sent = QDate::fromString(valueOf(output, "MSH-7"), u"yyyyMMdd"_s);
+        const QString expected = sent.addDays(4).toString(u"yyyyMMdd"_s) + u"0930"_s;
+        QCOMPARE(valueOf(output, "SCH-11.4"), expected);
+        QCOMPARE(valueOf(output, "ORC-7.4"), expected);
+    }
+
     void movesDatesInOtherForms()
     {
         for (const char *stamp : {"20190302093000.123456", "20190302093000Z", "2019-03-02",
                                   "20190302093000+01:00", "2019-03-02T09:30:00", "03/02/2019"}) {
-            const QByteArray result = *MessageDeidentifier(7).deidentify(message + "\rEVN|A01|"
+            const QByteArray result = *MessageDeidentifier(7).deidentify(soundMessage + "\rEVN|A01|"
                                                                          + stamp + '\r');
             QVERIFY2(!result.contains(stamp), stamp);
         }

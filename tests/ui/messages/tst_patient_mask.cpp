@@ -288,7 +288,7 @@ void tst_PatientMask::hidesEachPersonalFieldAndFreeText()
     MarkedMessage::Markers hidden = marked.personal;
     hidden.merge(marked.freeText);
     const QString pane = shownText(m_panes->pane(1));
-    QVERIFY(pane.contains(u"\nPV1|Xq"_s));
+    QVERIFY(pane.contains(u"\nPV1|1|Xq"_s));
     QCOMPARE(marked.survivors(hidden, pane), QString());
     QCOMPARE(marked.survivors(hidden, ticketReport(shown, 0, {}, m_panes->patientMask())),
              QString());
