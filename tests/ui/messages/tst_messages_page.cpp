@@ -14,6 +14,7 @@
 #include "ui/viewer/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
+#include "ui/viewer/patient_mask.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 
@@ -209,6 +210,33 @@ private Q_SLOTS:
             QCOMPARE(report.count(u"kept"), 2);
             QVERIFY(report.contains(u"Refused: Unknown unit"));
         }
+    }
+
+    void aReportHasNoQueryAndOnlyStandardHeaders()
+    {
+        Message message;
+        message.connectorMessages.resize(2);
+        ConnectorMessage &row = message.connectorMessages[1];
+        row.metaDataId = 1;
+        row.sendResult = SendResult::Refused;
+        row.sent = Content{
+            "<com.mirth.connect.connectors.http.HttpDispatcherProperties version='4.5.2'>"
+            "<host>https://ehr.test/in?code=MARKED</host><method>post</method>"
+            "<headers class='linked-hash-map'>"
+            "<entry><string>X-Client</string><list><string>MARKED</string></list></entry>"
+            "<entry><string>Accept</string><list><string>text/kept</string></list></entry>"
+            "</headers><contentType>text/plain</contentType><content>body</content>"
+            "</com.mirth.connect.connectors.http.HttpDispatcherProperties>",
+            {}};
+        row.processingError = u"Cannot reach https://ehr.test/in?code=MARKED"_s;
+        row.response.emplace().message = "No route for /in?code=MARKED";
+
+        const PatientMask mask(message);
+        QVERIFY(!ticketReport(message, 1, u"Lab"_s, &mask).contains(u"MARKED"));
+        const QString report = ticketReport(message, 1, u"Lab"_s, nullptr);
+        QVERIFY2(!report.contains(u"MARKED") && report.contains(u"POST https://ehr.test/in?***")
+                     && report.contains(u"X-Client: ***") && report.contains(u"Accept: text/kept"),
+                 qPrintable(report));
     }
 
     void stagesHaveRoom_data()

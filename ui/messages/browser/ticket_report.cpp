@@ -13,10 +13,30 @@
 #include "ui/viewer/patient_mask.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
 namespace {
+
+// A key can have any name in a query, as in "?code=…".
+QString withoutQueries(QString text)
+{
+    static const QRegularExpression query(uR"((://[^\s?"<]*\?)[^\s"<]+)"_s);
+    return text.replace(query, u"\\1"_s + QLatin1String(credentialMask));
+}
+
+// Any other header or parameter may hold a key, whatever its name.
+bool isKnownToBeNoCredential(const authoring::SentRequest::Field &field)
+{
+    static const QRegularExpression standardHeader(
+        uR"((?i)\A(?:Accept(?:-(?:Charset|Encoding|Language))?|Cache-Control|Connection|Date|Expect|Host)"
+        uR"(|Content-(?:Disposition|Encoding|Language|Length|Transfer-Encoding|Type))"
+        uR"(|If-(?:Match|None-Match|Modified-Since|Unmodified-Since)|MIME-Version|Prefer|SOAPAction)"
+        uR"(|Transfer-Encoding|User-Agent)\z)"_s);
+    const bool isSqlValue = field.label.isEmpty() && field.name.startsWith(u'?');
+    return field.name.isEmpty() || isSqlValue || field.name.contains(standardHeader);
+}
 
 class TicketReport
 {
@@ -60,13 +80,13 @@ private:
     // Hides the credentials and, under Mask, the patient in a text that may quote the message.
     QString quoted(const QString &text) const
     {
-        const QString clean = withoutCredentials(text);
+        const QString clean = withoutQueries(withoutCredentials(text));
         return m_mask ? m_mask->hidden(clean) : clean;
     }
     // Likewise, for a text that may quote the peer.
     QString answer(const QString &text) const
     {
-        const QString clean = withoutCredentials(text);
+        const QString clean = withoutQueries(withoutCredentials(text));
         return m_mask ? maskedError(clean) : clean;
     }
     QString reason(const QString &summary) const { return errorReason(answer(summary)); }
@@ -87,7 +107,10 @@ private:
             return;
         }
 
-        QString text = withoutCredentials(QString::fromUtf8(*content));
+        QString text = QString::fromUtf8(*content);
+        if (!m_query.isEmpty()) // A server's error page often repeats the URL.
+            text.replace(m_query, u'?' + QLatin1String(credentialMask));
+        text = withoutCredentials(text);
         if (m_mask) // In X12, asterisks would look like empty elements.
             text = QString::fromUtf8(m_mask->hidden(text.toUtf8(), '\x1a')).replace(u'\x1a', u'•');
         text.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n');
@@ -116,10 +139,12 @@ private:
         }
 
         const authoring::SentRequest request = authoring::sentRequest(row);
+        if (request.address.contains(u"://") && request.address.contains(u'?'))
+            m_query = request.address.sliced(request.address.indexOf(u'?'));
         addFact(tr("Address"), quoted(request.address));
         for (const authoring::SentRequest::Field &field : request.fields) {
             const QString label = QString(field.label + u' ' + field.name).trimmed();
-            if (isCredentialName(field.name.toUtf8()))
+            if (!isKnownToBeNoCredential(field))
                 addFact(label, QString::fromLatin1(credentialMask));
             else // A subject or an SQL value can be free text.
                 addFact(label, m_mask ? masked(field.value) : quoted(field.value));
@@ -151,6 +176,7 @@ private:
     }
 
     const PatientMask *m_mask;
+    QString m_query; // Of the request's URL, with the question mark.
     QStringList m_lines;
 };
 
