@@ -31,6 +31,22 @@ TemplateText typeTemplate(const QString &configured)
                                                        : configured.toUtf8());
 }
 
+// Returns whether a part of `text` from `start` to `end` belongs to an attachment token. Stored as
+// an attachment, a token would reach the receiver as text, because contents are not searched again.
+bool overlapsToken(QStringView text, qsizetype start, qsizetype end)
+{
+    constexpr qsizetype reach = 256; // Longer than any token that the engine writes.
+    const QLatin1String opening(attachmentTokenStart.data(), attachmentTokenStart.size());
+    const qsizetype from = std::max<qsizetype>(0, start - reach);
+    const QStringView around = text.mid(from, end - from + reach);
+    for (qsizetype at = 0; (at = around.indexOf(opening, at)) >= 0 && from + at < end; ++at) {
+        const auto token = findAttachmentToken(around.mid(at, reach).toLatin1());
+        if (token && token->start == 0 && from + at + token->size > start)
+            return true;
+    }
+    return false;
+}
+
 class NoHandler final : public AttachmentHandler
 {
 public:
@@ -54,6 +70,9 @@ public:
     {
         if (raw.content.isEmpty())
             return Extracted{};
+        if (raw.form != ContentForm::Binary && findAttachmentToken(raw.content))
+            return Extracted{raw.content, {}}; // See overlapsToken().
+
         ASSIGN_OR_RETURN(const QByteArray type, m_type.render({&source, context.maps}));
         Attachment whole{Attachment::newId(), QString::fromUtf8(type), textOf(raw)};
         QByteArray token = localAttachmentToken(whole.id);
@@ -234,6 +253,9 @@ private:
             const QStringView found = match.capturedView(group);
             if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
                 continue;
+            if (overlapsToken(text, match.capturedStart(group), match.capturedEnd(group)))
+                continue;
+
             constexpr qint64 bytesPerAttachment = 1024; // Its ID, its token and its row.
             Budget::charge(bytesPerAttachment + found.size());
             attachments.push_back(
@@ -281,6 +303,10 @@ public:
             return Error{ErrorCode::Exhausted, failure->message}; // It exceeded a limit.
         }
         extracted.content = std::move(*outcome.value);
+        for (const Attachment &attachment : extracted.attachments) {
+            if (findAttachmentToken(attachment.content)) // See overlapsToken().
+                extracted.content.replace(localAttachmentToken(attachment.id), attachment.content);
+        }
         return extracted;
     }
 

@@ -122,9 +122,18 @@ void TestAttachmentHandler::extracts_data()
          {text("regex.mimetype0"), text("a/0")},
          {text("regex.pattern10"), text("end")},
          {text("regex.mimetype10"), text("a/10")},
-         {text("regex.pattern2"), text("ATTACH:(..)")},
+         {text("regex.pattern2"), text("\\}(e)")},
          {text("regex.mimetype2"), text("a/2")}},
-        "x1end", "x${ATTACH:"); // looked at below
+        "x1eend", "x<1><2><3> [a/0=1] [a/2=e] [a/10=end]");
+    row("a token stays", "Regex", regex("64\\^([^|]*)"), "64^${ATTACH:a}|64^AA${ATTACH:b}|64^AAEC|",
+        "64^${ATTACH:a}|64^AA${ATTACH:b}|64^<1>| [text/plain=AAEC]");
+    row("a part of a token stays", "Regex", regex("\\d+"), "1${ATTACH:23}4",
+        "<1>${ATTACH:23}<2> [text/plain=1] [text/plain=4]");
+    row("entire, with a token", "Entire Message", {}, "a ${ATTACH:b}", "a ${ATTACH:b}");
+    row("script, with a token", "JavaScript",
+        {{text("javascript.script"),
+          text("return addAttachment(message, 'a/b').getAttachmentId();")}},
+        "${ATTACH:b}", "${ATTACH:b} [a/b=${ATTACH:b}]");
     row("inbound replacements, in order", "Regex",
         regex("\\d+.*", "",
               {{text("regex.replaceKey0"), text("\\\\X0D\\\\")},
@@ -180,15 +189,6 @@ void TestAttachmentHandler::extracts()
     raw.sourceMap.insert(u"kind"_s, u"png"_s);
     const auto extracted = extract(*made, raw);
     QVERIFY2(extracted.ok(), extracted.ok() ? "" : qPrintable(extracted.error().message));
-    if (qstrcmp(QTest::currentDataTag(), "in order, on what is left") == 0) {
-        // The second pattern finds its text in the token that the first one left.
-        QStringList types;
-        for (const Attachment &attachment : extracted->attachments)
-            types << attachment.type;
-        QCOMPARE(types, QStringList({u"a/0"_s, u"a/2"_s, u"a/10"_s}));
-        QVERIFY(extracted->content.startsWith(expected));
-        return;
-    }
     QCOMPARE(summary(*extracted), expected);
 }
 
