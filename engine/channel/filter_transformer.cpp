@@ -89,9 +89,33 @@ Hl7v2Properties hl7PropertiesOf(const QString &dataType, const PropertyTree &pro
 
 void addReadingWarning(ConnectorMessage &message, const DataType &type, const QByteArray &content)
 {
+    const std::optional<Diagnostic> warning = type.warningInReading(content);
+    if (!warning)
+        return;
+
     // A source also reads the text without a script, to split a batch.
-    if (const std::optional<Diagnostic> warning = type.warningInReading(content))
-        message.addWarning(message.isSource() ? *warning : scriptWarning(*warning));
+    if (message.isSource())
+        message.addWarning(*warning);
+    else if (!warning->is("broken-segment"_code)) // The source has reported it, whoever broke it.
+        message.addWarning(scriptWarning(*warning));
+}
+
+// Returns why `serialized` is malformed XML, if the reason is in `content`. The first word of a
+// line of HL7 becomes the name of an element, and the script's error would only be about that.
+std::optional<Error> reasonForMalformedXml(const DataType &type, const QByteArray &content,
+                                           const QByteArray &serialized)
+{
+    const std::optional<Diagnostic> warning = type.warningInReading(content);
+    if (!warning || !warning->is("broken-segment"_code) || serialized.isEmpty())
+        return {};
+
+    XmlReader reader(serialized);
+    for (auto token = reader.next(); token != XmlReader::Token::EndOfDocument;
+         token = reader.next()) {
+        if (token == XmlReader::Token::Bad)
+            return Error{ErrorCode::Invalid, warning->text()};
+    }
+    return {};
 }
 
 // In "MSH|||A", A is MSH-3 if the text was written from XML without MSH.1 and MSH.2, which is how
@@ -317,6 +341,9 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         message.encoded = Content{
             m_inbound->adjustWithoutSerializing(content, *m_outbound).value_or(content),
             m_outbound->name()};
+        // Converting the line breaks of HL7 turns one in a value into the end of its segment.
+        if (!wasSplit && m_inbound->name() == u"HL7V2" && message.encoded->data != content)
+            addReadingWarning(message, *m_inbound, content);
         if (message.processedRaw && message.raw)
             warnOfDamage(message, message.encoded->data, std::move(sources));
         return Verdict::Accepted;
@@ -360,6 +387,13 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
 
     RoundedJsonNumbers rounded;
     auto outcome = runCollecting(*m_scripts, m_script, context, input, rounded);
+    if (outcome.failure && outcome.failure->kind == ScriptFailure::Kind::Threw) {
+        if (const auto reason = reasonForMalformedXml(*m_inbound, content, input.message)) {
+            message.setError(ErrorKind::Processing, serializerError(*m_inbound, *reason));
+            context.reportError(ErrorEventType::Serializer, message.processingError);
+            return Verdict::Failed;
+        }
+    }
     if (outcome.failure) {
         const bool inFilter = outcome.failure->inFilter;
         message.setError(ErrorKind::Processing,

@@ -102,6 +102,23 @@ qsizetype firstBrokenLine(QByteArrayView message, QByteArrayView segmentDelimite
     });
 }
 
+std::optional<Diagnostic> receivedLineWarning(QByteArrayView message,
+                                              QByteArrayView segmentDelimiter)
+{
+    const qsizetype broken = firstBrokenLine(message, segmentDelimiter);
+    if (broken == 0)
+        return {};
+
+    QByteArrayView previous;
+    findHl7Line(message, segmentDelimiter, [&, number = 0](QByteArrayView line) mutable {
+        if (++number < broken && !std::ranges::all_of(line, isBlankOrControl))
+            previous = line.first(3);
+        return number == broken;
+    });
+    return diagnostic("broken-segment/received"_code,
+                      {QString::number(broken), QString::fromLatin1(previous)});
+}
+
 qsizetype hl7LineAt(QByteArrayView message, qsizetype offset, QByteArrayView segmentDelimiter)
 {
     return findHl7Line(message, segmentDelimiter,

@@ -16,6 +16,11 @@ namespace millrace {
 /// message uses a `segmentDelimiter` that has neither.
 qsizetype firstBrokenLine(QByteArrayView message, QByteArrayView segmentDelimiter = "\r");
 
+/// Returns a warning that names the firstBrokenLine() of a received `message` and the segment
+/// before it, if there is such a line.
+std::optional<Diagnostic> receivedLineWarning(QByteArrayView message,
+                                              QByteArrayView segmentDelimiter);
+
 /// Returns the number of the line that has the byte at `offset`, or 0 if `message` is not HL7.
 qsizetype hl7LineAt(QByteArrayView message, qsizetype offset, QByteArrayView segmentDelimiter);
 

@@ -5,6 +5,7 @@
 #include "engine/base/wall_clock.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
+#include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/datatype/hl7v2/hl7v2_batch.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
@@ -79,6 +80,16 @@ Result<QByteArray> Hl7v2DataType::deserialize(const QByteArray &serialized) cons
     if (m_properties.strictWriting)
         return v2XmlToEr7(serialized, *m_properties.strictWriting);
     return xmlToEr7(serialized, m_properties.writtenDelimiter);
+}
+
+std::optional<Diagnostic> Hl7v2DataType::warningInReading(const QByteArray &content) const
+{
+    const Er7ReadOptions &reading = m_properties.reading;
+    if (reading.convertLineBreaks || reading.segmentDelimiter != "\r" || !content.contains('\n'))
+        return receivedLineWarning(content, reading.segmentDelimiter);
+
+    // Without the conversion, a line feed is an ordinary character of its value.
+    return receivedLineWarning(QByteArray(content).replace("\r\n", "\r").replace('\n', ' '), "\r");
 }
 
 std::optional<Diagnostic> Hl7v2DataType::differenceInWriting(const QByteArray &serialized,

@@ -27,6 +27,7 @@ public:
     Result<QByteArray> serialize(const QByteArray &content) const override;
     Result<QByteArray> deserialize(const QByteArray &serialized) const override;
     bool writesPartsInDocumentOrder() const override { return !m_properties.strictWriting; }
+    std::optional<Diagnostic> warningInReading(const QByteArray &content) const override;
     std::optional<Diagnostic> differenceInWriting(const QByteArray &serialized,
                                                   const QByteArray &written) const override;
     std::shared_ptr<const XmlView> view(const QByteArray &content) const override;

@@ -368,12 +368,17 @@ std::vector<DiagnosticType> outputWarningRows()
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
          .failsWithWarningsAsErrors = true,
-         .meaning = "HL7 that the channel has written has a line that is not a segment. A "
-                    "template with a line of other text is exempt.",
-         .remedy = "Replace each line break in a value with `\\.br\\`.",
+         .meaning =
+             "HL7 that the channel has received or written has a line that is not a segment. "
+             "A template with a line of other text is exempt, and so is a received message "
+             "that is passed on unchanged.",
+         .remedy = "Replace each line break in a value with `\\.br\\`, or ask the sender to.",
          .texts = {{"",
                     "Line %1 of the HL7 message is not a segment. A value may contain a line "
-                    "break."}}},
+                    "break."},
+                   {"received",
+                    "Line %1 of the received HL7 message is not a segment. A line break may have "
+                    "cut off the end of the %2 before it."}}},
         {.code = "xml-in-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

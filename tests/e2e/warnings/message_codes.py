@@ -141,6 +141,9 @@ DAMAGE = [
             "output": MSH[:-1] + "\nNTE|no\\.br\\growth",
         },
     ),
+    hl7("broken-segment", "1;", message=MSH + "NTE|1||not\nhemolyzed\r"),
+    hl7("broken-segment", None, message=MSH + "NTE|1||not\nhemolyzed\r"),
+    hl7(None, None, message=MSH + "NTE|1||not\rhemolyzed\r"),
     hl7(
         "xml-in-value",
         value("msg['PID']['PID.3']['PID.3.1'].toString()"),
