@@ -14,6 +14,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
@@ -132,7 +133,7 @@ void AlertsPage::makeList()
     m_list->setItemDelegateForColumn(AlertCount, new CountDelegate(m_list));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setRootIsDecorated(false);
-    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_list);
     followMenuClicks(m_list);
     m_list->addActions({m_export, m_remove});
     connect(m_list, &QTreeWidget::currentItemChanged, this, &AlertsPage::showSelection);

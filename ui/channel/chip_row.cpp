@@ -6,6 +6,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 
 #include <QAbstractButton>
 #include <QLineEdit>
@@ -146,8 +147,7 @@ void ChipRow::offer()
         write();
         return;
     }
-    auto *menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu *menu = newContextMenu(this);
     menu->setObjectName(objectName() + u".menu"_s);
     for (const Chip &other : m_others)
         menu->addAction(other.text, this, [this, id = other.id] { Q_EMIT added(id); });

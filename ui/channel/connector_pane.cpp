@@ -26,6 +26,7 @@
 #include "ui/widgets/caret.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -93,7 +94,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
 {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(this);
     m_type->setObjectName(u"connectorType"_s);
     m_type->setAccessibleName(tr("Connector type"));
     m_type->setSizeAdjustPolicy(QComboBox::AdjustToContents);

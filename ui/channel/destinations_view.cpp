@@ -14,6 +14,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 
 #include <QAction>
@@ -274,7 +275,7 @@ void DestinationsView::makeCommands()
         m_commands += action;
     }
 
-    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_table);
     followMenuClicks(m_table);
 }
 

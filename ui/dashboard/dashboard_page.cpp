@@ -16,6 +16,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/menu_button.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/volume_chart.h"
@@ -428,16 +429,16 @@ void DashboardPage::showMenu(const QPoint &position)
     if (!index.isValid())
         return;
     selectionChanged(); // Another page may have changed the selection of the commands.
-    QMenu menu;
+    QMenu *menu = newContextMenu(this);
     const bool isGroup = dashboardRowKind(index) == DashboardModel::Kind::Group;
     if (!isGroup || m_proxy->hasChildren(index.siblingAtColumn(0)))
-        m_commands.addTo(&menu);
+        m_commands.addTo(menu);
     if (const QString group = index.data(DashboardModel::GroupIdRole).toString();
         isGroup && !group.isEmpty()) {
-        menu.addSeparator();
-        Q_EMIT groupMenuFilled(&menu, group);
+        menu->addSeparator();
+        Q_EMIT groupMenuFilled(menu, group);
     }
-    menu.exec(m_view->viewport()->mapToGlobal(position));
+    menu->popup(m_view->viewport()->mapToGlobal(position));
 }
 
 NavigationTarget DashboardPage::location() const

@@ -7,6 +7,7 @@
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/column_width.h"
 #include "ui/widgets/header_state.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/tag_chips.h"
 #include "ui/widgets/volume_chart.h"
 
@@ -244,9 +245,9 @@ void DashboardView::setUpColumns()
 
     header()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(header(), &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
-        QMenu menu;
-        fillColumnsMenu(&menu);
-        menu.exec(header()->mapToGlobal(position));
+        QMenu *menu = newContextMenu(this);
+        fillColumnsMenu(menu);
+        menu->popup(header()->mapToGlobal(position));
     });
 }
 

@@ -9,6 +9,7 @@
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 
@@ -107,7 +108,7 @@ ReviewView::ReviewView(QWidget *parent)
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_list);
     followMenuClicks(m_list);
     setFocusProxy(m_list);
     auto *side = new QWidget;

@@ -14,6 +14,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/selection_highlight.h"
 
@@ -167,7 +168,7 @@ QWidget *LookupTablesPage::buildSide()
     m_list->setObjectName(u"lookupTableList"_s);
     m_list->setAccessibleName(tr("Lookup tables"));
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_list);
     followMenuClicks(m_list);
     m_list->addActions(actions());
     keepSelectionHighlighted(m_list);

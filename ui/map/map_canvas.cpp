@@ -6,6 +6,7 @@
 #include "ui/commands/channel_commands.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/text.h"
 
 #include <QMenu>
@@ -392,9 +393,9 @@ void MapCanvas::contextMenuEvent(QContextMenuEvent *event)
                                                                       : selectedNode();
     if (!node || node->channel.isEmpty())
         return;
-    QMenu menu;
-    m_commands.addTo(&menu);
-    menu.exec(event->globalPos());
+    QMenu *menu = newContextMenu(this);
+    m_commands.addTo(menu);
+    menu->popup(event->globalPos());
 }
 
 void MapCanvas::keyPressEvent(QKeyEvent *event)

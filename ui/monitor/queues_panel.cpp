@@ -10,6 +10,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 
@@ -105,7 +106,7 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
 
     m_bar->setObjectName(u"queuesBar"_s);
     view()->setSelectionMode(QAbstractItemView::SingleSelection);
-    view()->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(view());
     followMenuClicks(view());
     view()->addActions(actions());
     connect(m_show, &QAction::triggered, this, [this] {

@@ -23,6 +23,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/text_tab_bar.h"
 
@@ -380,8 +381,7 @@ void PreviewPane::showWarningMenu(const QPoint &position)
     if (warned == shown->connectorMessages.end())
         return;
 
-    auto *menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu *menu = newContextMenu(this);
     addDiagnosticActions(
         menu, warned->warnings.front(), m_session->channelId(), m_previews.services().configuration,
         m_previews.documents(),

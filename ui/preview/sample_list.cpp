@@ -10,6 +10,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/small_rows.h"
 
 #include <QBoxLayout>
@@ -117,8 +118,7 @@ void SampleList::showWarningMenu(const QPoint &position)
         || !m_rows[row]->result->warns())
         return;
 
-    auto *menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu *menu = newContextMenu(this);
     Previews &previews = m_session.previews();
     addDiagnosticActions(menu, diagnosticNamed(m_rows[row]->result->verdict.front().code),
                          m_session.channelId(), previews.services().configuration,

@@ -10,6 +10,7 @@
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/header_state.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/segmented_switch.h"
 #include "ui/widgets/text.h"
 
@@ -273,8 +274,7 @@ void ProblemsPanel::showMenu(const QPoint &position)
         return;
 
     const ChannelId owner = m_model->channelAt(source);
-    auto *menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu *menu = newContextMenu(this);
     addDiagnosticActions(
         menu, problem->diagnostic, owner == ProblemList::workspaceId ? ChannelId() : owner,
         m_problems.configuration(), m_problems.documents(),

@@ -26,6 +26,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/selection_highlight.h"
 
@@ -220,7 +221,7 @@ QWidget *CodeTemplatesPage::buildSide()
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setUniformRowHeights(true);
     m_tree->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_tree);
     followMenuClicks(m_tree);
     m_tree->addActions(actions());
     connect(m_tree->selectionModel(), &QItemSelectionModel::currentChanged, this,

@@ -44,6 +44,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         edit_commands.cpp
         environment_label.cpp
         example_links.cpp
+        file_drops.cpp
         follow_up_notice.cpp
         hold_banner.cpp
         keys_page.cpp

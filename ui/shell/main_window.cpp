@@ -22,6 +22,7 @@
 #include "ui/shell/deploy_check.h"
 #include "ui/shell/edit_commands.h"
 #include "ui/shell/environment_label.h"
+#include "ui/shell/file_drops.h"
 #include "ui/shell/follow_up_notice.h"
 #include "ui/shell/hold_banner.h"
 #include "ui/shell/locator.h"
@@ -54,7 +55,6 @@
 
 #include <QApplication>
 #include <QDir>
-#include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QKeyEvent>
@@ -63,7 +63,6 @@
 #include <QMenuBar>
 #include <QMessageBox>
 #include <QMetaMethod>
-#include <QMimeData>
 #include <QScopedValueRollback>
 #include <QScreen>
 #include <QSettings>
@@ -126,7 +125,7 @@ MainWindow::MainWindow(const EngineServices &services,
     setFont(QApplication::font()); // The theme changed the font after this widget was created.
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
-    setAcceptDrops(true);
+    setAcceptDrops(true); // For FileDrops.
     if (attached)
         setEngineHost(*this, attached->host);
     if (services.isolation == Isolation::Isolated)
@@ -272,6 +271,7 @@ void MainWindow::makeCentralWidget()
                             std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace),
                             m_newChannelMenu, std::bind_front(&MainWindow::offerIsolation, this)},
                            m_rows);
+    connect(new FileDrops(m_pages), &FileDrops::dropped, this, &MainWindow::openFiles);
     m_unsaved = new UnsavedEdits(m_pages, m_services.deployment, m_previews, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);
@@ -1185,24 +1185,6 @@ void MainWindow::resizeEvent(QResizeEvent *event)
 {
     QMainWindow::resizeEvent(event);
     layOutColumns();
-}
-
-void MainWindow::dragEnterEvent(QDragEnterEvent *event)
-{
-    const QList<QUrl> urls = event->mimeData()->urls();
-    if (std::any_of(urls.begin(), urls.end(), [](const QUrl &url) { return url.isLocalFile(); }))
-        event->acceptProposedAction();
-}
-
-void MainWindow::dropEvent(QDropEvent *event)
-{
-    QStringList files;
-    for (const QUrl &url : event->mimeData()->urls()) {
-        if (url.isLocalFile())
-            files << url.toLocalFile();
-    }
-    event->acceptProposedAction();
-    openFiles(files);
 }
 
 // Escape cancels an open question, unless the focused widget has a use for the key.

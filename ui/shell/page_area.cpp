@@ -9,6 +9,7 @@
 #include "ui/shell/page_panes.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/popups.h"
 
 #include <QActionEvent>
 #include <QApplication>
@@ -312,7 +313,7 @@ void PageArea::closeNow(Page *page)
     m_closing.removeAll(page);
     m_panes->remove(page);
     page->setParent(m_panes); // It must not outlive the shared objects if the window closes first.
-    page->deleteLater();
+    deleteAfterItsPopups(page);
     if (pages().isEmpty())
         Q_EMIT emptied();
 }
@@ -339,35 +340,38 @@ void PageArea::goForward()
 
 void PageArea::showMenu(Page *page, const QPoint &position)
 {
-    QMenu menu;
-    menu.setObjectName(u"tabMenu"_s);
+    QMenu *menu = newContextMenu(this);
+    menu->setObjectName(u"tabMenu"_s);
     const QList<Page *> beside = m_panes->paneOf(page)->tabPages();
-    menu.addAction(tr("&Close"), this, [this, page] { closeTabs({page}); });
-    QAction *others = menu.addAction(tr("Close &others"), this, [this, beside, page] {
+    for (const Page *each : beside) // The commands refer to these.
+        connect(each, &QObject::destroyed, menu, &QMenu::close);
+
+    menu->addAction(tr("&Close"), this, [this, page] { closeTabs({page}); });
+    QAction *others = menu->addAction(tr("Close &others"), this, [this, beside, page] {
         QList<Page *> pages = beside;
         pages.removeAll(page);
         closeTabs(pages);
     });
 
     others->setEnabled(beside.size() > 1);
-    QAction *right = menu.addAction(tr("Close tabs to the &right"), this, [this, beside, page] {
+    QAction *right = menu->addAction(tr("Close tabs to the &right"), this, [this, beside, page] {
         closeTabs(beside.mid(beside.indexOf(page) + 1));
     });
 
     right->setEnabled(beside.last() != page);
-    menu.addSeparator();
+    menu->addSeparator();
     if (m_panes->isInWindow(page)) {
-        menu.addAction(tr("Move &back to the main window"), this,
-                       [this, page] { m_panes->moveBack(page); });
+        menu->addAction(tr("Move &back to the main window"), this,
+                        [this, page] { m_panes->moveBack(page); });
     } else {
-        QAction *moveAction = menu.addAction(
+        QAction *moveAction = menu->addAction(
             m_panes->isSplit() ? tr("Move to the other &side") : tr("&Split to the right"), this,
             [this, page] { m_panes->moveToOtherSide(page); });
         moveAction->setEnabled(m_panes->canMoveToOtherSide(page));
-        menu.addAction(tr("Move to a new &window"), this,
-                       [this, page] { m_panes->moveToWindow(page); });
+        menu->addAction(tr("Move to a new &window"), this,
+                        [this, page] { m_panes->moveToWindow(page); });
     }
-    menu.exec(position);
+    menu->popup(position);
 }
 
 bool PageArea::eventFilter(QObject *watched, QEvent *event)

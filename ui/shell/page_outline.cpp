@@ -8,6 +8,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/exclusive_choice.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/selection_highlight.h"
 
 #include <QHeaderView>
@@ -280,9 +281,10 @@ void PageOutline::contextMenuEvent(QContextMenuEvent *event)
     if (!item)
         return;
     const NavigationTarget target = targetOf(item);
-    QMenu menu;
-    menu.addAction(tr("&Open"), this, [this, target] { Q_EMIT navigationRequested(target); });
-    menu.addAction(tr("Open to the &side"), this, [this, target] { Q_EMIT splitRequested(target); })
+    QMenu *menu = newContextMenu(this);
+    menu->addAction(tr("&Open"), this, [this, target] { Q_EMIT navigationRequested(target); });
+    menu->addAction(tr("Open to the &side"), this,
+                    [this, target] { Q_EMIT splitRequested(target); })
         ->setEnabled(!target.isSamePage(m_location));
 
     const auto *place = target.at<ConnectorPlace>();
@@ -291,18 +293,18 @@ void PageOutline::contextMenuEvent(QContextMenuEvent *event)
         if (place->connector)
             ids.push_back(*place->connector);
 
-        menu.addSeparator();
+        menu->addSeparator();
         for (const DestinationCommand &command : destinationCommands()) {
             if (!command.isPossible(m_channel->config(), ids))
                 continue;
-            menu.addAction(command.text, this, [this, target, name = command.name] {
+            menu->addAction(command.text, this, [this, target, name = command.name] {
                 Q_EMIT navigationRequested(target);
                 Q_EMIT commandRequested(u"page."_s + name);
             });
         }
     }
-    menu.exec(event->globalPos());
-    markLocation();
+    connect(menu, &QObject::destroyed, this, &PageOutline::markLocation, Qt::QueuedConnection);
+    menu->popup(event->globalPos());
 }
 
 } // namespace millrace::ui

@@ -121,6 +121,7 @@ PagePane *PagePanes::makeWindow(const QByteArray &geometry)
     auto *window = new QWidget;
     window->setObjectName(u"pageWindow"_s);
     window->setFont(font());
+    window->setAcceptDrops(true); // For FileDrops.
     // It has no parent from which to inherit these.
     setEngineHost(*window, engineHost(*this));
     if (isInIsolatedWindow(*this))

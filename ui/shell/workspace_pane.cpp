@@ -8,6 +8,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/tag_chips.h"
 
 #include <QHBoxLayout>
@@ -140,9 +141,9 @@ void WorkspacePane::connectTree()
             &WorkspacePane::selectionChanged);
     connect(m_view, &QTreeView::doubleClicked, this, &WorkspacePane::openRow);
     connect(m_view, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
-        QMenu menu;
-        fillMenu(&menu, m_view->indexAt(position));
-        menu.exec(m_view->viewport()->mapToGlobal(position));
+        QMenu *menu = newContextMenu(this);
+        fillMenu(menu, m_view->indexAt(position));
+        menu->popup(m_view->viewport()->mapToGlobal(position));
     });
     connect(m_view, &WorkspaceTree::channelsDropped, this,
             [this](const std::vector<QString> &channels, const QString &groupId) {

@@ -22,6 +22,7 @@
 #include "ui/widgets/mask_switch.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/undo_keys.h"
@@ -839,33 +840,33 @@ void SamplePane::showTreeMenu(const QPoint &position)
         return;
 
     const FieldDrag field = *currentField();
-    QMenu menu(this);
+    QMenu *menu = newContextMenu(this);
     if (row.flags() & Qt::ItemIsEditable) {
-        menu.addAction(tr("Set to a value or field…") + u"\tF2"_s, this,
-                       [this, field] { editValue(field); });
-        menu.addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, u"\"\""_s); });
+        menu->addAction(tr("Set to a value or field…") + u"\tF2"_s, this,
+                        [this, field] { editValue(field); });
+        menu->addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, u"\"\""_s); });
     }
 
     if (m_model->facts(m_proxy->mapToSource(row)).isPaged) {
-        menu.addAction(tr("Next row"), this, [this] { turnPage(m_tree->currentIndex(), 1); });
-        menu.addAction(tr("Previous row"), this, [this] { turnPage(m_tree->currentIndex(), -1); });
+        menu->addAction(tr("Next row"), this, [this] { turnPage(m_tree->currentIndex(), 1); });
+        menu->addAction(tr("Previous row"), this, [this] { turnPage(m_tree->currentIndex(), -1); });
     }
 
     if (m_list.part != StepPart::Filter)
-        menu.addActions(m_fieldCommands);
-    menu.addSeparator();
-    menu.addAction(tr("Insert into the script or field"), this,
-                   [this, field] { Q_EMIT insertRequested(field); });
+        menu->addActions(m_fieldCommands);
+    menu->addSeparator();
+    menu->addAction(tr("Insert into the script or field"), this,
+                    [this, field] { Q_EMIT insertRequested(field); });
 
     // A Message Builder does not create what contains its target.
-    menu.addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
-                       : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")
-                                                         : tr("Add a Message Builder step"),
-                   this, [this, field] { Q_EMIT stepRequested(field); })
+    menu->addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
+                        : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")
+                                                          : tr("Add a Message Builder step"),
+                    this, [this, field] { Q_EMIT stepRequested(field); })
         ->setEnabled(m_side == TemplateSide::Inbound || !field.isAbsent);
-    menu.addAction(tr("Copy as JavaScript"), this,
-                   [field] { QApplication::clipboard()->setText(field.plainExpression()); });
-    menu.exec(m_tree->viewport()->mapToGlobal(position));
+    menu->addAction(tr("Copy as JavaScript"), this,
+                    [field] { QApplication::clipboard()->setText(field.plainExpression()); });
+    menu->popup(m_tree->viewport()->mapToGlobal(position));
 }
 
 } // namespace millrace::ui

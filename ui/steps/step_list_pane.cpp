@@ -18,6 +18,7 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/text.h"
 
@@ -1081,19 +1082,19 @@ void StepListPane::chooseExport()
 
 void StepListPane::showMenu(const QPoint &position)
 {
-    QMenu menu(this);
-    menu.addMenu(m_addMenu)->setText(tr("Add"));
-    menu.addSeparator();
+    QMenu *menu = newContextMenu(this);
+    menu->addMenu(m_addMenu)->setText(tr("Add"));
+    menu->addSeparator();
     if (m_view->indexAt(position).isValid()) {
-        menu.addActions(m_stepCommands);
-        menu.addSeparator();
-        menu.addActions(m_commands);
-        menu.removeAction(m_add);
-        menu.removeAction(m_addScript);
+        menu->addActions(m_stepCommands);
+        menu->addSeparator();
+        menu->addActions(m_commands);
+        menu->removeAction(m_add);
+        menu->removeAction(m_addScript);
     } else {
-        menu.addActions(m_ofList);
+        menu->addActions(m_ofList);
     }
-    menu.exec(m_view->viewport()->mapToGlobal(position));
+    menu->popup(m_view->viewport()->mapToGlobal(position));
 }
 
 } // namespace millrace::ui

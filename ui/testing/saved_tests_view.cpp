@@ -12,6 +12,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
 #include "ui/widgets/tool_command.h"
 
@@ -57,7 +58,7 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    m_list->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(m_list);
     followMenuClicks(m_list);
     m_verdict->setObjectName(u"testBar"_s);
     m_verdict->setDismissable(false);

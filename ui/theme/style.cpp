@@ -24,6 +24,8 @@
 #include <QStyleFactory>
 #include <QStyleOption>
 #include <QTabBar>
+#include <QTableView>
+#include <QTreeView>
 #include <QVariant>
 #include <QWidget>
 
@@ -84,6 +86,22 @@ bool isMainActionOfDialog(QPushButton *button)
     return main != all.end() && *main == button && accepts(button);
 }
 
+// With a stretched column near its minimum width, two scroll bars that appear as needed can switch
+// each other on and off without end, which freezes the program. A bar without a range is not drawn.
+void keepScrollBarsFromToggling(QAbstractItemView *view)
+{
+    const auto *table = qobject_cast<QTableView *>(view);
+    const auto *tree = qobject_cast<QTreeView *>(view);
+    if (!table && !tree)
+        return;
+
+    const QHeaderView *header = table ? table->horizontalHeader() : tree->header();
+    const bool hasTwoOptionalBars = view->horizontalScrollBarPolicy() == Qt::ScrollBarAsNeeded
+        && view->verticalScrollBarPolicy() == Qt::ScrollBarAsNeeded;
+    if (hasTwoOptionalBars && header->stretchSectionCount() > 0)
+        view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+}
+
 } // namespace
 
 void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, double radius)
@@ -111,6 +129,9 @@ void Style::polish(QWidget *widget)
             widget->setFocusPolicy(Qt::StrongFocus);
         widget->installEventFilter(this);
     }
+    if (auto *view = qobject_cast<QAbstractItemView *>(widget))
+        keepScrollBarsFromToggling(view);
+
     // A cell editor takes its accessible name from its view.
     const QWidget *viewport = widget->parentWidget();
     const auto *view = qobject_cast<const QAbstractItemView *>(viewport ? viewport->parentWidget()

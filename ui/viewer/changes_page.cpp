@@ -10,6 +10,7 @@
 #include "ui/theme/tokens.h"
 #include "ui/viewer/name_value_tree.h"
 #include "ui/viewer/stage_content.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/small_rows.h"
 #include "ui/widgets/text.h"
 
@@ -345,8 +346,7 @@ void ChangesPage::openAuthor(const QModelIndex &index)
             Q_EMIT editorRequested(authors.front().target);
         return;
     }
-    auto *menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu *menu = newContextMenu(this);
     for (const ChangeAuthor &author : authors) {
         menu->addAction(author.label, this,
                         [this, target = author.target] { Q_EMIT editorRequested(target); })

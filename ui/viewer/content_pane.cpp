@@ -18,6 +18,7 @@
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/text.h"
 
 #include <QActionGroup>
@@ -360,8 +361,8 @@ void ContentPane::focusContent()
 
 void ContentPane::showContextMenu(const QPoint &globalPosition)
 {
-    QMenu menu(this);
-    addCopyActions(menu, text(), m_stagePrefix ? m_stagePrefix() : QString());
+    QMenu *menu = newContextMenu(this);
+    addCopyActions(*menu, text(), m_stagePrefix ? m_stagePrefix() : QString());
     if (m_views->kind() != TextKind::Plain
         && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::columnRequested))) {
         const auto showAsColumn = [this] {
@@ -373,23 +374,23 @@ void ContentPane::showContextMenu(const QPoint &globalPosition)
             else
                 QToolTip::showText(QCursor::pos(), tr("Click a value first."), this);
         };
-        menu.addAction(tr("Show as column"), this, showAsColumn)->setObjectName(u"showAsColumn"_s);
+        menu->addAction(tr("Show as column"), this, showAsColumn)->setObjectName(u"showAsColumn"_s);
     }
 
     if (!m_mask && isSignalConnected(QMetaMethod::fromSignal(&ContentPane::filterRequested)))
-        addFilterTerms(menu, *text(), m_stage,
+        addFilterTerms(*menu, *text(), m_stage,
                        [this](const QString &terms) { Q_EMIT filterRequested(terms); });
-    addCopyAsMenu(menu, this,
+    addCopyAsMenu(*menu, this,
                   {bytes(), m_views->isText(), m_views->kind(), m_mask, m_source.configuredType,
                    m_isSerialized, m_conversions ? *m_conversions : Conversions(),
                    [this](const QString &lead, const QString &reason) {
                        m_bar->setDismissable(true);
                        m_bar->show(MessageBar::Kind::Error, lead, reason);
                    }});
-    menu.addAction(tr("Select all"), text(), &QPlainTextEdit::selectAll);
-    menu.addSeparator();
-    menu.addAction(tr("Save content as…"), this, [this] { saveAs(); });
-    menu.exec(globalPosition);
+    menu->addAction(tr("Select all"), text(), &QPlainTextEdit::selectAll);
+    menu->addSeparator();
+    menu->addAction(tr("Save content as…"), this, [this] { saveAs(); });
+    menu->popup(globalPosition);
 }
 
 void ContentPane::saveAs(const QString &fileName)

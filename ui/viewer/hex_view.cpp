@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
+#include "ui/widgets/popups.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -221,13 +222,13 @@ void HexView::copy() const
 
 void HexView::contextMenuEvent(QContextMenuEvent *event)
 {
-    QMenu menu(this);
-    menu.addAction(tr("Copy bytes as hex"), this, &HexView::copy)->setShortcut(QKeySequence::Copy);
-    menu.addAction(tr("Select all"), this, [this] {
+    QMenu *menu = newContextMenu(this);
+    menu->addAction(tr("Copy bytes as hex"), this, &HexView::copy)->setShortcut(QKeySequence::Copy);
+    menu->addAction(tr("Select all"), this, [this] {
         m_anchor = 0;
         moveCaret(m_data.size() - 1, Qt::ShiftModifier);
     });
-    menu.exec(event->globalPos());
+    menu->popup(event->globalPos());
 }
 
 void HexView::changeEvent(QEvent *event)

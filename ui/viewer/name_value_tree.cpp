@@ -2,6 +2,7 @@
 #include "ui/viewer/name_value_tree.h"
 
 #include "engine/base/literals.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/small_rows.h"
 
 #include <QAction>
@@ -30,7 +31,7 @@ QTreeWidget *createNameValueTree(int columns, const QString &name, QWidget *pare
     tree->setSelectionMode(QAbstractItemView::ExtendedSelection);
     tree->setAccessibleName(name);
     tree->setItemDelegate(new SmallRowDelegate(tree));
-    tree->setContextMenuPolicy(Qt::ActionsContextMenu);
+    showActionsInContextMenu(tree);
     auto *copy = new QAction(QCoreApplication::translate("MessageDetails", "Copy value"), tree);
     copy->setShortcut(QKeySequence::Copy);
     copy->setShortcutContext(Qt::WidgetShortcut);

@@ -26,6 +26,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         message_bar.cpp
         notice_area.cpp
         pane_header.cpp
+        popups.cpp
         revision_text.cpp
         row_menu.cpp
         saved_state.cpp

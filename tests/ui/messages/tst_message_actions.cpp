@@ -64,23 +64,21 @@ using ui::test::adtChannel;
 
 namespace {
 
-// Triggers the action of the menu that is about to be shown, and closes it.
-void inNextMenu(const std::function<bool(const QAction *)> &isWanted, QString *offered = nullptr)
+// Triggers the action of the open menu, and closes it.
+void inOpenMenu(const std::function<bool(const QAction *)> &isWanted, QString *offered = nullptr)
 {
-    QTimer::singleShot(0, qApp, [isWanted, offered] {
-        auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-        QVERIFY(menu);
-        QAction *wanted = nullptr;
-        for (QAction *action : menu->actions()) {
-            if (offered)
-                *offered += action->text() + QLatin1Char('\n');
-            if (isWanted(action))
-                wanted = action;
-        }
-        menu->close();
-        if (wanted)
-            wanted->trigger();
-    });
+    auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+    QVERIFY(menu);
+    QAction *wanted = nullptr;
+    for (QAction *action : menu->actions()) {
+        if (offered)
+            *offered += action->text() + QLatin1Char('\n');
+        if (isWanted(action))
+            wanted = action;
+    }
+    menu->close();
+    if (wanted)
+        wanted->trigger();
 }
 
 auto named(const QString &text)
@@ -1252,15 +1250,15 @@ void tst_MessageActions::filtersByCells()
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 4);
     QString offered;
-    inNextMenu(named(u"From 3 on"_s), &offered);
     openTableMenu(MessageTableModel::Column::Id, 1);
+    inOpenMenu(named(u"From 3 on"_s), &offered);
     QCOMPARE(m_browser->filterText(), u"id:3.."_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
     QVERIFY2(offered.contains(u"Reprocess"_s) && offered.contains(u"Up to 3"_s),
              qPrintable(offered));
-    inNextMenu(named(u"Only on that day"_s));
     openTableMenu(MessageTableModel::Column::Received, 0);
+    inOpenMenu(named(u"Only on that day"_s));
     QVERIFY2(m_browser->filterText().startsWith(u"id:3.. on:20"_s),
              qPrintable(m_browser->filterText()));
     QVERIFY(waitForIdle());
@@ -1271,10 +1269,10 @@ void tst_MessageActions::filtersByCells()
     const QModelIndex connector = model()->index(1, 0, model()->index(0, 0));
     QVERIFY(connector.isValid());
     table->setCurrentIndex(connector);
-    inNextMenu(named(u"Exclude Sent"_s));
     const QPoint at = table->visualRect(connector).center();
     QContextMenuEvent event(QContextMenuEvent::Keyboard, at, table->viewport()->mapToGlobal(at));
     QApplication::sendEvent(table->viewport(), &event);
+    inOpenMenu(named(u"Exclude Sent"_s));
     QVERIFY2(m_browser->filterText().endsWith(u"-status:S"_s), qPrintable(m_browser->filterText()));
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 0);
@@ -1366,9 +1364,9 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QVERIFY(waitForIdle());
     MessageTableView *table = m_browser->table();
     table->setCurrentIndex(model()->index(0, model()->columnOf(MessageListModel::Column::Field)));
-    inNextMenu(named(u"Search for this patient"_s));
     QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(table->viewport(), &event);
+    inOpenMenu(named(u"Search for this patient"_s));
     QCOMPARE(m_browser->filterText(), u"Kim patient:\"Sampleson Kim 000871\""_s);
 }
 
@@ -1383,10 +1381,10 @@ void tst_MessageActions::filtersByFields()
     QVERIFY(pane->text()->toPlainText().contains(u"FAM3"_s));
     const int at = int(pane->text()->toPlainText().indexOf(u"FAM3"_s));
     pane->text()->showRange(at + 1, at + 1);
-    inNextMenu([](const QAction *action) {
+    Q_EMIT pane->text()->customContextMenuRequested({1, 1});
+    inOpenMenu([](const QAction *action) {
         return action->objectName() == QLatin1String("filterByValue");
     });
-    Q_EMIT pane->text()->customContextMenuRequested({1, 1});
     QCOMPARE(m_browser->filterText(), u"raw:FAM3"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);

@@ -456,21 +456,18 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     QVERIFY(waitForIdle());
     QCOMPARE(m_browser->shownMessage(), MessageId(1));
     const auto copy = [this](int number) {
-        QString name;
-        ContentPane *pane = m_browser->panes()->pane(number);
-        QTimer::singleShot(0, qApp, [&name] {
-            auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-            QVERIFY(menu);
-            auto *action =
-                menu->findChild<QMenu *>(u"copyAs"_s)->findChild<QAction *>(u"copyOtherForm"_s);
-            menu->close();
-            if (action) {
-                name = action->text();
-                action->trigger();
-            }
-        });
-        Q_EMIT pane->text()->customContextMenuRequested({1, 1});
-        return name;
+        Q_EMIT m_browser->panes()->pane(number)->text()->customContextMenuRequested({1, 1});
+        QWidget *menu = QApplication::activePopupWidget();
+        if (!menu)
+            return u"(no menu)"_s;
+
+        menu->close();
+        auto *action =
+            menu->findChild<QMenu *>(u"copyAs"_s)->findChild<QAction *>(u"copyOtherForm"_s);
+        if (!action)
+            return QString();
+        action->trigger();
+        return action->text();
     };
     const auto clipboard = [] { return QApplication::clipboard()->text(); };
     const auto contents = [this](int number) {

@@ -488,17 +488,15 @@ void tst_FramePages::tabMenu()
     open(u"b"_s);
     open(u"c"_s);
     const auto choose = [this](int tab, const QString &text) {
-        QTimer::singleShot(0, this, [text] {
-            auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-            QVERIFY(menu);
-            for (QAction *action : menu->actions()) {
-                if (action->text().remove(QLatin1Char('&')) == text)
-                    action->trigger();
-            }
-            menu->close();
-        });
         QTabBar *tabs = pane()->tabs();
         Q_EMIT tabs->customContextMenuRequested(tabs->tabRect(tab).center());
+        auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+        QVERIFY(menu);
+        menu->close();
+        for (QAction *action : menu->actions()) {
+            if (action->text().remove(QLatin1Char('&')) == text)
+                action->trigger();
+        }
     };
     choose(1, u"Close tabs to the right"_s);
     QCOMPARE(m_area->pages().size(), 2);

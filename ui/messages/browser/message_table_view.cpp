@@ -10,6 +10,7 @@
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/header_state.h"
 #include "ui/widgets/mask_switch.h"
+#include "ui/widgets/popups.h"
 #include "ui/widgets/selection_highlight.h"
 #include "ui/widgets/text.h"
 
@@ -883,28 +884,28 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
                                       selectionModel()->isSelected(index)
                                           ? Flag::SelectionFlags(Flag::NoUpdate)
                                           : Flag::ClearAndSelect | Flag::Rows);
-    QMenu menu(this);
-    menu.addAction(tr("Copy cell"), this, &MessageTableView::copyCell);
-    menu.addAction(tr("Copy rows"), this, &MessageTableView::copyRows)
+    QMenu *menu = newContextMenu(this);
+    menu->addAction(tr("Copy cell"), this, &MessageTableView::copyCell);
+    menu->addAction(tr("Copy rows"), this, &MessageTableView::copyRows)
         ->setShortcut(QKeySequence::Copy);
-    menu.addAction(tr("Copy ID"), this, &MessageTableView::copyId);
+    menu->addAction(tr("Copy ID"), this, &MessageTableView::copyId);
     const ConnectorSummary *connector = isByKey ? nullptr : chipAt(position);
-    menu.addSeparator();
+    menu->addSeparator();
     for (CellFilter &filter :
          filtersFor(index, connector ? connector : m_messages->connector(index))) {
-        menu.addAction(filter.label.replace(u'&', "&&"_L1), this,
-                       [this, terms = filter.terms] { Q_EMIT filterRequested(terms); })
+        menu->addAction(filter.label.replace(u'&', "&&"_L1), this,
+                        [this, terms = filter.terms] { Q_EMIT filterRequested(terms); })
             ->setData(filter.terms);
     }
 
-    addRuleActions(&menu, index);
+    addRuleActions(menu, index);
     if (!m_actions.isEmpty()) {
-        menu.addSeparator();
-        menu.addActions(m_actions);
+        menu->addSeparator();
+        menu->addActions(m_actions);
     }
 
-    menu.exec(isByKey ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
-                      : event->globalPos());
+    menu->popup(isByKey ? viewport()->mapToGlobal(visualRect(index).bottomLeft())
+                        : event->globalPos());
 }
 
 void MessageTableView::changeEvent(QEvent *event)
