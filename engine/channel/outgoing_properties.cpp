@@ -53,6 +53,34 @@ bool isPathTarget(TemplateTarget target)
     return target == TemplateTarget::Folder || target == TemplateTarget::FileName;
 }
 
+// Returns a warning if message data has given a file a name that its `pattern` hardly intends, as
+// when "${accession}.xml" becomes ".xml" or "26/0042.xml".
+std::optional<Diagnostic> fileNameWarning(const QByteArray &pattern, const RenderedText &name)
+{
+    const auto isEmpty = [&name](const RenderedText::Span &span) {
+        return QByteArrayView(name.text)
+            .sliced(span.begin, span.end - span.begin)
+            .trimmed()
+            .isEmpty();
+    };
+    const bool hasNoStem =
+        name.text.sliced(name.text.lastIndexOf('/') + 1).trimmed().startsWith('.');
+    if (hasNoStem && !name.data.empty() && isEmpty(name.data.back()))
+        return diagnostic("odd-file-name/empty"_code);
+
+    // A value that is followed by a slash, or is the whole name, is meant to be a path. So is a
+    // date with a format such as 'yyyy/MM'.
+    const qsizetype slash = name.text.lastIndexOf('/');
+    const auto endsFolder = [&](const RenderedText::Span &span) {
+        return span.begin <= slash && slash + 1 < span.end && span.end < name.text.size();
+    };
+    static const QRegularExpression slashInArgument(uR"(\([^)]*/)"_s);
+    if (std::ranges::any_of(name.data, endsFolder)
+        && !QString::fromUtf8(pattern).contains(slashInArgument))
+        return diagnostic("odd-file-name/folder"_code);
+    return {};
+}
+
 bool isServerTarget(TemplateTarget target)
 {
     return target == TemplateTarget::Url || target == TemplateTarget::Host
@@ -545,6 +573,10 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         else if (warnings && hasAttachmentTokens(rendered.text) && isUsed()
                  && DestinationSettings::from(m_configured).reattachAttachments)
             *warnings += diagnostic("attachment-token/setting"_code, {setting.spec.label});
+        if (warnings && setting.target == TemplateTarget::FileName) {
+            if (const auto warning = fileNameWarning(element->text, rendered); warning && isUsed())
+                *warnings += *warning;
+        }
         if (setting.target == TemplateTarget::FileName && rendered.serial.end > 0)
             SerialName::mark(*element, rendered.serial.begin, rendered.serial.end);
         element->text = std::move(rendered.text);

@@ -218,12 +218,16 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
     }
 }
 
-// Like peekRecord(), but first consumes blank lines.
+// Like peekRecord(), but first consumes blank lines, and those such as ";;;" that spreadsheets
+// write for an empty row.
 Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekFilledRecord()
 {
+    const auto isLetterOrDigit = [](char c) { return std::isalnum(uchar(c)) != 0; };
     for (;;) {
         ASSIGN_OR_RETURN(const BatchRecord record, peekRecord());
-        if (record.length == 0 || !rest().first(record.length).trimmed().isEmpty())
+        const bool isFilled = std::ranges::any_of(rest().first(record.length), isLetterOrDigit)
+            || !cellsOf(record).join(QString()).trimmed().isEmpty();
+        if (record.length == 0 || isFilled)
             return record;
         m_at += record.length;
     }

@@ -452,6 +452,17 @@ std::vector<DiagnosticType> outputWarningRows()
                     "The message replaces a file of the same batch, and later ones may do so "
                     "too. Add ${UUID} to the file name."},
                    {"plain", "%1"}}},
+        {.code = "odd-file-name",
+         .category = DiagnosticCategory::Message,
+         .choice = LevelChoice::Any,
+         .meaning = "A variable in a [file name](connectors/file.md#file-names) is empty, so that "
+                    "only the extension is left, or has a slash, which creates a subfolder.",
+         .remedy = "In the transformer, give the variable a default and replace its slashes. Put a "
+                   "subfolder that is intended into Directory.",
+         .texts = {{"empty", "The file name is only an extension, because a variable is empty."},
+                   {"folder",
+                    "The file goes into a subfolder, because a variable in its name has a "
+                    "slash."}}},
         {.code = "variable-not-a-map",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

@@ -70,7 +70,8 @@ def value(expression):
 
 
 def written(box, name):
-    return "".join(sorted(file.read_bytes().decode() for file in (box.folder / name).iterdir()))
+    files = filter(pathlib.Path.is_file, (box.folder / name).rglob("*"))
+    return "".join(sorted(file.read_bytes().decode() for file in files))
 
 
 def play(box, cases):
@@ -94,6 +95,7 @@ def play(box, cases):
 SEX = "msg.PID['PID.2']['PID.2.1'] = '' + (%s);"
 LOOKUP = "{M: 'male'}[msg.PID['PID.8']['PID.8.1'].toString()]"
 FAMILY = "msg.PID['PID.5']['PID.5.1'].toString()"
+NO_STEP = {SOURCE + "transformer//enabled": "false"}
 DAMAGE = [
     hl7(
         "undefined-in-output",
@@ -112,6 +114,22 @@ DAMAGE = [
     Case("undefined-in-output", value("'' + new Date('x')"), "${v}"),
     Case("undefined-in-output", value("'' + msg.id"), writer={"outputPattern": "${v}.txt"}),
     Case("undefined-in-output", value("'' + JSON.parse(msg).a"), MSH + "PID|${v}|", '{"a":null}'),
+    Case(
+        "odd-file-name",
+        value("''"),
+        writer={"outputPattern": "${v}.xml"},
+        advice={"step": value("'' || 'unknown'")},
+    ),
+    Case(
+        "odd-file-name",
+        value("'26/0042'"),
+        writer={"outputPattern": "${v}.xml"},
+        advice={"step": value("'26/0042'.replace('/', '-')")},
+    ),
+    Case(None, value("'26/0042'"), writer={"outputPattern": "${v}/report.xml"}),
+    Case(None, value("'26/0042.xml'"), writer={"outputPattern": "${v}"}),
+    Case(None, value("''"), writer={"outputPattern": "${v}${UUID}.xml"}),
+    Case(None, writer={"outputPattern": "${date.get('yyyy/MM')}-${UUID}.xml"}),
     Case(
         "malformed-json",
         value("msg"),
@@ -142,8 +160,8 @@ DAMAGE = [
         },
     ),
     hl7("broken-segment", "1;", message=MSH + "NTE|1||not\nhemolyzed\r"),
-    hl7("broken-segment", None, message=MSH + "NTE|1||not\nhemolyzed\r"),
-    hl7(None, None, message=MSH + "NTE|1||not\rhemolyzed\r"),
+    hl7("broken-segment", "1;", settings=NO_STEP, message=MSH + "NTE|1||not\nhemolyzed\r"),
+    hl7(None, "1;", settings=NO_STEP, message=MSH + "NTE|1||not\rhemolyzed\r"),
     hl7(
         "xml-in-value",
         value("msg['PID']['PID.3']['PID.3.1'].toString()"),
@@ -539,6 +557,15 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
 
 
 @check
+def a_line_that_is_no_segment_is_named_in_the_error(box):
+    box.serve(hl7(None, "1;").file(box, "c"))
+    box.send_all("c", [MSH + "NTE|1||a\nb c\r"])
+    expect(statuses(box, "c"), ["ERROR"])
+    shown = box.run("errors", "--channel", "c").stdout.decode()
+    assert "of the received HL7 message is not a segment" in shown and "XML" not in shown, shown
+
+
+@check
 def a_row_fails_only_if_a_column_that_is_read_has_moved(box):
     step = value("msg['row']['last'] + '^' + msg.row.first")
     file = Case(None, step, "${v};", data_type="DELIMITED", settings={"processBatch": True}).file(
@@ -558,7 +585,7 @@ def a_row_fails_only_if_a_column_that_is_read_has_moved(box):
         "first,last,ward,bed\nAnn,Doe,W,1\n",
         "last,first,bed,ward\nRoe,Bo,2,W\n",
         "surname,first,ward,bed\nPoe,Cy,W,3\n",
-        "last,first,ward,bed\nDoe,Ann,W,1\n",
+        'last,first,ward,bed\n,,,\nDoe,Ann,W,1\n"", ,,\n',  # Empty rows give no message.
     )
     box.send_all("c", files)
     changed = ["changed-header"]
