@@ -9,6 +9,7 @@
 #include "ui/document/data_type_edits.h"
 #include "ui/forms/property_field.h"
 #include "ui/forms/property_form.h"
+#include "ui/forms/property_text.h"
 #include "ui/problems/problem_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/menu_button.h"
@@ -16,6 +17,7 @@
 #include <QDialogButtonBox>
 #include <QListWidget>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
@@ -114,34 +116,85 @@ QWidget *DataTypesDialog::makeApplyButton()
     return button;
 }
 
-// A target keeps the properties that are not shown for the selected entry, such as those of
-// acknowledgments.
+// Asks before it overwrites a value that the user has set in another entry.
 void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &isTarget)
 {
-    const DataTypeDescription *type = findDataType(m_types, typeName(m_shown));
-    if (!type)
-        return;
-
-    const auto apply = [&](PropertyTree &document) {
-        const PropertyTree original = *m_shown.transformerIn(document);
-        for (const DataTypeSlot &slot : m_typeSlots) {
-            if (!slot.transformerIn(document) || !isTarget(slot)
-                || !mayChooseDataType(document, slot.list(), slot.side(), type->name))
-                continue;
-            setTransformerDataType(document, slot.list(), slot.side(), *type);
-            PropertyTree *transformer = slot.transformerIn(document);
-            for (const PropertySpec &spec : relevant(*type, m_shown)) {
-                const QByteArray from = m_shown.propertiesPrefix() + spec.key;
-                const QByteArray to = slot.propertiesPrefix() + spec.key;
-                const QByteArray value = original.value(from, spec.defaultValue);
-                if (transformer->value(to, spec.defaultValue) != value)
-                    transformer->set(to, value);
-            }
-        }
+    std::vector<DataTypeSlot> targets;
+    std::ranges::copy_if(m_typeSlots, std::back_inserter(targets), isTarget);
+    const auto apply = [this, targets](OwnValues own) {
+        const auto done = m_document.edit(tr("Apply data type"), [&](PropertyTree &document) {
+            copyShownType(document, targets, own);
+        });
+        MILLRACE_CHECK(done.ok());
     };
 
-    const auto done = m_document.edit(tr("Apply data type"), apply);
-    MILLRACE_CHECK(done.ok());
+    PropertyTree trial = m_document.tree();
+    QStringList differing = copyShownType(trial, targets, OwnValues::Keep);
+    if (differing.isEmpty())
+        return apply(OwnValues::Overwrite);
+
+    constexpr qsizetype maxLines = 10;
+    if (const qsizetype more = differing.size() - maxLines; more > 1)
+        differing = differing.first(maxLines) << tr("and %n more", nullptr, int(more));
+    auto *question = new QMessageBox(QMessageBox::Question, tr("Apply data type"),
+                                     tr("Other entries have values of their own. Keep them?"),
+                                     QMessageBox::Cancel, this);
+    question->setObjectName(u"ownValuesQuestion"_s);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setInformativeText(differing.join(u'\n'));
+    QPushButton *keep = question->addButton(tr("Keep them"), QMessageBox::AcceptRole);
+    QPushButton *overwrite = question->addButton(tr("Overwrite them"),
+                                                 QMessageBox::DestructiveRole);
+    question->setDefaultButton(keep);
+    connect(keep, &QPushButton::clicked, this, [apply] { apply(OwnValues::Keep); });
+    connect(overwrite, &QPushButton::clicked, this, [apply] { apply(OwnValues::Overwrite); });
+    question->open();
+}
+
+// A target keeps the properties that are not shown for the selected entry, such as those of
+// acknowledgments.
+QStringList DataTypesDialog::copyShownType(PropertyTree &document,
+                                           const std::vector<DataTypeSlot> &targets,
+                                           OwnValues own) const
+{
+    const DataTypeDescription *type = findDataType(m_types, typeName(m_shown));
+    if (!type || !m_shown.transformerIn(document))
+        return {};
+
+    QStringList differing;
+    const PropertyTree original = *m_shown.transformerIn(document);
+    for (const DataTypeSlot &slot : targets) {
+        if (!slot.transformerIn(document)
+            || !mayChooseDataType(document, slot.list(), slot.side(), type->name))
+            continue;
+
+        setTransformerDataType(document, slot.list(), slot.side(), *type);
+        PropertyTree *transformer = slot.transformerIn(document);
+        for (const PropertySpec &spec : relevant(*type, m_shown)) {
+            const QByteArray key = slot.propertiesPrefix() + spec.key;
+            const QByteArray value = original.value(m_shown.propertiesPrefix() + spec.key,
+                                                    spec.defaultValue);
+            const QByteArray present = transformer->value(key, spec.defaultValue);
+            if (present == value)
+                continue;
+
+            const bool isOwn = typeName(slot) == type->name && present != spec.defaultValue;
+            if (isOwn)
+                differing += u"%1: %2"_s.arg(slotName(slot), specText(spec.label));
+            if (!isOwn || own == OwnValues::Overwrite)
+                transformer->set(key, value);
+        }
+    }
+    return differing;
+}
+
+QString DataTypesDialog::slotName(const DataTypeSlot &slot) const
+{
+    const QString parts[] = {tr("Inbound"), tr("Outbound"), tr("Response inbound"),
+                             tr("Response outbound")};
+    const ConnectorConfig *connector = m_document.channel().connector(slot.connector);
+    const QString name = connector && !connector->isSource() ? connector->name : QString();
+    return u"%1 · %2"_s.arg(connectorLabel(slot.connector, name), parts[int(slot.part)]);
 }
 
 QString DataTypesDialog::typeName(const DataTypeSlot &slot) const
@@ -196,15 +249,10 @@ void DataTypesDialog::fill()
         m_typeSlots = typeSlots;
     }
 
-    const QString parts[] = {tr("Inbound"), tr("Outbound"), tr("Response inbound"),
-                             tr("Response outbound")};
     for (size_t at = 0; at < m_typeSlots.size(); ++at) {
-        const ConnectorConfig *connector = m_document.channel().connector(
-            m_typeSlots[at].connector);
-        const QString name = connectorLabel(m_typeSlots[at].connector,
-                                            connector->isSource() ? QString() : connector->name);
-        m_list->item(int(at))->setText(u"%1 · %2: %3"_s.arg(
-            name, parts[int(m_typeSlots[at].part)], typeLabel(m_types, typeName(m_typeSlots[at]))));
+        const DataTypeSlot &slot = m_typeSlots[at];
+        m_list->item(int(at))->setText(
+            u"%1: %2"_s.arg(slotName(slot), typeLabel(m_types, typeName(slot))));
     }
 
     if (!isSame && !m_typeSlots.empty())

@@ -69,6 +69,13 @@ private:
 
     QWidget *makeApplyButton();
     void applyTo(const std::function<bool(const DataTypeSlot &)> &isTarget);
+    /// What becomes of a value that differs both from its default and from the one that is copied.
+    enum class OwnValues { Keep, Overwrite };
+    /// Copies the selected data type and its properties to `targets`. Returns a line for each of
+    /// their own values.
+    QStringList copyShownType(PropertyTree &document, const std::vector<DataTypeSlot> &targets,
+                              OwnValues own) const;
+    QString slotName(const DataTypeSlot &slot) const;
     void fill();
     void syncWithDocument();
     void showTypeSlot();

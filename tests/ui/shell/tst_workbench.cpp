@@ -26,6 +26,7 @@
 #include <QListView>
 #include <QListWidget>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -565,6 +566,37 @@ private Q_SLOTS:
         const DataTypeConfig &inbound = editedExample(window).source.transformer.inbound;
         QVERIFY(strips(inbound));
         QCOMPARE(inbound.properties.value(ack), "CA");
+    }
+
+    void applyingADataTypeAsksAboutTheValuesOfOtherEntries()
+    {
+        ExampleWindow window;
+        const QByteArray strip = "serializationProperties/stripNamespaces";
+        const QByteArray delimiter = "deserializationProperties/segmentDelimiter";
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s, u"dataTypes"_s}));
+        QVERIFY(editExample(window, [&](PropertyTree &document) {
+            document.set(QByteArray("sourceConnector/transformer/inboundProperties/" + strip),
+                         "true");
+            connectorElement(document, 1)
+                ->set(QByteArray("transformer/outboundProperties/" + delimiter), "\\r\\n");
+        }));
+
+        for (const auto &[answer, expected] : {std::pair(QMessageBox::AcceptRole, "\\r\\n"),
+                                               std::pair(QMessageBox::DestructiveRole, "\\r")}) {
+            window.find<QPushButton>("applyDataType")->menu()->actions().first()->trigger();
+            auto *question = window.find<QMessageBox>("ownValuesQuestion");
+            QVERIFY(question);
+            QCOMPARE(question->informativeText(), u"D1 Lab · Outbound: Segment delimiter"_s);
+            for (QAbstractButton *button : question->buttons()) {
+                if (question->buttonRole(button) == answer)
+                    button->click();
+            }
+
+            const PropertyTree properties =
+                editedExample(window).connector(1)->transformer.outbound.properties;
+            QVERIFY(properties.flag(strip, false));
+            QCOMPARE(properties.value(delimiter), expected);
+        }
     }
 
     void exportedConnectorsCanBeImported()
