@@ -348,12 +348,20 @@ bool isInboundAccessor(const QString &text)
     return text.contains(accessor);
 }
 
+// Returns whether `text` is a join as withJoinedComponents() writes it.
+bool isJoinOfComponents(const QString &text)
+{
+    return std::ranges::any_of(splitOutsideQuotes(text, u"+"_s), [](const QString &piece) {
+        return unquotedConstant(piece).value_or(QString()).contains(mapping::componentMark);
+    });
+}
+
 // Returns nothing if `text` is neither a known field nor has the form of another source.
 std::optional<mapping::Source> findSource(const QString &text, const FieldLookup &lookup)
 {
     if (const std::optional<QString> constant = unquotedConstant(text))
         return mapping::Source{SourceKind::Constant, {}, *constant};
-    if (text.contains(mapping::componentMark))
+    if (text.contains(mapping::componentMark) && !isJoinOfComponents(text))
         return mapping::Source{SourceKind::Constant, {}, text};
     if (const std::optional<QString> name = variableIn(text))
         return mapping::Source{SourceKind::Variable, {}, *name};
@@ -404,7 +412,8 @@ std::optional<mapping::Source> findPickedField(const QString &text, const FieldL
     return source;
 }
 
-// Returns whether the two differ only in case, or in one or two letters that are side by side.
+// Returns whether the two differ only in case, or in one or two letters that are side by side. In a
+// short name, two letters must have been swapped.
 bool isMisspelling(const QString &text, const QString &name)
 {
     const QString one = text.toLower();
@@ -413,7 +422,10 @@ bool isMisspelling(const QString &text, const QString &name)
     const qsizetype same = (std::ranges::mismatch(one, other).in1 - one.begin())
         + (std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first
            - one.rbegin());
-    const qsizetype tolerated = shorter < 3 ? 0 : shorter < 6 ? 1 : 2;
+    if (shorter < 3)
+        return one == other;
+
+    const qsizetype tolerated = shorter >= 6 || std::ranges::is_permutation(one, other) ? 2 : 1;
     return std::max(one.size(), other.size()) - std::min(same, shorter) <= tolerated;
 }
 
@@ -731,7 +743,9 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
     }
 
     // The same text between all others is a separator, which is left out next to an empty one.
-    bool isSeparated = sources.size() > 2 && sources.size() % 2 == 1;
+    // Leaving out the separator of components would move the later ones.
+    bool isSeparated = sources.size() > 2 && sources.size() % 2 == 1
+        && !sources[1].text.contains(mapping::componentMark);
     for (size_t at = 0; isSeparated && at < sources.size(); ++at)
         isSeparated = at % 2 == 0
             ? sources[at].kind != SourceKind::Constant
@@ -842,6 +856,34 @@ QString withComponents(const QString &text, const Path &target)
             components[at].replace(u'&', mapping::subcomponentMark);
     }
     return components.join(mapping::componentMark);
+}
+
+std::optional<QString> withJoinedComponents(const QString &text)
+{
+    QStringList pieces = splitOutsideQuotes(text, u"+"_s);
+    if (pieces.size() == 1 || text.startsWith(u'='))
+        return std::nullopt;
+
+    for (QString &piece : pieces) {
+        if (unquotedConstant(piece))
+            piece.replace(u'^', mapping::componentMark);
+    }
+    const QString joined = pieces.join(u" + "_s);
+    return joined.contains(mapping::componentMark) ? std::optional(joined) : std::nullopt;
+}
+
+std::optional<QString> correctedField(const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind == FormatKind::Hl7 || findSource(text, lookup))
+        return std::nullopt;
+
+    const auto found = std::ranges::find_if(lookup.fields, [&text](const Path &field) {
+        return isMisspelling(text, field.back().name);
+    });
+    if (found == lookup.fields.end())
+        return std::nullopt;
+    const QString name = found->back().name;
+    return findSource(name, lookup) ? name : shownField(*found, lookup.format, FirstItem::Implied);
 }
 
 QString loopWords()

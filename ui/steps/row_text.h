@@ -80,6 +80,10 @@ enum class CaretMeaning { Text, Components, Unclear };
 CaretMeaning caretMeaningIn(const mapping::Path &target, const mapping::Format &format);
 /// Returns the text from which readSources() makes a constant with these components.
 QString withComponents(const QString &text, const mapping::Path &target);
+/// Likewise for a join such as `PV1-2 + "^" + MSH-3`. Returns nothing for any other text.
+std::optional<QString> withJoinedComponents(const QString &text);
+/// Returns the inbound field that `text` names except for a typing error, if there is one.
+std::optional<QString> correctedField(const QString &text, const FieldLookup &lookup);
 
 /// Splits a text such as "OBX for each row" into the target, which may be empty, and the source.
 std::optional<std::pair<QString, QString>> splitLoopText(const QString &text);

@@ -603,6 +603,19 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
                       {quoted, withComponents(source, target)});
     }
 
+    const std::optional<QString> joined = isReadable ? withJoinedComponents(source) : std::nullopt;
+    if (joined && caretMeaningIn(target, format) != CaretMeaning::Text) {
+        return choose(tr("What does ^ mean in %1?").arg(name),
+                      {tr("It separates components"), tr("It is part of the text")},
+                      {*joined, source});
+    }
+    if (const std::optional<QString> field = correctedField(source, sourceLookup({}));
+        field && !isReadable) {
+        return choose(tr("There is no inbound field %1. What do you mean?").arg(source),
+                      {tr("The field %1").arg(*field), tr("The text %1").arg(quoted)},
+                      {*field, quoted});
+    }
+
     if (const Result<void> applied = apply(text); !applied) {
         const bool mayBeText = (!isReadable || isBareText) && !source.isEmpty();
         m_steps.showFailure(applied.error(),

@@ -5,6 +5,7 @@
 #include "ui/document/data_type_edits.h"
 #include "ui/document/field_rule.h"
 #include "ui/document/table_edits.h"
+#include "ui/steps/row_text.h"
 #include "ui/steps/rule_fields.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/link_button.h"
@@ -329,6 +330,32 @@ private Q_SLOTS:
         for (const char *part :
              {"|G\\S\\H|20260101||ORU^R01|", "|7^^^GH&1.2.3&ISO^VN\r", "|140|10\\S\\9/L|"})
             QVERIFY2(sent.contains(part), sent);
+    }
+
+    void aCaretInAJoinCanSeparateComponents()
+    {
+        m_editor->start(transformer, sample);
+        for (const auto &[target, source, answer] :
+             {std::tuple(u"PV1-3"_s, u"PV1-2 + \"^\" + MSH-3"_s, 0),
+              std::tuple(u"PV1-6"_s, u"PV1-4 + \"^\" + MSH-3"_s, 0),
+              std::tuple(u"PV1-7"_s, u"PV1-2 + \"^\" + MSH-3"_s, 1)}) {
+            m_editor->typeRow(target, source);
+            QVERIFY(QApplication::activePopupWidget());
+            m_editor->answer(answer);
+            QVERIFY2(cell(SourceColumn).endsWith(u" + MSH-3"), qPrintable(cell(SourceColumn)));
+        }
+        QVERIFY2(output().contains("PV1|1|I|I^A|||^A|I\\S\\A\r"), output());
+    }
+
+    void aMisspelledColumnIsOffered()
+    {
+        const FieldLookup lookup{{.kind = mapping::Format::Kind::Csv, .hasHeader = true},
+                                 {{{u"row"_s}, {u"first"_s}}, {{u"row"_s}, {u"last"_s}}}};
+        mapping::Assignment assignment;
+        QVERIFY(!readSources(u"frist"_s, lookup, assignment));
+        QCOMPARE(correctedField(u"frist"_s, lookup), u"first"_s);
+        for (const QString &other : {u"first"_s, u"final"_s, u"\"frist\""_s})
+            QVERIFY(!correctedField(other, lookup));
     }
 
     void textThatLooksLikeMoreIsRefused()
