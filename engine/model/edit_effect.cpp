@@ -13,19 +13,19 @@ QString wordsFor(MessageEffect::Kind kind)
 {
     using enum MessageEffect::Kind;
     switch (kind) {
-    case Failing: return EffectText::tr("now failing");
-    case NoReply: return EffectText::tr("without a reply");
+    case Failing: return EffectText::tr("would now fail");
+    case NoReply: return EffectText::tr("would get no reply");
     case NoLongerSent:
-    case DestinationGone: return EffectText::tr("no longer sent");
-    case NoLongerFiltered: return EffectText::tr("no longer filtered");
+    case DestinationGone: return EffectText::tr("would no longer be sent");
+    case NoLongerFiltered: return EffectText::tr("would no longer be filtered");
     case TestDiffers: return {}; // A test is not one of the messages.
-    case Repaired: return EffectText::tr("repaired");
+    case Repaired: return EffectText::tr("would now pass");
     case DestinationAdded: return EffectText::tr("would go to a new destination");
     case ContentChanges:
     case ReplyChanges:
-    case OtherChange: return EffectText::tr("changed");
+    case OtherChange: return EffectText::tr("would change");
     case NotReproduced: return EffectText::tr("not reproduced");
-    case Same: return EffectText::tr("same");
+    case Same: return EffectText::tr("would not change");
     }
     return {};
 }
@@ -91,7 +91,7 @@ std::vector<EffectCount> effectCounts(const EditEffect &effect)
             continue;
         const auto same = std::ranges::find(counts, words, &EffectCount::words);
         if (same == counts.end())
-            counts.push_back({group.worstCount, words});
+            counts.push_back({group.worstCount, words, group.effect.kind});
         else
             same->count += group.worstCount;
     }
@@ -106,23 +106,24 @@ QString effectTitle(const MessageEffect &effect)
     using enum MessageEffect::Kind;
     const bool hasField = !effect.field.isEmpty();
     switch (effect.kind) {
-    case Failing: return EffectText::tr("Now failing at %1");
-    case NoReply: return EffectText::tr("No reply to the sender");
-    case NoLongerSent: return EffectText::tr("No longer sent to %1");
-    case NoLongerFiltered: return EffectText::tr("No longer filtered for %1");
+    case Failing: return EffectText::tr("Would now fail at %1");
+    case NoReply: return EffectText::tr("The sender would get no reply");
+    case NoLongerSent: return EffectText::tr("Would no longer be sent to %1");
+    case NoLongerFiltered: return EffectText::tr("Would no longer be filtered for %1");
     case TestDiffers:
         return hasField ? EffectText::tr("A test expects another %2")
                         : EffectText::tr("A test expects another result");
-    case DestinationGone: return EffectText::tr("No longer sent to %1, which is off or removed");
-    case Repaired: return EffectText::tr("Repaired at %1");
+    case DestinationGone:
+        return EffectText::tr("Would no longer be sent to %1, which is off or removed");
+    case Repaired: return EffectText::tr("Would now pass at %1");
     case DestinationAdded: return EffectText::tr("Would now go to %1");
     case ContentChanges:
-        return hasField ? EffectText::tr("%1: %2 changes")
-                        : EffectText::tr("%1: the content changes");
+        return hasField ? EffectText::tr("%1: %2 would change")
+                        : EffectText::tr("%1: the content would change");
     case ReplyChanges:
-        return hasField ? EffectText::tr("Reply to the sender: %2 changes")
-                        : EffectText::tr("The reply to the sender changes");
-    case OtherChange: return EffectText::tr("%2 changes");
+        return hasField ? EffectText::tr("Reply to the sender: %2 would change")
+                        : EffectText::tr("The reply to the sender would change");
+    case OtherChange: return EffectText::tr("%2 would change");
     case NotReproduced: return EffectText::tr("Not reproduced: %2");
     case Same: return EffectText::tr("Same");
     }

@@ -2,8 +2,9 @@
 #pragma once
 
 /// \file
-/// What an edit does to messages, and the words for it. All types are plain values, and no function
-/// can fail. See docs/reference/review.md.
+/// What an edit does to messages, and the words for it. The words say "would", because only a
+/// simulation has run. All types are plain values, and no function can fail. See
+/// docs/reference/review.md.
 
 #include "engine/model/property_spec.h"
 #include "engine/model/test_results.h"
@@ -32,7 +33,7 @@ struct MessageEffect
         NoLongerFiltered,
         TestDiffers, ///< A saved test expects another result.
         DestinationGone, ///< It was disabled or removed.
-        Repaired,
+        Repaired, ///< It would no longer fail. The stored message is still failed.
         DestinationAdded, ///< It was enabled or added.
         ContentChanges,
         ReplyChanges,
@@ -108,14 +109,15 @@ struct EditEffect
 struct EffectCount
 {
     qint64 count = 0;
-    QString words; ///< In English, such as "no longer sent". The UI translates it as EffectText.
+    QString words; ///< In English, such as "would now fail". The UI translates it as EffectText.
+    std::optional<MessageEffect::Kind> kind = {}; ///< The worst. Unset if they were not checked.
 };
 /// Returns the counts that are not zero, the worst first. Each message is in one, by its worst
 /// effect. The last two are for those that are the same and those that were not checked.
 std::vector<EffectCount> effectCounts(const EditEffect &effect);
 
-/// Returns an English title such as "No longer sent to %1" or "%1: %2 changes". `%1` stands for the
-/// connector of the part, and `%2` for the field. The UI translates it as EffectText.
+/// Returns an English title such as "Would now fail at %1" or "%1: %2 would change". `%1` stands
+/// for the connector of the part, and `%2` for the field. The UI translates it as EffectText.
 QString effectTitle(const MessageEffect &effect);
 
 } // namespace millrace

@@ -59,7 +59,7 @@ QStringList observationsOfReplay(const HistoryCheckReport &report, const Channel
         notes +=
             u"Check that each of these edits is meant. Their effects on global maps, alerts, connections and other messages were not compared."_s;
     if (report.repaired > 0)
-        notes += u"What the repaired messages now send has nothing to be compared with."_s;
+        notes += u"What the failed messages would now send has nothing to be compared with."_s;
     else if (report.checked > 0 && report.succeeded == 0)
         notes += u"No message that had succeeded was checked."_s;
     if (report.uncomparedWrites > 0)
@@ -97,8 +97,8 @@ QString summaryOfReplay(const HistoryCheckReport &report)
         return report.obstacle.text;
 
     QStringList counts;
-    for (const auto &[count, words] : effectCounts(report.effect))
-        counts += u"%1 %2"_s.arg(count).arg(words);
+    for (const EffectCount &each : effectCounts(report.effect))
+        counts += u"%1 %2"_s.arg(each.count).arg(each.words);
     return counts.isEmpty() ? u"there are no messages"_s : counts.join(u", "_s);
 }
 
@@ -118,7 +118,7 @@ QString ReplayVerdict::title() const
 {
     switch (kind) {
     case Kind::Equal: return u"Equal"_s;
-    case Kind::Repaired: return u"Repaired"_s;
+    case Kind::Repaired: return u"Would pass"_s;
     case Kind::PartlyChecked: return u"Partly checked"_s;
     case Kind::NotCheckable: return u"Not checkable"_s;
     case Kind::DiffersOnOie: return u"Differs on OIE"_s;

@@ -22,7 +22,7 @@ struct ReplayVerdict
     };
 
     Kind kind = Kind::NotCheckable;
-    QString summary = {}; ///< The effectCounts(), such as "2 repaired, 48 same".
+    QString summary = {}; ///< The effectCounts(), such as "2 would now pass, 1 would change".
     QStringList notes = {}; ///< What was not checked, and then what was assumed or noticed.
 
     /// Returns whether a command fails because of it.
@@ -35,12 +35,12 @@ struct ReplayVerdict
 ReplayVerdict verdictOn(const HistoryCheckReport &report, const ChannelConfig &channel,
                         QStringList limits = {});
 
-/// Returns a line such as "No longer sent to D1: 12 messages" for each group of messages that fail
+/// Returns a line such as "Would now fail at D1: 12 messages" for each group of messages that fail
 /// or go elsewhere. It quotes nothing.
 QStringList routeLines(const EditEffect &effect);
 
-/// Returns a line such as "EQUAL name: 48 same", followed by indented ones with the routeLines(),
-/// the first fields that differ and the notes.
+/// Returns a line such as "DIFFERENT name: 4 would change", followed by indented ones with the
+/// routeLines(), the first fields that differ and the notes.
 QStringList verdictLines(const QString &name, const ReplayVerdict &verdict,
                          const HistoryCheckReport &report);
 

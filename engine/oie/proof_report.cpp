@@ -52,7 +52,7 @@ QString differenceRow(const HistoryDifference &difference, ProofRequest::Patient
             examples.last() += u": %1 → %2<br>"_s.arg(value(example.expected),
                                                       value(example.actual));
     }
-    const QString result = !difference.isIgnored ? u"<b>Changed</b>"_s
+    const QString result = !difference.isIgnored ? u"<b>Would change</b>"_s
         : !difference.explanation.isEmpty()      ? difference.explanation.toHtmlEscaped()
                                                  : u"Ignored: the time, a new UUID, or a rule"_s;
     return tableRow(u"td"_s,

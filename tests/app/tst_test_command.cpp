@@ -83,13 +83,13 @@ private Q_SLOTS:
         for (const int number : {1, 2, 3})
             m_lab->send(LabWorkspace::message(number));
         QCOMPARE(run(saved), 0);
-        QVERIFY2(m_output.endsWith("3 checked, 0 changed\n"), m_output.constData());
+        QVERIFY2(m_output.endsWith("3 checked, 0 would change\n"), m_output.constData());
         QCOMPARE(run(saved + QStringList{u"--last"_s, u"x"_s}), 2);
 
         const QStringList edited{u"check-history"_s, u"--channel-file"_s, channelFile(brokenStep),
                                  u"--last"_s, u"2"_s};
         QCOMPARE(run(edited), 1);
-        QVERIFY2(m_output.startsWith("CHANGED PID-8: 2 of 2 messages, in source/encoded, "
+        QVERIFY2(m_output.startsWith("WOULD CHANGE PID-8: 2 of 2 messages, in source/encoded, "
                                      "d1/encoded, d1/sent\n  message 2: 'U' -> '<'\n"),
                  m_output.constData());
         QCOMPARE(run(edited + QStringList{u"--ignore"_s, u"PID-8"_s}), 0);

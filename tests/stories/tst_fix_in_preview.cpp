@@ -88,7 +88,7 @@ void tst_FixInPreview::fixByTyping()
     QCOMPARE(m_person->area()->pointAt(m_person->area()->caret()).y(), caretLine.y());
     QVERIFY(m_person->editor()->problems().empty());
     QCOMPARE(m_person->changedFields(), QStringList{u"UNDATED"_s});
-    VERIFY_CONTAINS(m_person->status(), u"Source: Transformed · D1: Sent"_s);
+    VERIFY_CONTAINS(m_person->status(), u"Source: would be transformed · D1: would be sent"_s);
     m_person->keepScreen("preview-2-fixed");
     // Nothing has been saved or stored.
     QVERIFY(m_person->page()->isModified());

@@ -249,7 +249,7 @@ private Q_SLOTS:
         connectorElement(document, 2)->set("properties/channelId", lab.toUtf8());
         start(document);
         go(u"steps"_s, u"2/filter"_s);
-        QCOMPARE(outcome(1), u"Accepted"_s);
+        QCOMPARE(outcome(1), u"Would accept"_s);
         QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show what would be sent"_s}));
         QVERIFY(waitForIdle());
         const auto *head = m_person->see<QPlainTextEdit>("previewRequestHead");
@@ -264,8 +264,8 @@ private Q_SLOTS:
         auto *dialog = m_person->see<QInputDialog>("previewTextDialog");
         dialog->setTextValue(dialog->textValue().replace(u"Sampleson"_s, u"Kay"_s));
         dialog->accept();
-        QCOMPARE(outcome(0), u"Accepted"_s);
-        QCOMPARE(outcome(1), u"Rejected"_s);
+        QCOMPARE(outcome(0), u"Would accept"_s);
+        QCOMPARE(outcome(1), u"Would reject"_s);
         m_person->keepScreen("preview-filter");
     }
 

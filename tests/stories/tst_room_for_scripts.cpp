@@ -195,8 +195,8 @@ private Q_SLOTS:
         start(threeSteps("var none = null;\nnone.year;"));
         m_person->keepScreen("room-3-error");
         QCOMPARE(timesShown(u"TypeError"_s), 1);
-        QCOMPARE(stepData(2, OutcomeRole).toString(), u"Failed"_s);
-        QCOMPARE(m_person->note(2), u"Failed"_s);
+        QCOMPARE(stepData(2, OutcomeRole).toString(), u"Would fail"_s);
+        QCOMPARE(m_person->note(2), u"Would fail"_s);
 
         m_person->replaceLine(u"var = ;"_s);
         m_person->press(Qt::Key_Down);

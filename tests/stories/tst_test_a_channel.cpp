@@ -168,7 +168,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     // Only "Probanda" is short enough.
     breakTheStep();
     QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("reviewCount")->text(),
-                              u"2 of 5 messages changed · 3 tests expect another result"_s,
+                              u"2 of 5 messages would change · 3 tests expect another result"_s,
                               pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
@@ -200,13 +200,14 @@ void tst_TestAChannel::catchesARegressionInHistory()
     m_user->window()->navigateTo({PageId::Channel, m_channel});
     m_user->press(Qt::Key_Y, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(reviewSubject(),
-             u"the channel against its stored messages · No change in 5 messages"_s);
+             u"the channel against its stored messages · 5 of 5 messages would not change"_s);
 
     breakTheStep();
     m_user->press(Qt::Key_Y, Qt::ControlModifier | Qt::ShiftModifier);
-    QVERIFY2(reviewSubject().contains(u"2 of 5 messages changed"), qPrintable(reviewSubject()));
+    QVERIFY2(reviewSubject().contains(u"2 of 5 messages would change"),
+             qPrintable(reviewSubject()));
     auto *list = m_user->see<QTreeWidget>("reviewList");
-    const QModelIndex group = SimulatedUser::row(list, u"PID-5.1 Family Name changes"_s,
+    const QModelIndex group = SimulatedUser::row(list, u"PID-5.1 Family Name would change"_s,
                                                  Qt::MatchEndsWith);
     QCOMPARE(group.siblingAtColumn(1).data().toString(), u"2"_s);
     list->expand(group);
@@ -225,7 +226,8 @@ void tst_TestAChannel::catchesARegressionInHistory()
     QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"After"_s),
              QString(8, u'•'));
     m_user->page()->findChild<QAction *>(u"review.ignore"_s)->trigger();
-    QVERIFY2(reviewSubject().contains(u"No change in 5 messages"), qPrintable(reviewSubject()));
+    QVERIFY2(reviewSubject().contains(u"5 of 5 messages would not change"),
+             qPrintable(reviewSubject()));
     QCOMPARE(m_workspace->engine().channels().snapshots().front().statistics.lifetime.received, 5);
 }
 
@@ -235,7 +237,8 @@ void tst_TestAChannel::usesEditedCodeTemplates()
                                                                                   Unconditional()))
                 .ok());
     m_user->window()->navigateTo({PageId::Review, m_channel, HistoryCheckPlace()});
-    QVERIFY2(reviewSubject().contains(u"No change in 5 messages"), qPrintable(reviewSubject()));
+    QVERIFY2(reviewSubject().contains(u"5 of 5 messages would not change"),
+             qPrintable(reviewSubject()));
 
     m_user->window()->navigateTo(targetAt(u"codeTemplates"_s, {}, {u"t1"_s, u"1"_s}));
     QVERIFY(waitForIdle());
@@ -244,7 +247,8 @@ void tst_TestAChannel::usesEditedCodeTemplates()
     m_user->window()->navigateTo({PageId::Review, m_channel});
     QVERIFY2(barText("reviewBar").contains(u"has changed"), qPrintable(barText("reviewBar")));
     QVERIFY(m_user->clickLink(u"Check again"_s));
-    QVERIFY2(reviewSubject().contains(u"8 of 8 messages now failing"), qPrintable(reviewSubject()));
+    QVERIFY2(reviewSubject().contains(u"8 of 8 messages would now fail"),
+             qPrintable(reviewSubject()));
     m_user->window()->navigateTo(targetAt(u"tests"_s, m_channel, {u"saved"_s}));
     QCOMPARE(summary(), u"0 passed, 3 failed"_s);
 }

@@ -168,7 +168,7 @@ private Q_SLOTS:
         setScript(needsVisit
                   + "\nmsg['PID']['PID.2']['PID.2.1'] = "
                     "msg['PID']['PID.3']['PID.3.1'].toString().replace(/\\n/g, '');");
-        QCOMPARE(summary(), u"1 of 3 fails, 1 warns"_s);
+        QCOMPARE(summary(), u"1 of 3 would fail, 1 would warn"_s);
         QVERIFY(m_user->click("sampleStatus") && m_user->click("sampleVariations"));
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"line 2: No visit for Novisit"_s);
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"PID-3 repeats|Variation|"_s);
@@ -263,15 +263,15 @@ private Q_SLOTS:
         const QStringList starts{
             u"Same"_s,
             u"D1 Lab: PID-8"_s,
-            u"No longer sent to D1"_s,
-            u"No longer filtered for D1"_s,
-            u"Now failing"_s,
-            u"1 of 5 messages now failing, 1 no longer sent, 1 no longer filtered, 1 changed"_s};
+            u"Would no longer be sent to D1"_s,
+            u"Would no longer be filtered for D1"_s,
+            u"Would now fail"_s,
+            u"1 of 5 messages would now fail, 1 would no longer be sent, 1 would no longer be filtered, 1 would change"_s};
         for (qsizetype at = 0; at < starts.size(); ++at)
             QCOMPARE(rows.value(at).left(starts[at].size()), starts[at]);
 
         QVERIFY(m_user->click("sampleStatus") && chooseRow(u"The 5 newest messages"_s));
-        VERIFY_CONTAINS(review(), u"Now failing at Source|2\n5   Failing, Robin"_s);
+        VERIFY_CONTAINS(review(), u"Would now fail at Source|2\n5   Failing, Robin"_s);
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
 
         setScript(losing);
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QVERIFY(paste(admission("Fine")));
         setScript(needsVisit);
         document().save();
-        VERIFY_CONTAINS(resultsIn(session().samples()), u"No change in 1 message"_s);
+        VERIFY_CONTAINS(resultsIn(session().samples()), u"1 of 1 message would not change"_s);
 
         receive(withoutVisit());
         VERIFY_CONTAINS(deploy(), u"1 message would fail"_s);
@@ -308,10 +308,10 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && !m_user->find("reviewCount"));
 
         setScript("var unused;\n" + ifNamed("Two", "msg['PID']['PID.8']['PID.8.1'] = 'F'"));
-        QCOMPARE(count(), u"1 of 3 messages changed"_s);
+        QCOMPARE(count(), u"1 of 3 messages would change"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Source › Transformer › Visit"_s);
-        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1\n2   Two, Robin"_s);
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1\n2   Two, Robin"_s);
         VERIFY_CONTAINS(review(), u"Same|2"_s);
         VERIFY_CONTAINS(pane("comparedBefore"), u"19440211|M"_s);
         VERIFY_CONTAINS(pane("comparedAfter"), u"19440211|F"_s);
@@ -325,10 +325,24 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         QCOMPARE(deploy(), QString());
         VERIFY_CONTAINS(m_user->see<MessageBar>("statusSuccess")->text(),
-                        u"is deployed. 1 of 3 messages changed."_s);
+                        u"is deployed. 1 of 3 messages would change."_s);
         QVERIFY(!m_user->find("messageBarExpand"));
         QVERIFY(m_user->clickLink(u"Show"_s));
-        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1"_s);
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1"_s);
+    }
+
+    void aFixLeadsToReprocess()
+    {
+        start(channelWith({scriptStep("Visit", ifNamed("Two", "throw 'Broken'"))}));
+        receive(admission("One"));
+        receive(admission("Two"));
+        setScript("");
+        QCOMPARE(deploy(), QString());
+        VERIFY_CONTAINS(m_user->see<MessageBar>("statusSuccess")->text(),
+                        u"is deployed. 1 of 2 messages would now pass."_s);
+        m_user->keepScreen("deployed-fix");
+        QVERIFY(m_user->clickLink(u"Reprocess…"_s) && waitForIdle());
+        QVERIFY(m_user->find("jobMeaning"));
     }
 
     void theSenderCountsToo()
@@ -351,7 +365,7 @@ private Q_SLOTS:
                     .edit(u"Edit"_s, [&](PropertyTree &each) { setResponse(each, "None"); })
                     .ok());
         QVERIFY(waitForIdle());
-        QCOMPARE(count(), u"1 of 1 message without a reply"_s);
+        QCOMPARE(count(), u"1 of 1 message would get no reply"_s);
         QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
                  u"The channel makes no reply."_s);
         VERIFY_CONTAINS(deploy(), u"The sender would get no reply to 1 message."_s);
@@ -362,7 +376,7 @@ private Q_SLOTS:
             each.set("sourceConnector/properties/listenerConnectorProperties/port", "1");
         };
         QVERIFY(document().edit(u"Edit"_s, movePort).ok() && waitForIdle());
-        QCOMPARE(count(), u"The source has another address · No change in 1 message"_s);
+        QCOMPARE(count(), u"The source has another address · 1 of 1 message would not change"_s);
     }
 
     void anHttpSenderGetsAStatusWithoutAReply()
@@ -389,16 +403,16 @@ private Q_SLOTS:
         receive(admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r');
         receive(admission("Small"));
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        QCOMPARE(count(), u"1 of 2 messages changed, 1 not checked"_s);
+        QCOMPARE(count(), u"1 of 2 messages would change, 1 not checked"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Not checked: too large|1"_s);
         QVERIFY(m_user->click("reviewCheckAll"));
-        VERIFY_CONTAINS(review(), u"changes|2"_s);
+        VERIFY_CONTAINS(review(), u"would change|2"_s);
 
         // What only the full check has found stops the deployment too.
         setScript(ifNamed("Large", "throw 'Broken'"));
         QVERIFY(m_user->clickLink(u"Check again"_s) && waitForIdle());
-        QCOMPARE(count(), u"1 of 2 messages now failing"_s);
+        QCOMPARE(count(), u"1 of 2 messages would now fail"_s);
         VERIFY_CONTAINS(deploy(), u"1 message would fail"_s);
     }
 
@@ -409,12 +423,12 @@ private Q_SLOTS:
         start(tree);
         QVERIFY(paste(admission("First") + admission("Second")));
         setScript(ifNamed("First", "throw 'Broken'"));
-        QCOMPARE(count(), u"1 of 2 messages now failing"_s);
+        QCOMPARE(count(), u"1 of 2 messages would now fail"_s);
 
         const QByteArray large = admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r';
         session().samples().addFiles({m_workspace->file(u"large.hl7"_s, large)});
         setScript("var unused;");
-        QCOMPARE(count(), u"2 of 3 messages same, 1 not checked"_s);
+        QCOMPARE(count(), u"2 of 3 messages would not change, 1 not checked"_s);
         setScript(ifNamed("Large", "destinationSet.removeAll()"));
         VERIFY_CONTAINS(deploy(), u"would no longer get 1"_s);
     }
@@ -435,7 +449,7 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::CodeTemplates});
         QVERIFY(m_user->click("reviewSharedCode"));
         VERIFY_CONTAINS(review(), u"Code template › "_s);
-        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex changes|1"_s);
+        VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1"_s);
     }
 
     void anAcceptedResultIsDeployed()

@@ -312,7 +312,8 @@ private Q_SLOTS:
                     {scriptStep("None", "return 1 > 2;", StepPart::Filter)});
         start(tree);
         QVERIFY(m_person->chooseBuiltInSample(u"A08, update"_s));
-        QCOMPARE(m_person->see<QAbstractButton>("sampleStatus")->text(), u"1 of 1 filtered"_s);
+        QCOMPARE(m_person->see<QAbstractButton>("sampleStatus")->text(),
+                 u"1 of 1 would be filtered"_s);
     }
 };
 

@@ -280,7 +280,7 @@ def is_right(edit, verdict, said, unedited):
 def is_right_with_fix(edit, verdict, said):
     if edit.expected == HARMLESS:
         # The repaired message gets further than on the server, and may read a key that is unset here.
-        expected = "PARTLY CHECKED" if "has no value here" in said else "REPAIRED"
+        expected = "PARTLY CHECKED" if "has no value here" in said else "WOULD PASS"
         return verdict == expected and "Not checked: " not in said and said.count("Edited: ") == 1
     pattern = f"(Not checked|Edited): .*{edit.place}" if edit.place else "Not checked: "
     return verdict == "DIFFERENT" or (edit.expected == HIDDEN and bool(re.search(pattern, said)))

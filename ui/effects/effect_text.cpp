@@ -91,18 +91,15 @@ QString objectionTo(const EffectGroup &group, const EditReview &review)
 QString messageCountsOf(const EditEffect &effect)
 {
     const int total = int(effect.total);
-    const bool isUnaffected = effect.compared() == effect.countOf(MessageEffect::Kind::Same);
     if (effect.compared() == 0)
         return EffectTr::tr("%n message(s) not checked", nullptr, total);
-    if (isUnaffected && effect.compared() == total)
-        return EffectTr::tr("No change in %n message(s)", nullptr, total);
 
     QStringList parts;
-    for (const auto &[count, words] : effectCounts(effect)) {
+    for (const auto &[count, words, kind] : effectCounts(effect)) {
         if (parts.isEmpty()) {
             parts << EffectTr::tr("%1 of %n message(s) %2", nullptr, total)
                          .arg(grouped(count), translatedEffect(words));
-        } else if (words != u"same") {
+        } else if (kind != MessageEffect::Kind::Same) {
             parts << grouped(count) + u' ' + translatedEffect(words);
         }
     }
@@ -215,6 +212,8 @@ Token reviewCountColor(const EditReview &review)
     if (!review.problem.isEmpty() || review.changesSourceType())
         return Token::Error;
     if (review.changesSourceAddress() && !review.effect.isHarmful())
+        return Token::Warning;
+    if (review.effect.total > 0 && review.effect.groups.empty())
         return Token::Warning;
     return effectColor(review.effect.worstKind());
 }

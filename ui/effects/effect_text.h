@@ -18,14 +18,14 @@ QString shownFieldName(const QString &name);
 /// empty.
 QString fieldLabelIn(const QString &part, const QString &field, const ChannelConfig &channel);
 
-/// Returns a title such as "No longer sent to D1 Lab" or "D1 Lab: OBX-6 Units changes".
+/// Returns a title such as "Would now fail at D1 Lab" or "D1 Lab: OBX-6 Units would change".
 QString effectText(const MessageEffect &effect, const EditReview &review);
 /// Returns the color that says how serious an effect is.
 Token effectColor(MessageEffect::Kind kind);
 /// Returns text such as "too large".
 QString uncheckedReasonText(const UncheckedMessages &unchecked);
 
-/// Returns text such as "12 of 200 messages no longer sent, 151 changed".
+/// Returns text such as "12 of 200 messages would now fail, 151 would change".
 QString reviewCountText(const EditReview &review);
 Token reviewCountColor(const EditReview &review);
 /// Returns a sentence for each reason why a deployment stops, the worst first.

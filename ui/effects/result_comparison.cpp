@@ -69,18 +69,18 @@ bool isRepeatedLater(const TestDifference &difference, const std::vector<TestDif
 QString whyPartIsMissing(const TestResults &results, const QString &part, const PatientMask *mask)
 {
     if (part == u"source/response")
-        return ResultComparison::tr("The sender gets no reply.");
+        return ResultComparison::tr("The sender would get no reply.");
 
     const QString own = connectorPart(connectorOfPart(part));
     const QString owner = results.contains(own + u"/status"_s) ? own : u"source"_s;
     const QString error = QString::fromUtf8(results.value(owner + u"/error"_s));
     if (!error.isEmpty())
-        return ResultComparison::tr("Failed: %1").arg(mask ? maskedError(error) : error);
+        return ResultComparison::tr("Would fail: %1").arg(mask ? maskedError(error) : error);
     if (results.value(owner + u"/status"_s) == statusName(MessageStatus::Filtered).toLatin1())
-        return owner == u"source" ? ResultComparison::tr("Not sent: filtered at the source.")
-                                  : ResultComparison::tr("Not sent: filtered at this destination.");
+        return owner == u"source" ? ResultComparison::tr("Would be filtered at the source.")
+                                  : ResultComparison::tr("Would be filtered at this destination.");
     if (owner != own)
-        return ResultComparison::tr("Not sent: the message does not reach this destination.");
+        return ResultComparison::tr("The message would not reach this destination.");
     return ResultComparison::tr("There is no such result.");
 }
 

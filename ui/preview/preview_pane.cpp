@@ -389,6 +389,20 @@ void PreviewPane::showWarningMenu(const QPoint &position)
     menu->popup(m_status->mapToGlobal(position));
 }
 
+QString PreviewPane::expectedStatusText(MessageStatus status)
+{
+    switch (status) {
+    case MessageStatus::Received:
+    case MessageStatus::Pending: return tr("would not finish");
+    case MessageStatus::Transformed: return tr("would be transformed");
+    case MessageStatus::Filtered: return tr("would be filtered");
+    case MessageStatus::Sent: return tr("would be sent");
+    case MessageStatus::Queued: return tr("would be queued");
+    case MessageStatus::Error: return tr("would fail");
+    }
+    return {};
+}
+
 std::pair<QString, Token> PreviewPane::status() const
 {
     using State = PreviewSession::State;
@@ -466,13 +480,13 @@ std::pair<QString, Token> PreviewPane::status() const
                                             : u"D%1"_s.arg(one.metaDataId);
         statuses << name + u": "_s
                 + (one.isSource() && input && input->skipsSource ? tr("skipped")
-                                                                 : messageStatusLabel(one.status));
+                                                                 : expectedStatusText(one.status));
     }
     for (const auto &[status, ids] : others) {
         const QString names = ids.size() == 1
             ? u"D%1"_s.arg(ids.front())
             : tr("D%1 and %2 more").arg(ids.front()).arg(ids.size() - 1);
-        statuses << names + u": "_s + messageStatusLabel(status);
+        statuses << names + u": "_s + expectedStatusText(status);
     }
 
     // For example, a file name that still contains a variable is sent, but is no success.

@@ -71,6 +71,7 @@ private:
     void showStatus();
     void showWarningMenu(const QPoint &position);
     /// Returns an empty string if status() has the reason.
+    static QString expectedStatusText(MessageStatus status);
     QString missingResultText() const;
     bool hasSyntaxError() const;
     void showStage(Tab tab, const Message &message);

@@ -61,7 +61,7 @@ QString mainProblemText(const SampleResult &result, const ChannelConfig &channel
     if (!problem)
         return {};
     if (problem->kind == SampleProblem::Kind::Filtered)
-        return SampleEntry::tr("Filtered by %1").arg(shortPlaceOf(*problem, channel));
+        return SampleEntry::tr("Would be filtered by %1").arg(shortPlaceOf(*problem, channel));
 
     const QString text = shownProblemText(*problem, result.mask.get()).left(500);
     if (problem->kind == SampleProblem::Kind::Blocked)
@@ -77,9 +77,10 @@ QString sampleEffectText(const SampleResult &result, const ChannelConfig &channe
     if (result.expectsOther())
         return SampleEntry::tr("The test expects another result");
     if (result.newFailure || result.effect.countOf(MessageEffect::Kind::Failing) > 0)
-        return SampleEntry::tr("Now failing");
+        return SampleEntry::tr("Would now fail");
     if (const SampleProblem *filter = result.newFilter())
-        return SampleEntry::tr("No longer sent, because of %1").arg(shortPlaceOf(*filter, channel));
+        return SampleEntry::tr("Would no longer be sent, because of %1")
+            .arg(shortPlaceOf(*filter, channel));
 
     QStringList parts;
     for (const EffectGroup &group : result.effect.groups) {

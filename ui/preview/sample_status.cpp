@@ -175,15 +175,15 @@ void SampleStatus::showSamples()
     Token color = checked < total ? Token::Text2 : Token::Good;
     bool isToldByCount = false;
     if (failing > 0) {
-        text = tr("%n of %1 fail", nullptr, failing).arg(total);
+        text = tr("%n of %1 would fail", nullptr, failing).arg(total);
         if (warning > 0)
-            text += u", "_s + tr("%n warn", nullptr, warning);
+            text += u", "_s + tr("%n would warn", nullptr, warning);
         color = Token::Error;
     } else if (warning > 0) {
-        text = tr("%n of %1 warn", nullptr, warning).arg(total);
+        text = tr("%n of %1 would warn", nullptr, warning).arg(total);
         color = Token::Warning;
     } else if (rejected > 0 && rejected == checked) {
-        text = tr("%1 of %2 filtered").arg(rejected).arg(total);
+        text = tr("%1 of %2 would be filtered").arg(rejected).arg(total);
         color = Token::Warning;
     } else {
         isToldByCount = !m_count->isHidden();

@@ -10,7 +10,7 @@ namespace millrace::ui {
 class PreviewSession;
 
 /// Two buttons that sum up the SampleSet of a channel. One says how the samples ran, as in "1 of 6
-/// fails, 1 warns", and opens their list. The other says what the edit of a deployed channel does
+/// would fail", and opens their list. The other says what the edit of a deployed channel does
 /// to its messages, and opens Review. Each is hidden while it has nothing to say. UI thread only.
 class SampleStatus : public QWidget
 {

@@ -271,11 +271,11 @@ OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &
     const ElementOutcome &outcome = run.result.elements[index];
     switch (outcome.verdict) {
     case ElementOutcome::Verdict::Accepted:
-        return {u"check"_s, Token::Good, ScriptMarks::tr("Accepted")};
+        return {u"check"_s, Token::Good, ScriptMarks::tr("Would accept")};
     case ElementOutcome::Verdict::Rejected:
-        return {u"filter"_s, Token::Warning, ScriptMarks::tr("Rejected")};
+        return {u"filter"_s, Token::Warning, ScriptMarks::tr("Would reject")};
     case ElementOutcome::Verdict::Failed:
-        return {u"error"_s, Token::Error, ScriptMarks::tr("Failed")};
+        return {u"error"_s, Token::Error, ScriptMarks::tr("Would fail")};
     case ElementOutcome::Verdict::Completed: break;
     }
 

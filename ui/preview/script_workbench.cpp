@@ -453,7 +453,7 @@ void ScriptWorkbench::showMarks()
     if (showsValues) {
         for (const auto &[problem, isInPreview] : runProblems(*m_session, *m_script, mask)) {
             notes[problem.line] = problem.severity == CodeProblem::Severity::Error
-                ? LineNote{LineNote::Kind::Error, tr("Failed"), problem.text}
+                ? LineNote{LineNote::Kind::Error, tr("Would fail"), problem.text}
                 : LineNote{LineNote::Kind::Warning, tr("Blocked"), problem.text};
         }
     }

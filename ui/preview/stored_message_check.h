@@ -39,7 +39,7 @@ public:
     const QString &error() const { return m_error; }
     /// Returns how many of the `total` messages a running check has finished.
     qint64 progress(qint64 total) const;
-    /// Returns text such as "28 of 200 messages no longer sent", given the number of messages.
+    /// Returns text such as "28 of 200 messages would now fail", given the number of messages.
     /// Mask applies.
     QString resultText(qint64 total) const;
 

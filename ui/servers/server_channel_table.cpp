@@ -19,7 +19,7 @@ std::pair<QString, Token> verdictLabel(ReplayVerdict::Kind verdict)
     using enum ReplayVerdict::Kind;
     switch (verdict) {
     case Equal: return {ServerChannelTable::tr("Equal"), Token::Good};
-    case Repaired: return {ServerChannelTable::tr("Repaired"), Token::Good};
+    case Repaired: return {ServerChannelTable::tr("Would pass"), Token::Good};
     case PartlyChecked: return {ServerChannelTable::tr("Partly checked"), Token::Warning};
     case NotCheckable: return {ServerChannelTable::tr("Not checkable"), Token::Warning};
     case DiffersOnOie: return {ServerChannelTable::tr("Differs on OIE"), Token::Error};

@@ -533,7 +533,7 @@ void ServersPage::runProof(const ProofRequest &request)
             m_bar->show(different > 0                  ? BarKind::Error
                             : others > 0 || hasUnsaved ? BarKind::Warning
                                                        : BarKind::Good,
-                        tr("Equal channels: %1. Repaired: %2. Different: %3. Others: %4.")
+                        tr("Equal channels: %1. Would pass: %2. Different: %3. Others: %4.")
                             .arg(count(Equal))
                             .arg(count(Repaired))
                             .arg(different)

@@ -2,6 +2,7 @@
 #include "ui/shell/deploy_check.h"
 
 #include "engine/base/when_ready.h"
+#include "engine/search/message_filter.h"
 #include "ui/effects/effect_text.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"
@@ -260,6 +261,13 @@ private:
     QPointer<ReviewPage> m_askingPage;
 };
 
+bool isStoredAndWouldPass(const ReviewedMessage &message)
+{
+    return message.id > 0
+        && std::ranges::count(message.effects, MessageEffect::Kind::Repaired, &MessageEffect::kind)
+        > 0;
+}
+
 } // namespace
 
 void whenSamplesPass(Previews &previews, PageArea *pages, MessageBar *bar,
@@ -290,6 +298,7 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
     // With several channels, the count is that of all messages, and the link leads to the worst.
     EditReview all;
     const EditReview *worst = nullptr;
+    std::vector<ChannelId> passing;
     for (const ChannelId &id : ids) {
         const EditReview *review = previews.session(id).samples().reviewOfDeployment();
         if (!review || (review->effect.total == 0 && review->effect.groups.empty()))
@@ -298,13 +307,22 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
         std::ranges::copy(review->effect.groups, std::back_inserter(all.effect.groups));
         if (!worst || review->effect.worstKind() < worst->effect.worstKind())
             worst = review;
+        if (std::ranges::any_of(review->effect.messages, isStoredAndWouldPass))
+            passing.push_back(id);
     }
     if (!worst)
         return {};
 
     std::ranges::stable_sort(all.effect.groups, {},
                              [](const EffectGroup &group) { return group.effect.kind; });
-    return {reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
+    DeployedEffect effect{reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
+    effect.isUnchecked = all.effect.total > 0 && all.effect.compared() == 0;
+    if (!passing.empty()) {
+        // A job is for one channel. Needs attention lists the failures of the others.
+        effect.reprocess = {PageId::Messages, passing.front(),
+                            MessagesPlace{.filter = failedTerm, .opensReprocess = true}};
+    }
+    return effect;
 }
 
 } // namespace millrace::ui

@@ -22,11 +22,13 @@ class Previews;
 void whenSamplesPass(Previews &previews, PageArea *pages, MessageBar *bar,
                      const std::vector<ChannelId> &ids, const std::function<void()> &deploy);
 
-/// What a deployment has changed for the messages that were checked.
+/// What the version that was just deployed would do to the messages that were checked.
 struct DeployedEffect
 {
-    QString text = {}; ///< Such as "3 of 3 messages changed.", or empty if nothing was checked.
+    QString text = {}; ///< Such as "3 of 3 messages would change.", or empty if there are none.
     NavigationTarget review = {}; ///< Null if there is nothing to show.
+    NavigationTarget reprocess = {}; ///< Null unless a stored failure would now pass.
+    bool isUnchecked = false; ///< Whether there are messages, but none was fully checked.
 };
 /// Returns the effect of the deployment of `ids`, which has just ended. UI thread only.
 DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelId> &ids);

@@ -145,8 +145,7 @@ MainWindow::MainWindow(const EngineServices &services,
     connect(m_status, &StatusLine::navigationRequested, this, &MainWindow::navigateTo);
     connect(&m_commands, &ChannelCommands::deployed, m_status,
             [this](const QString &lead, const std::vector<ChannelId> &ids) {
-                const auto [text, review] = effectOfDeployment(m_previews, ids);
-                m_status->showSuccess(lead, text, review);
+                m_status->showDeployment(lead, effectOfDeployment(m_previews, ids));
             });
     connect(m_pages, &PageArea::ongoingChanged, m_status, &StatusLine::setOngoing);
 

@@ -6,6 +6,7 @@
 #include "ui/core/activity.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
+#include "ui/shell/deploy_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"
@@ -73,13 +74,22 @@ void StatusLine::setPageText(const QString &text)
     refresh();
 }
 
-void StatusLine::showSuccess(const QString &lead, const QString &text,
-                             const NavigationTarget &details)
+void StatusLine::showSuccess(const QString &text)
+{
+    m_success->show(MessageBar::Kind::Good, text);
+}
+
+void StatusLine::showDeployment(const QString &lead, const DeployedEffect &effect)
 {
     std::vector<MessageBar::Link> links;
-    if (!details.isNull())
-        links.push_back({tr("Show"), [this, details] { Q_EMIT navigationRequested(details); }});
-    m_success->show(MessageBar::Kind::Good, lead, text, std::move(links));
+    const auto addLink = [this, &links](const QString &text, const NavigationTarget &target) {
+        if (!target.isNull())
+            links.push_back({text, [this, target] { Q_EMIT navigationRequested(target); }});
+    };
+    addLink(tr("Show"), effect.review);
+    addLink(tr("Reprocess…"), effect.reprocess);
+    m_success->show(effect.isUnchecked ? MessageBar::Kind::Warning : MessageBar::Kind::Good, lead,
+                    effect.text, std::move(links));
 }
 
 void StatusLine::setOngoing(const QObject *owner, const QString &text)

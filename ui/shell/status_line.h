@@ -17,6 +17,7 @@ namespace millrace::ui {
 class Activity;
 class MessageBar;
 class UndeliveredFeed;
+struct DeployedEffect;
 
 /// Keeps the status bar up to date. The left side shows the current page's status text, or a
 /// notice; the right side shows workspace totals. No operation can fail. UI thread
@@ -33,9 +34,10 @@ public:
 
     /// Sets the current page's status text.
     void setPageText(const QString &text);
-    /// Shows a notice, with a link to `details` unless that is null.
-    void showSuccess(const QString &lead, const QString &text = {},
-                     const NavigationTarget &details = {});
+    /// Shows a notice that a command has succeeded.
+    void showSuccess(const QString &text);
+    /// Shows the notice of a deployment, with links to Review and Reprocess where they apply.
+    void showDeployment(const QString &lead, const DeployedEffect &effect);
     /// Shows what `owner` is doing, whichever page is current, until `text` is empty or `owner` is
     /// destroyed.
     void setOngoing(const QObject *owner, const QString &text);

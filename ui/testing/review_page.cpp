@@ -348,7 +348,7 @@ void ReviewPage::showOneChannel()
     const bool isChecked = m_request && m_check.state() != StoredMessageCheck::State::Waiting;
     const EditReview *deployed = set.isEdited() || isChecked ? nullptr : set.reviewOfDeployment();
     if (deployed) {
-        m_subject->setText(tr("what the last deployment has changed"));
+        m_subject->setText(tr("what the deployed edit would do to these messages"));
         return m_view->setReviews({*deployed});
     }
     if (!set.isEdited() && !isChecked) {

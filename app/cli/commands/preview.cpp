@@ -193,10 +193,11 @@ void printPreviewText(const QString &title, const Message &message)
         const QString name = connector.isSource() ? u"Source"_s : connector.connectorName;
         const bool isSimulated = connector.sent && !authoring::sentRequest(connector).runsScript;
         const QString note = isSimulated ? u" (simulated)"_s : QString();
-        printOut(escapedForTerminal(u"  %1: %2%3"_s.arg(name, statusName(connector.status), note))
+        printOut(escapedForTerminal(
+                     u"  %1: would be %2%3"_s.arg(name, statusName(connector.status), note))
                      .toUtf8());
         if (connector.sent)
-            printPreviewPart(u"Sent"_s, authoring::sentPayload(connector.sent->data));
+            printPreviewPart(u"Would send"_s, authoring::sentPayload(connector.sent->data));
         else if (connector.encoded)
             printPreviewPart(u"Encoded"_s, connector.encoded->data);
         if (connector.response)

@@ -248,7 +248,7 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
     constexpr size_t shownExamples = 3;
     QStringList lines = routeLines(report.effect);
     for (const HistoryDifference &group : report.differences) {
-        lines += u"%1 %2: %3 of %4, in %5"_s.arg(group.isIgnored ? u"IGNORED"_s : u"CHANGED"_s,
+        lines += u"%1 %2: %3 of %4, in %5"_s.arg(group.isIgnored ? u"IGNORED"_s : u"WOULD CHANGE"_s,
                                                  group.field, QString::number(group.count),
                                                  counted(report.checked, u"message"_s),
                                                  group.parts.join(u", "_s));
@@ -266,7 +266,7 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
     lines += printable(u"%1: %2"_s.arg(verdict.title().toUpper(), verdict.summary));
     for (const QString &note : verdict.notes)
         lines += u"  "_s + printable(note);
-    lines += u"%1 checked, %2 changed"_s.arg(report.checked).arg(report.changed);
+    lines += u"%1 checked, %2 would change"_s.arg(report.checked).arg(report.changed);
     return lines.join(u'\n');
 }
 

@@ -300,7 +300,9 @@ def a_terminal_gets_text(w):
     w.create(w.channel_xml("lab", [("dose", "msg = dose(5) + '\\r\\x1b[2J';")]))
     message = write(w.folder / "message.txt", "x")
     text = on_terminal(w, "preview", "--channel", "lab", message)
-    assert "  Source: TRANSFORMED\n    Encoded:\n      5 mg\n      \\u001b[2J\n" in text, text
+    assert (
+        "  Source: would be TRANSFORMED\n    Encoded:\n      5 mg\n      \\u001b[2J\n" in text
+    ), text
     assert on_terminal(w, "folder").endswith("The workspace and the files are the same.\n")
     assert ["smtpPort", "25"] in map(str.split, on_terminal(w, "settings").splitlines())
     assert on_terminal(w, "channels").startswith("NAME ")

@@ -36,7 +36,7 @@ def a_sample_is_pulled_once_and_nothing_runs(box):
         [row[key] for key in ("compared", "state", "error", "pulled")], ["same", "STARTED", 1, 4]
     )
     assert "no ward" in box.output("errors", "--channel", box.name)
-    assert f"EQUAL {box.name}: 4 same" in box.do("prove")
+    assert f"EQUAL {box.name}: 4 would not change" in box.do("prove")
     expect(box.changes_sent(), [])
     assert not any("limit=-" in target for _, target in box.front.requests)
     events = box.output("events")
@@ -70,7 +70,7 @@ def a_proof_finds_changes_and_shows_no_patient_data(box):
     assert "1 failed on the server and here, such as message 2: Source, step 1" in box.do("prove")
     box.edit_here(SCRIPT, STEP.replace("ward", "bed") + "msg = msg.replace('1', '2');")
     said = box.do("prove", code=1)
-    for expected in "2 changed", "source/error", "differs from the one":
+    for expected in "2 would change", "source/error", "differs from the one":
         assert expected in said, said
     report = (box.folder / "proof.html").read_text()
     assert "Different" in report and "Smithers" not in report + said + box.output("events")
@@ -80,7 +80,7 @@ def a_proof_finds_changes_and_shows_no_patient_data(box):
     box.do("prove", "--patient-data", code=1)
     assert "Smithers" in (box.folder / "proof.html").read_text()
     box.edit_here(SCRIPT, "if (msg == 'bad') noSuchFunction();")
-    assert "1 changed, 1 same" in box.do("prove", code=1)
+    assert "1 would change, 1 would not change" in box.do("prove", code=1)
     box.edit_here(SCRIPT, "FileUtil.read('/etc/hostname');")
     assert f"NOT CHECKABLE {box.name}: 2 not checked" in box.do("prove", code=1)
 
@@ -95,9 +95,9 @@ def a_failure_that_only_oie_has_is_not_repaired_by_a_comment(box):
     for script in step, step + " and more":
         box.edit_here(SCRIPT, script)
         said = box.do("prove", code=1)
-        assert f"DIFFERS ON OIE {box.name}: 1 not reproduced, 1 same" in said, said
+        assert f"DIFFERS ON OIE {box.name}: 1 not reproduced, 1 would not change" in said, said
     box.edit_here(SCRIPT, step.replace("replaceAll", "replace"))
-    assert f"REPAIRED {box.name}: 1 repaired" in box.do("prove")
+    assert f"WOULD PASS {box.name}: 1 would now pass" in box.do("prove")
 
 
 @check
@@ -183,7 +183,7 @@ def two_servers_keep_their_messages_apart(box):
         [(each["messageId"], each["importId"]) for each in box.stored()], [(1, 1), (2, 1), (3, 2)]
     )
     expect([box.status()["pulled"], box.status("test")["pulled"]], [1, 2])
-    assert "1 same" in box.do("prove")
+    assert "1 would not change" in box.do("prove")
     login = "--password-file", "-", "--fingerprint", box.fingerprint
     box.run("oie", "set", "test", "--url", box.front.url, *login, stdin=PASSWORD.encode())
     expect(box.status("test")["pulled"], 0)
@@ -202,7 +202,7 @@ def a_deidentified_pull_stores_no_patient(box):
     assert "PID|1" in stored and not any(each in stored for each in ("Smithers", "4711007"))
     assert "PARTLY CHECKED" in box.do("prove")
     box.edit_here(SCRIPT, "msg = msg.replace('PID|1', 'PID|2');")
-    assert "1 changed" in box.do("prove", code=1)
+    assert "1 would change" in box.do("prove", code=1)
 
 
 @check
@@ -322,7 +322,7 @@ def recorded_messages_of_oie_are_compared_by_meaning(box):
     box.run("import-messages", "--channel", "recorded", data / "messages.xml")
     said = box.output("check-history", "--channel", "recorded")
     assert (
-        "step 1, line 2" in said and "2 checked, 0 changed" in said and "IGNORED" not in said
+        "step 1, line 2" in said and "2 checked, 0 would change" in said and "IGNORED" not in said
     ), said
     for old, new, field in [
         ("12:00:00", "12:00:01", "channelMap/time"),

@@ -81,7 +81,7 @@ def a_fix_is_pushed_deployed_and_reprocessed(box):
     for expected in (
         "- 1  " + STEP,
         "Saved tests: none",
-        f"DIFFERS ON OIE {box.name}: 1 repaired",
+        f"DIFFERS ON OIE {box.name}: 1 would now pass",
         "replaceAll",
         "--yes",
     ):
@@ -115,8 +115,8 @@ def only_harm_needs_consent(box):
     prepare(box, "good", "bad")
     box.run("warnings", "--set", "oie-missing-method=off")  # A push ignores levels.
     for script, expected in [
-        ("msg = 'undefined';", "1 changed"),
-        ("if (msg == 'good') throw 'no';", "1 now failing"),
+        ("msg = 'undefined';", "1 would change"),
+        ("if (msg == 'good') throw 'no';", "1 would now fail"),
         ("router.routeMessage('audit', msg);", "write1/call"),
         ("String(msg).replaceAll('a', 'b');", "Differs on OIE"),
     ]:
@@ -126,12 +126,12 @@ def only_harm_needs_consent(box):
     expect(box.changes_sent(), [])
     box.edit_here(SCRIPT, FIX)
     verdict = box.do("prove").partition("\n  The channel differs")[0]
-    assert verdict.startswith("REPAIRED") and verdict in box.do("push", "--yes"), verdict
+    assert verdict.startswith("WOULD PASS") and verdict in box.do("push", "--yes"), verdict
 
     # Going back is an edit of what the server has now, although it is what was pulled.
     box.edit_here(SCRIPT, STEP)
     assert "Pull again" in box.do("prove")
-    assert "1 now failing" in box.do("push", "--yes", code=1)
+    assert "1 would now fail" in box.do("push", "--yes", code=1)
     box.do("push", "--yes", "--accept-differences")
     expect(script_there(box), STEP)
 
@@ -152,7 +152,7 @@ def an_introduced_portability_warning_needs_consent(box):
     expect(box.changes_sent(), [])
 
     box.edit_here(SCRIPT, "// The old warning moves.\n" + old + FIX)
-    assert "REPAIRED" in box.do("push", "--yes")
+    assert "WOULD PASS" in box.do("push", "--yes")
 
 
 @check
@@ -188,7 +188,7 @@ def a_new_configuration_key_is_named(box):
     file.write_text("ward=north\nunused=1\n")
     box.run("import", "--accept", "all", file)
     said = box.do("push")
-    assert "REPAIRED" in said and "the server has these keys: ward." in said, said
+    assert "WOULD PASS" in said and "the server has these keys: ward." in said, said
 
 
 @check
@@ -753,7 +753,7 @@ def a_push_proves_the_other_users_of_a_code_template(box):
     # This edit is not pushed, so it does not help.
     box.run("import", "--replace", box.channel(pulled, step="room();"))
     said = box.do("push", "--yes", code=1)
-    assert f"DIFFERENT {pulled}: 1 now failing" in said, said
+    assert f"DIFFERENT {pulled}: 1 would now fail" in said, said
     assert re.search(f"because they were not pulled: .*{unknown}", said), said
     expect(box.changes_sent(), [])
 

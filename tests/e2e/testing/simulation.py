@@ -171,7 +171,7 @@ def a_sleep_advances_the_clock(box):
     stamp = "msg = DateUtil.getCurrentDate('yyyyMMddHHmmss');"
     store(box, box.channel("lab", step=stamp))
     said = history(box, box.channel("lab", step="java.lang.Thread.sleep(3600000);" + stamp))
-    assert "2 checked, 0 changed" in said, said
+    assert "2 checked, 0 would change" in said, said
 
 
 @check
@@ -186,7 +186,7 @@ def random_values_hide_no_other_change(box):
         (step.replace("1234567", "7654321"), 2),
     ):
         said = history(box, box.channel("lab", step=edited))
-        assert f"2 checked, {changed} changed" in said, said
+        assert f"2 checked, {changed} would change" in said, said
 
 
 @check

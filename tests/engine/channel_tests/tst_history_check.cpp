@@ -214,11 +214,11 @@ private Q_SLOTS:
         QCOMPARE(verdict("// Why\n" + failing, {{"description", "new"}}).kind, Kind::Equal);
         QCOMPARE(verdict(start).kind, Kind::Repaired);
         QCOMPARE(verdict(start + "if (id == 'N3') throw 'three';").summary,
-                 u"1 now failing, 1 repaired, 1 same"_s);
+                 u"1 would now fail, 1 would now pass, 1 would not change"_s);
         QCOMPARE(harmOf(m_report).size(), 1);
         QCOMPARE(verdict(start + "if (id == 'N2') destinationSet.removeAll();").summary,
-                 u"1 changed, 2 same"_s);
-        QCOMPARE(verdict(start, {{"deployScript", "throw 'no';"}}).summary, u"3 now failing"_s);
+                 u"1 would change, 2 would not change"_s);
+        QCOMPARE(verdict(start, {{"deployScript", "throw 'no';"}}).summary, u"3 would now fail"_s);
 
         QCOMPARE(verdict(QByteArray(start).replace("'rare', 1", "'rare', 2")).kind,
                  Kind::PartlyChecked);
