@@ -12,19 +12,57 @@ namespace {
 
 constexpr QLatin1String originLeadIn(" (answered with ");
 
-// Returns `reply` with the MSA-2 of `model`, if both are HL7 acknowledgments.
-QByteArray withControlIdOf(const QByteArray &model, QByteArray reply)
+// Captures MSA-2 as the second group. In Latin-1, the offsets of the characters are those of the
+// bytes.
+QRegularExpressionMatch findAcknowledgedId(const QByteArray &reply)
 {
-    // In Latin-1, the offsets of the characters are those of the bytes.
     static const QRegularExpression controlId(
         uR"(\A\s*MSH(.).*?[\r\n]MSA\1\w*\1((?:(?!\1)[^\r\n])*))"_s,
         QRegularExpression::DotMatchesEverythingOption);
-    const QRegularExpressionMatch wanted = controlId.match(QString::fromLatin1(model));
-    const QRegularExpressionMatch given = controlId.match(QString::fromLatin1(reply));
-    if (wanted.hasMatch() && given.hasMatch())
-        reply.replace(given.capturedStart(2), given.capturedLength(2),
-                      wanted.captured(2).toLatin1());
+    return controlId.match(QString::fromLatin1(reply));
+}
+
+// Returns the first MSH-10 in `content`, which may be the XML of the Sent content. Returns nothing
+// if there is no MSH segment.
+std::optional<QString> sentControlId(const QByteArray &content)
+{
+    constexpr qsizetype longestHeader = 4000;
+    static const QRegularExpression header(uR"(\AMSH([^\w\s.>])[^\r\n]*)"_s);
+    const qsizetype start = content.indexOf("MSH");
+    const auto found = header.match(QString::fromLatin1(content.mid(start, longestHeader)));
+    if (start < 0 || !found.hasMatch())
+        return std::nullopt;
+    return found.captured().section(found.captured(1), 9, 9);
+}
+
+// Returns `reply` with `id` as its MSA-2, if it is an HL7 acknowledgment.
+QByteArray withControlId(const QString &id, QByteArray reply)
+{
+    if (const QRegularExpressionMatch given = findAcknowledgedId(reply); given.hasMatch())
+        reply.replace(given.capturedStart(2), given.capturedLength(2), id.toLatin1());
     return reply;
+}
+
+// Returns `reply` with the MSA-2 of `model`, if both are HL7 acknowledgments.
+QByteArray withControlIdOf(const QByteArray &model, const QByteArray &reply)
+{
+    const QRegularExpressionMatch wanted = findAcknowledgedId(model);
+    return wanted.hasMatch() ? withControlId(wanted.captured(2), reply) : reply;
+}
+
+bool isAcknowledgmentOfOwnId(const ConnectorMessage &stored)
+{
+    const QRegularExpressionMatch found = findAcknowledgedId(stored.response->message);
+    const auto hasId = [&found](const std::optional<Content> &content) {
+        return content && sentControlId(content->data) == found.captured(2);
+    };
+    return found.hasMatch() && (hasId(stored.encoded) || hasId(stored.sent));
+}
+
+bool readsReplyContent(const ConnectorType &type, const PropertyTree &settings)
+{
+    return sendsByScript(type, settings)
+        || (type.getsReplyContent && type.getsReplyContent(settings));
 }
 
 } // namespace
@@ -47,6 +85,8 @@ ConnectorType unknownConnectorType(const ConnectorConfig &connector)
         return Error{ErrorCode::Unsupported, u"Millrace does not have this connector"_s};
     };
 
+    type.getsReplyContent = [](const PropertyTree &) { return true; };
+
     // Most connectors of OIE and its plugins keep what they send in `template`.
     if (connector.properties.child("template")) {
         PropertySpec payload;
@@ -62,7 +102,7 @@ ConnectorType unknownConnectorType(const ConnectorConfig &connector)
 std::optional<RecordedReply> recordedReplyOf(const ConnectorMessage &stored)
 {
     if (stored.response) {
-        RecordedReply reply{*stored.response, stored.connectorMap};
+        RecordedReply reply{*stored.response, stored.connectorMap, isAcknowledgmentOfOwnId(stored)};
         QString &text = reply.response.statusMessage;
         if (const qsizetype origin = text.lastIndexOf(originLeadIn); origin >= 0)
             text.truncate(origin);
@@ -100,7 +140,8 @@ SimulatedDestination::SimulatedDestination(ConnectorContext &context, const Conn
     : DestinationConnector(context), m_successText(successText), m_replies(std::move(replies)),
       m_payloadKey(sendsByScript(type, properties()) ? QByteArray() : type.payloadKey),
       m_complete(type.completeSimulatedResponse),
-      m_validates(DestinationSettings::from(properties()).validateResponse)
+      m_readsReply(readsReplyContent(type, properties())),
+      m_validates(m_readsReply && DestinationSettings::from(properties()).validateResponse)
 {
     const auto target = std::ranges::find(type.properties, PropertyKind::Channel,
                                           &PropertySpec::kind);
@@ -108,7 +149,7 @@ SimulatedDestination::SimulatedDestination(ConnectorContext &context, const Conn
         m_channelKey = target->key;
 
     // The peer has its own settings, so it acknowledges with the default ones.
-    if (type.awaitsReply || m_validates) {
+    if (m_readsReply && (type.awaitsReply || m_validates)) {
         if (auto made = dataTypes.create(context.config().transformer.outbound.name, {}))
             m_peerType = std::move(*made);
     }
@@ -134,15 +175,16 @@ Response SimulatedDestination::send(const OutgoingMessage &message, std::stop_to
     if (replies.chosen)
         return answer(message, *replies.chosen);
 
-    if (replies.original) {
+    // The destination may have had another connector when it got the original reply.
+    if (replies.original && (m_readsReply || replies.original->response.message.isEmpty())) {
         message.noteOrigin(u"the response to the original message"_s);
         return replay(message, *replies.original);
     }
-    if (!replies.sample.isEmpty()) {
+    if (m_readsReply && !replies.sample.isEmpty()) {
         message.noteOrigin(u"the destination's sample reply"_s);
         return answer(message, {Text, replies.sample});
     }
-    if (!replies.inboundTemplate.trimmed().isEmpty()) {
+    if (m_readsReply && !replies.inboundTemplate.trimmed().isEmpty()) {
         message.noteOrigin(u"the response transformer's inbound template"_s);
         return answer(message, {Text, replies.inboundTemplate});
     }
@@ -172,8 +214,10 @@ Response SimulatedDestination::answer(const OutgoingMessage &message,
         break;
     case SimulatedReply::Kind::Timeout: return failure(u"Timeout waiting for the simulated peer"_s);
     case SimulatedReply::Kind::Text:
-        response.message = withControlIdOf(acknowledgment(message, MessageStatus::Transformed),
-                                           reply.text);
+        if (m_readsReply) {
+            response.message = withControlIdOf(acknowledgment(message, MessageStatus::Transformed),
+                                               reply.text);
+        }
         break;
     }
 
@@ -191,6 +235,10 @@ Response SimulatedDestination::replay(const OutgoingMessage &message,
                                       const RecordedReply &recorded) const
 {
     Response response = recorded.response;
+    if (recorded.echoesControlId) {
+        response.message = withControlIdOf(acknowledgment(message, MessageStatus::Transformed),
+                                           response.message);
+    }
     response.check = m_validates ? ResponseCheck::Validate : ResponseCheck::None;
     if (!m_complete)
         return response;
@@ -218,7 +266,11 @@ QByteArray SimulatedDestination::acknowledgment(const OutgoingMessage &message,
     if (message.message->encoded && !m_peerType->metaData(content).type)
         content = message.message->encoded->data;
     const auto made = m_peerType->acknowledge(content, status, std::identity());
-    return made && made->has_value() ? (*made)->message : QByteArray();
+    if (!made || !made->has_value())
+        return {};
+    // The data type answers a missing control ID with "1", which the sender would refuse.
+    const bool lacksId = sentControlId(content) == QString();
+    return lacksId ? withControlId({}, (*made)->message) : (*made)->message;
 }
 
 } // namespace millrace

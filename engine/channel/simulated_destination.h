@@ -22,6 +22,8 @@ struct RecordedReply
 {
     Response response;
     ValueMap connectorMap = {}; ///< For the variables that the connector sets, such as the status.
+    /// Whether it is an HL7 acknowledgment of the message that was sent, and not of another one.
+    bool echoesControlId = false;
 };
 
 /// Returns how the peer has replied to a stored message, if it was asked. Thread-safe.
@@ -46,7 +48,7 @@ struct PossibleReplies
 /// the receiver would answer, together with the variables that the real connector sets.
 ///
 /// A text that is an HL7 acknowledgment gets the message's control ID in MSA-2, so that it fits
-/// every message. Thread-safe.
+/// every message. A connector that reads no reply gets none, whatever is possible. Thread-safe.
 class SimulatedDestination final : public DestinationConnector
 {
 public:
@@ -74,6 +76,7 @@ private:
     const Replies m_replies;
     const QByteArray m_payloadKey; ///< Empty if the payload is a script.
     const std::function<void(const OutgoingMessage &, Response &)> m_complete;
+    const bool m_readsReply; ///< Whether the connector can get content in a reply.
     const bool m_validates;
     QByteArray m_channelKey; ///< The setting with the target of a Channel Writer.
     std::unique_ptr<DataType> m_peerType; ///< Null if the connector expects no acknowledgment.
