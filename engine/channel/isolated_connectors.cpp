@@ -234,6 +234,39 @@ QString unsetVariableInAddress(const PropertyTree &rendered, const QByteArrayLis
     return {};
 }
 
+// Returns why a real connector could not even try to connect, or an empty string.
+QString faultOfAddress(const ConnectorType &type, const PropertyTree &rendered)
+{
+    static const QRegularExpression scheme(uR"(^([\w+.-]+):/)"_s);
+    static const QStringList schemes{u"http"_s, u"https"_s};
+    for (const ExternalResource &use : type.externalResources ? type.externalResources(rendered)
+                                                              : std::vector<ExternalResource>()) {
+        const auto spec = std::ranges::find(type.properties, use.key, &PropertySpec::key);
+        if (use.kind != ExternalResource::Kind::Connects || spec == type.properties.end()
+            || targetOf(*spec) != TemplateTarget::Url)
+            continue;
+        const QString found = scheme.match(rendered.trimmed(use.key)).captured(1);
+        if (!found.isEmpty() && !schemes.contains(found, Qt::CaseInsensitive))
+            return u"The receiver's URL has the protocol \"%1\", which is not supported"_s.arg(
+                found);
+    }
+
+    for (const PropertySpec &spec : effectiveSpecs(type.properties, rendered)) {
+        const bool isAddress = targetOf(spec) == TemplateTarget::Host
+            || targetOf(spec) == TemplateTarget::Port || targetOf(spec) == TemplateTarget::Url;
+        if (!isAddress || !isInUse(spec, type, rendered))
+            continue;
+        const QString value = rendered.trimmed(spec.key);
+        const bool isRequired = spec.requiredWhen && spec.requiredWhen(rendered);
+        bool isPort = true;
+        if (targetOf(spec) == TemplateTarget::Port)
+            (void)value.toUShort(&isPort);
+        if (value.isEmpty() ? isRequired : !isPort)
+            return u"The setting \"%1\" has no valid address"_s.arg(spec.label);
+    }
+    return {};
+}
+
 // A refusal was about what the original has sent, so it does not apply once that is corrected.
 std::optional<RecordedReply> replyToOriginal(const ChannelConnectorContext &context,
                                              const ConnectorMessage &copy)
@@ -345,6 +378,8 @@ private:
         if (!variable.isEmpty())
             return notSentResponse(
                 u"The receiver's address has %1, which has no value"_s.arg(variable));
+        if (const QString fault = faultOfAddress(m_type, *message.properties); !fault.isEmpty())
+            return notSentResponse(fault);
 
         const Response response = m_simulated.send(message, stop);
         if (response.status != MessageStatus::Sent

@@ -144,8 +144,13 @@ bool EndpointTable::usesPort(quint16 port) const
 std::optional<HostAndPort> EndpointTable::listenerAt(const QString &address) const
 {
     const std::optional<HostAndPort> wanted = HostAndPort::parse(address);
-    if (!wanted || !wanted->isLoopback())
+    if (!wanted)
         return std::nullopt;
+    if (!wanted->isLoopback()) {
+        const Endpoint listener = Endpoint::ofListener(*wanted);
+        return m_listeners.contains(listener) ? HostAndPort::parse(rule(listener).target)
+                                              : std::nullopt;
+    }
 
     std::optional<HostAndPort> found;
     for (const Endpoint &listener : m_listeners) {
