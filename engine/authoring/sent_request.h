@@ -31,4 +31,10 @@ struct SentRequest
 SentRequest sentRequest(const ConnectorMessage &message,
                         const std::vector<ConnectorTypeInfo> &types = connectorTypes());
 
+/// Returns whether a destination has failed without sending, even if it has made its Sent content.
+inline bool isWithheld(const ConnectorMessage &message)
+{
+    return message.status == MessageStatus::Error && message.sendAttempts == 0;
+}
+
 } // namespace millrace::authoring

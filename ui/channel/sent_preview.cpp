@@ -125,7 +125,7 @@ QString whenReplyIsMissing(const ChannelConfig &channel)
 
 QString noReplyNotice(const ConnectorConfig &source)
 {
-    const QString notice = SentPreview::tr("The channel makes no reply.");
+    const QString notice = SentPreview::tr("The channel would make no reply.");
     const ConnectorTypeInfo *type = findConnectorType(authoring::connectorTypes(),
                                                       source.transportName, source.mode);
     if (!type || type->noReplyHelp.isEmpty())
@@ -201,7 +201,7 @@ void SentPreview::setDestination(MetaDataId id)
 {
     if (std::exchange(m_destination, id) == id)
         return;
-    m_header->title()->setText(id == sourceMetaDataId ? tr("What the sender gets")
+    m_header->title()->setText(id == sourceMetaDataId ? tr("What the sender would get")
                                                       : tr("What would be sent"));
     m_text->setAccessibleName(m_header->title()->text());
     showNotice({}); // Also scrolls back to the top.
@@ -269,6 +269,11 @@ void SentPreview::showResult()
                               .maskedReason(mask.known().get()));
     }
 
+    if (authoring::isWithheld(*own)) {
+        const QString reason = mask.sentence(errorReason(own->processingError)).left(1000);
+        return showNotice(tr("Nothing would be sent: %1").arg(reason));
+    }
+
     const auto present = [this, ticket, run, own, mask](const PreparedRequest &prepared) {
         if (ticket.isStale())
             return;
@@ -319,7 +324,7 @@ void SentPreview::showReply(const PreviewRun &run)
     if (!reply)
         return showNotice(noReplyNotice(run.channel.source));
     if (reply->message.isEmpty())
-        return showNotice(tr("The reply is empty."));
+        return showNotice(tr("The reply would be empty."));
 
     const QByteArray shown = startOfText(reply->message, maxShownBytes).toByteArray();
     if (!isReadableText(shown))
