@@ -29,7 +29,9 @@ TestObstacle obstacleIn(const PreviewResult &trace, const ChannelPreview &previe
         obstacle.blocked |= call.kind;
         if (call.reason != BlockedCall::Reason::Blocked)
             obstacle.unrecorded |= call.kind;
+        obstacle.receivers += call.receivers;
     }
+    obstacle.receivers.removeDuplicates();
     if (!preview.problems().empty())
         obstacle.text = preview.problems().front().sentence();
     return obstacle;
@@ -56,6 +58,10 @@ RunNotes notesOfRun(const PreviewResult &trace, ChannelPreview &preview)
     notes.calls = trace.calls;
     notes.lacksReply =
         std::ranges::count(trace.blocked, BlockedCall::Reason::NoReply, &BlockedCall::reason) > 0;
+    for (const BlockedCall &call : trace.blocked) {
+        if (call.reason == BlockedCall::Reason::UncopiedObject)
+            notes.uncopiedObjects.insert(call.target);
+    }
     return notes;
 }
 
@@ -83,6 +89,7 @@ ChannelRun ChannelRunner::deploy(const PreviewSetup &setup)
 
     m_clock = setup.clock;
     m_timeout = setup.timeout;
+    m_uncopiedAtDeployment.clear();
     ChannelRun run = observe([&] {
         // A script that has timed out may have been abandoned, and still be running.
         if (!m_preview || m_timeoutsInARow > 0 || !m_preview->restart(setup)) {
@@ -92,6 +99,7 @@ ChannelRun ChannelRunner::deploy(const PreviewSetup &setup)
         return PreviewOutput();
     });
 
+    m_uncopiedAtDeployment = run.notes.uncopiedObjects;
     const PreviewResult &trace = run.trace;
     for (const PreviewScriptError &error : trace.errors)
         run.notes.scriptsNotRun.push_back(error.position);
@@ -139,6 +147,7 @@ ChannelRun ChannelRunner::observe(const std::function<PreviewOutput()> &work)
     run.trace.levels = m_preview->levels();
     run.notes = notesOfRun(run.trace, *m_preview);
     run.notes.scriptsNotRun = run.output.scriptsNotRun;
+    run.notes.uncopiedObjects.insert(m_uncopiedAtDeployment.begin(), m_uncopiedAtDeployment.end());
     return run;
 }
 

@@ -38,6 +38,8 @@ struct RunNotes
     std::vector<ScriptPosition> scriptsNotRun = {};
     /// The error of a deploy script, unless a blocked call or a missing key may have caused it.
     std::optional<PreviewScriptError> deployFailure = {};
+    /// The global objects that the run or its deploy scripts have read without getting a full copy.
+    std::set<QString> uncopiedObjects = {};
 };
 
 /// What one version of a channel has made of an input, or of its deployment.
@@ -103,6 +105,7 @@ private:
     std::optional<Timestamp> m_clock;
     std::chrono::milliseconds m_timeout{};
     int m_timeoutsInARow = 0;
+    std::set<QString> m_uncopiedAtDeployment;
 };
 
 /// The start of the names of the parts in RunNotes::writes.

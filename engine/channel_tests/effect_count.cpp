@@ -230,6 +230,7 @@ std::vector<BlockedCall> blockedOnlyIn(const ChannelRun &run, const ChannelRun &
     std::vector<BlockedCall> calls = run.trace.blocked;
     std::erase_if(calls, [&](const BlockedCall &call) {
         return call.reason == BlockedCall::Reason::Assumed
+            || call.reason == BlockedCall::Reason::UncopiedObject
             || std::ranges::count(other.trace.blocked, placeOf(call), placeOf) > 0;
     });
     return calls;
@@ -273,6 +274,8 @@ RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after)
 {
     RunEvidence evidence;
     evidence.noLongerWriting = destinationsNoLongerWriting(before.notes, after.notes);
+    evidence.uncopiedBefore = before.notes.uncopiedObjects;
+    evidence.uncopiedAfter = after.notes.uncopiedObjects;
     std::vector<BlockedCall> added = blockedOnlyIn(after, before);
 
     // The call may be the same, and its exception no longer be caught.
@@ -306,6 +309,8 @@ RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &befor
 {
     RunEvidence evidence;
     evidence.noLongerWriting = destinationsNoLongerWriting(before.notes, after.notes);
+    evidence.uncopiedBefore = before.notes.uncopiedObjects;
+    evidence.uncopiedAfter = after.notes.uncopiedObjects;
     const bool missesReply = after.notes.lacksReply && !before.notes.lacksReply;
     for (const ConnectorMessage &row : after.message.connectorMessages) {
         const ConnectorMessage *real = connectorAt(stored, row.metaDataId);
@@ -328,12 +333,34 @@ RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &befor
     return evidence;
 }
 
+bool failsForUncopiedObject(const Message &before, const Message &after,
+                            const RunEvidence &evidence)
+{
+    using std::ranges::includes;
+    const std::set<MetaDataId> failed = failingConnectorsOf(before);
+    const std::set<MetaDataId> fails = failingConnectorsOf(after);
+    return (!includes(evidence.uncopiedBefore, evidence.uncopiedAfter) && !includes(failed, fails))
+        || (!includes(evidence.uncopiedAfter, evidence.uncopiedBefore) && !includes(fails, failed));
+}
+
+std::vector<MessageEffect> effectsOfUncopied(const std::set<QString> &objects)
+{
+    Effects effects;
+    for (const QString &object : objects)
+        effects.push_back({EffectKind::PartlyChecked, {}, object});
+    return effects;
+}
+
 std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const VersionResult &after,
                                          const std::vector<TestDifference> &differences,
                                          const RunEvidence &evidence)
 {
     if (evidence.doubtful.contains(sourceMetaDataId))
         return {};
+    std::set<QString> uncopied = evidence.uncopiedBefore;
+    uncopied.insert(evidence.uncopiedAfter.begin(), evidence.uncopiedAfter.end());
+    if (failsForUncopiedObject(before.message, after.message, evidence))
+        return effectsOfUncopied(uncopied);
 
     Effects effects = routeEffectsOf(before, after, evidence);
     const bool hasBothRuns = !before.message.connectorMessages.empty()
@@ -350,8 +377,9 @@ std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const Vers
     if (!evidence.hasOtherBlockedCalls && !hasDoubtfulFailure) {
         addValueEffects(after.channel, differences, effects);
         addNewWarnings(before.message, after.message, effects);
-        if (effects.empty() && !evidence.isPartial)
+        if (effects.empty() && !evidence.isPartial && uncopied.empty())
             effects.push_back({EffectKind::Same});
+        std::ranges::copy(effectsOfUncopied(uncopied), std::back_inserter(effects));
     }
     std::ranges::stable_sort(effects, {}, &MessageEffect::kind);
     return effects;

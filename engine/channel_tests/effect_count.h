@@ -21,6 +21,8 @@ struct RunEvidence
     bool isPartial = false; ///< If so, equal results do not show that the message stays the same.
     /// The destinations whose own script has written something before the edit, and nothing after.
     std::set<MetaDataId> noLongerWriting = {};
+    std::set<QString> uncopiedBefore = {}; ///< See RunNotes::uncopiedObjects.
+    std::set<QString> uncopiedAfter = {};
 };
 
 /// Returns whether the edited version has missed a global key that the one before it has not. A
@@ -32,6 +34,13 @@ RunEvidence evidenceOf(const ChannelRun &before, const ChannelRun &after);
 /// Likewise for two replays of `stored` without blocked calls.
 RunEvidence evidenceOfReplay(const Message &stored, const ReplayedMessage &before,
                              const ReplayedMessage &after);
+
+/// Returns whether only one version fails, and only that one has read an object that could not be
+/// copied. The failure may then be the preview's own.
+bool failsForUncopiedObject(const Message &before, const Message &after,
+                            const RunEvidence &evidence);
+/// Returns the effect PartlyChecked for each of these global objects.
+std::vector<MessageEffect> effectsOfUncopied(const std::set<QString> &objects);
 
 /// What has become of a message in one version of a channel.
 struct VersionResult

@@ -260,6 +260,19 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
     const bool knowsVersion = m_baseline && m_baseline->since;
     const bool isOlder = knowsVersion && message.receivedDate < *m_baseline->since;
 
+    // Without a global object, a run can only be compared with another one that lacks it too.
+    const std::set<QString> &uncopied = rerun.notes.uncopiedObjects;
+    const auto hasBasis = [&] {
+        return before
+            && !failsForUncopiedObject(before->message, rerun.message,
+                                       evidenceOfReplay(message, *before, rerun));
+    };
+    if (!uncopied.empty() && !hasBasis()) {
+        m_effects.add(message.messageId, effectsOfUncopied(uncopied), stored, rerun, {});
+        m_report.succeeded += failingConnectorsOf(message).empty() ? 1 : 0;
+        return count(message.messageId, {});
+    }
+
     Differences differences = before ? compareWithStored(stored, *before, m_baseline->code.channel)
                                      : compareWithStored(stored, rerun, m_channel);
     const bool isReproduced = differences.isEqual();
@@ -362,7 +375,7 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
     // Only what an edit has caused may count as repaired, newly failing or other output. Without an
     // edit, a difference says that the replay is not faithful.
     if (comparesTwoRuns) {
-        m_report.notReproduced += isReproduced ? 0 : 1;
+        m_report.notReproduced += isReproduced || !uncopied.empty() ? 0 : 1;
         excuse(u"It differs from the stored result without the edit too"_s);
         std::ranges::move(ofEdit, std::back_inserter(differences.list));
         if (isReproduced || !differences.isEqual())

@@ -32,6 +32,9 @@ public:
     /// Returns whether the run of an InputVariant gets a success from each receiver that has not
     /// accepted the stored message, instead of the stored failure.
     virtual bool assumesDelivery() const { return false; }
+    /// Returns whether compare() takes runs with RunNotes::uncopiedObjects. Otherwise their
+    /// messages go to addUnchecked().
+    virtual bool comparesPartialRuns() const { return false; }
     /// Takes what the deploy scripts have done, and those of the Baseline if that runs too.
     virtual void addDeployment(const RunNotes &, const std::optional<RunNotes> &) {}
     /// Takes what is stored of a message, its new results, and those in the Baseline if that has
@@ -66,6 +69,7 @@ public:
 
     void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                  const std::optional<ReplayedMessage> &before) override;
+    bool comparesPartialRuns() const override { return true; }
     void addRefused(MessageId, const QString &) override {}
     void addUnchecked(MessageId, UncheckedMessages::Reason, const QString &) override {}
     const RandomValues &values() const { return m_values; }
@@ -99,6 +103,7 @@ public:
     /// Ignores what is random both `before` and `after` the edit. Call it before compare().
     void ignoreRandomValues(RandomValues before, RandomValues after);
 
+    bool comparesPartialRuns() const override { return true; }
     void addDeployment(const RunNotes &notes, const std::optional<RunNotes> &before) override;
     void compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
                  const std::optional<ReplayedMessage> &before) override;

@@ -290,7 +290,10 @@ private:
     {
         const ReplayedMessage after = takeMessage(rerun.after, 0);
         std::optional<ReplayedMessage> before;
-        if (rerun.before.isComparable()) {
+        // The stored results are a better basis than a run that has lacked a global object.
+        const bool isOnlyFormerPartial = after.notes.uncopiedObjects.empty()
+            && !rerun.before.notes.uncopiedObjects.empty();
+        if (rerun.before.isComparable() && !isOnlyFormerPartial) {
             before = takeMessage(rerun.before, 0);
             noteReached(before->notes, after.notes);
             m_coverage.hasComparedRuns = true;
@@ -324,6 +327,8 @@ private:
             if (run.isBlocked() && m_before)
                 m_observer.compareBlocked(id, rerun.before, run);
 
+            const bool isPartial = !run.notes.uncopiedObjects.empty()
+                || !rerun.before.notes.uncopiedObjects.empty();
             if (run.isBlocked())
                 m_observer.addUnchecked(id, UncheckedReason::Blocked, run.notes.obstacle.text);
             else if (run.hasTimedOut && rerun.before.isComparable())
@@ -332,6 +337,8 @@ private:
                 m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
             else if (run.output.messages.empty())
                 m_observer.addRefused(id, run.output.error);
+            else if (isPartial && !m_observer.comparesPartialRuns())
+                m_observer.addUnchecked(id, UncheckedReason::Blocked, {});
             else
                 compare(rerun);
         }

@@ -166,7 +166,8 @@ Result<TestPass> processTest(ChannelRunner &runner, const PreviewSetup &given,
         assumptions += assumptionsIn(trace, given.channel);
         const TestObstacle &met = run.notes.obstacle;
         recording.obstacle = {met.text, met.blocked | recording.obstacle.blocked,
-                              met.unrecorded | recording.obstacle.unrecorded};
+                              met.unrecorded | recording.obstacle.unrecorded,
+                              recording.obstacle.receivers + met.receivers};
     }
 
     recording.calls = runner.preview().calls().recording().text();

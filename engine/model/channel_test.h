@@ -73,6 +73,7 @@ struct TestObstacle
     /// What would have to be allowed. Without a text, the results count, but may be affected.
     SideEffects blocked = {};
     SideEffects unrecorded = {}; ///< Those of `blocked` for which a recording would do.
+    QStringList receivers = {}; ///< See BlockedCall::receivers.
 };
 
 /// The result of running one test.

@@ -25,6 +25,7 @@ QString wordsFor(MessageEffect::Kind kind)
     case ReplyChanges:
     case OtherChange: return EffectText::tr("would change");
     case NotReproduced: return EffectText::tr("not reproduced");
+    case PartlyChecked: return EffectText::tr("partly checked");
     case Same: return EffectText::tr("would not change");
     }
     return {};
@@ -79,7 +80,14 @@ qint64 EditEffect::compared() const
 
 qint64 EditEffect::different() const
 {
-    return compared() - countOf(Kind::Same) - countOf(Kind::NotReproduced);
+    return compared() - countOf(Kind::Same) - countOf(Kind::NotReproduced)
+        - countOf(Kind::PartlyChecked);
+}
+
+bool EditEffect::isPartlyChecked() const
+{
+    return std::ranges::any_of(
+        groups, [](const EffectGroup &group) { return group.effect.kind == Kind::PartlyChecked; });
 }
 
 std::vector<EffectCount> effectCounts(const EditEffect &effect)
@@ -125,7 +133,8 @@ QString effectTitle(const MessageEffect &effect)
                         : EffectText::tr("The reply to the sender would change");
     case OtherChange: return EffectText::tr("%2 would change");
     case NotReproduced: return EffectText::tr("Not reproduced: %2");
-    case Same: return EffectText::tr("Same");
+    case PartlyChecked: return EffectText::tr("Partly checked: %2 could not be copied");
+    case Same: return EffectText::tr("Would not change");
     }
     return {};
 }

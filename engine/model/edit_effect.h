@@ -39,6 +39,7 @@ struct MessageEffect
         ReplyChanges,
         OtherChange, ///< Of a setting, of what a script writes, or of what nobody gets.
         NotReproduced, ///< The channel has no edit, but the stored result is another one.
+        PartlyChecked, ///< A run has read the global object `field`, which could not be copied.
         Same,
     };
 
@@ -101,6 +102,8 @@ struct EditEffect
     qint64 compared() const;
     /// Returns the number of messages for which the edit changes something.
     qint64 different() const;
+    /// Returns whether a message is partly checked, even if it has a worse effect too.
+    bool isPartlyChecked() const;
     Kind worstKind() const { return groups.empty() ? Kind::Same : groups.front().effect.kind; }
     bool isHarmful() const { return !groups.empty() && groups.front().effect.isHarmful(); }
 };

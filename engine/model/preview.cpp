@@ -118,6 +118,8 @@ QString BlockedCall::sentence() const
         return u"A preview reads the environment variable %1 only if it is set on the Endpoints "
                "page, and only in a channel that has been reviewed"_s.arg(target);
     }
+    if (reason == Reason::UncopiedObject)
+        return u"%1 holds an object that the preview could not copy"_s.arg(target);
     if (reason == Reason::Blocked)
         return u"A script was not allowed to use %1"_s.arg(target);
     const QString missing = u"There is no recording of the call %1"_s.arg(target);

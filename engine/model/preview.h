@@ -30,6 +30,13 @@ Q_DECLARE_FLAGS(SideEffects, SideEffect)
 /// The kinds whose calls can be recorded and replayed.
 inline constexpr SideEffects recordableEffects = SideEffects(SideEffect::Files)
     | SideEffect::Network | SideEffect::Channels;
+/// Returns the kinds to record after a run that lacked the `unrecorded` ones. A message is routed
+/// only if that is among them, so that the user has been told who would get it.
+inline SideEffects effectsToRecord(SideEffects unrecorded)
+{
+    return SideEffects(recordableEffects)
+        .setFlag(SideEffect::Channels, unrecorded.testFlag(SideEffect::Channels));
+}
 /// Returns the names that the command line and the event log use, such as "files".
 QStringList sideEffectNames(SideEffects effects);
 /// Returns the side effect with such a name, if there is one.
@@ -52,7 +59,7 @@ struct SimulatedReply
 
 /// What the global map and the global channel map hold before the deploy scripts of a preview run.
 enum class PreviewMaps {
-    Copied, ///< The data, but not the objects, that they would hold if the channel were deployed.
+    Copied, ///< Copies of what they would hold if the channel were deployed.
     Empty,
 };
 
@@ -74,7 +81,8 @@ struct PreviewSetup
     /// For each script run. It is ten times as long with the debugger, or if calls really happen.
     std::chrono::milliseconds timeout = std::chrono::seconds(2);
     /// The kinds whose reads really happen, and are recorded. A message is routed if a script uses
-    /// the response. Other writes are still skipped, unless they are allowed.
+    /// more of the response than its status. Other writes are still skipped, unless they are
+    /// allowed.
     SideEffects recorded = {};
     /// The text of a CallRecording, which answers calls before the saved ones do.
     QByteArray calls = {};
@@ -211,6 +219,9 @@ struct BlockedCall
         /// A script may not read the environment variable `target`, and got a
         /// java.lang.SecurityException. No permission helps, so `kind` has no meaning.
         Variable,
+        /// A script or template has read the global object `target`, such as "$g('db')", and found
+        /// nothing or only a part of it. The run is partly checked. `kind` has no meaning.
+        UncopiedObject,
     };
 
     SideEffect kind = SideEffect::Files;
@@ -220,6 +231,7 @@ struct BlockedCall
     ScriptPosition position;
     Reason reason = Reason::Blocked;
     QString nearest = {}; ///< The recorded call that resembles it most. May be empty.
+    QStringList receivers = {}; ///< The channels and hosts that recording the call would reach.
 
     /// Returns whether allowing or recording `kind` is the remedy.
     bool needsPermission() const { return reason <= Reason::Assumed; }
@@ -232,7 +244,8 @@ struct BlockedCall
 /// An outside call that a preview has handled, without its credentials.
 struct ListedCall
 {
-    enum class Handling { Replayed, Recorded, Skipped };
+    /// Redirected is for a query that the database of an isolated workspace has answered.
+    enum class Handling { Replayed, Recorded, Skipped, Redirected };
 
     QString name; ///< See OutsideCall::name().
     QByteArray content; ///< The parameters, the message, or what was written.

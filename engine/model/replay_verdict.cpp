@@ -26,6 +26,10 @@ QStringList limitsOfReplay(const HistoryCheckReport &report)
 
     for (const UncheckedMessages &unchecked : report.unchecked)
         limits += uncheckedMessagesText(unchecked);
+    if (report.effect.isPartlyChecked()) {
+        limits +=
+            u"An object in a global map could not be copied, so the deployed channel may have other results."_s;
+    }
     add(report.statusesOnly,
         u"Of %1, only a part could be compared with what is stored. They were de-identified or still queued, or not all of their results are stored or comparable."_s);
     add(report.uncomparedFailures,
@@ -146,12 +150,16 @@ QStringList routeLines(const EditEffect &effect)
 {
     QStringList lines;
     for (const EffectGroup &group : effect.groups) {
-        if (group.effect.kind >= MessageEffect::Kind::ContentChanges)
-            break;
+        const MessageEffect::Kind kind = group.effect.kind;
+        if (kind >= MessageEffect::Kind::ContentChanges
+            && kind != MessageEffect::Kind::PartlyChecked)
+            continue;
         const MetaDataId id = connectorOfPart(group.effect.part);
         const QString connector = id == sourceMetaDataId ? u"Source"_s : u"D%1"_s.arg(id);
-        lines += effectTitle(group.effect).replace(u"%1"_s, connector) + u": "_s
-            + countedMessages(group.count);
+        lines += effectTitle(group.effect)
+                     .replace(u"%1"_s, connector)
+                     .replace(u"%2"_s, group.effect.field)
+            + u": "_s + countedMessages(group.count);
     }
     return lines;
 }

@@ -35,8 +35,8 @@ struct ReplayVerdict
 ReplayVerdict verdictOn(const HistoryCheckReport &report, const ChannelConfig &channel,
                         QStringList limits = {});
 
-/// Returns a line such as "Would now fail at D1: 12 messages" for each group of messages that fail
-/// or go elsewhere. It quotes nothing.
+/// Returns a line such as "Would now fail at D1: 12 messages" for each group of messages that fail,
+/// go elsewhere or are partly checked. It quotes only the keys of global objects.
 QStringList routeLines(const EditEffect &effect);
 
 /// Returns a line such as "DIFFERENT name: 4 would change", followed by indented ones with the

@@ -25,7 +25,7 @@ struct SampleProblem
     ScriptPosition position = {}; ///< Its context is None if only the connector is known.
     QString text = {}; ///< One line, which may quote the message.
     QString cause = {}; ///< The same for problems of one kind and connector that have one remedy.
-    QByteArray code = {}; ///< Of a warning or of doubtful output, or "no-reply".
+    QByteArray code = {}; ///< Of a warning or of doubtful output; "no-reply"; "uncopied-object".
 
     bool isFailure() const { return kind <= Kind::InvalidFhir; }
     bool isWarning() const { return kind == Kind::Warning || kind == Kind::DoubtfulOutput; }

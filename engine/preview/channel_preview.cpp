@@ -11,7 +11,7 @@
 #include "engine/channel_xml/secrets.h"
 #include "engine/model/channel_test.h"
 #include "engine/model/script_text.h"
-#include "engine/script/host/unshared_data.h"
+#include "engine/script/realm/unshared_data.h"
 
 namespace millrace {
 
@@ -164,7 +164,7 @@ private:
         message.trail.reset();
         const PreviewOutput output = other.process(std::move(message));
         for (const BlockedCall &call : other.takeTrace().blocked) {
-            if (call.hasThrown())
+            if (call.hasThrown() || call.reason == BlockedCall::Reason::UncopiedObject)
                 m_preview.m_trace->addBlockedCall({call.kind, call.target, {}, call.reason});
         }
         if (!output.error.isEmpty())
@@ -331,6 +331,8 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup)
 
     m_configuration.replace(options.configuration);
     options.published = m_published;
+    // A test depends on nothing but its own recording.
+    options.readsRedirected = setup.savedCalls == SavedCalls::Replayed;
     options.secrets = m_workspace.services.scriptLimits.access.gate().secretValues();
     return options;
 }
@@ -361,8 +363,10 @@ void ChannelPreview::open(const ChannelConfig &config, const ChannelServices &se
 
 void ChannelPreview::deploy(const PreviewSetup &setup)
 {
-    if (setup.maps == PreviewMaps::Copied)
-        putGlobalEntries(m_workspace.globalMap, m_workspace.globalChannelMap);
+    if (setup.maps == PreviewMaps::Copied) {
+        m_workspace.globalMap.putInto(m_globalMap, *m_trace);
+        m_workspace.globalChannelMap.putInto(m_globalChannelMap, *m_trace);
+    }
     putGlobalEntries(setup.globalMap, setup.globalChannelMap);
 
     // Deploy scripts often open connections, so their errors are only recorded.
@@ -471,8 +475,8 @@ PreviewResult ChannelPreview::run(const std::vector<RawMessage> &inputs)
     result.recording = calls().recording().text();
     // Reading an object can run the user's toString(). If that does not end, the maps stay empty.
     (void)withinBudget({.processorTime = m_setup.timeout}, 0, m_stop, [this, &result] {
-        result.globalChannelMap = unsharedData(m_globalChannelMap.snapshot());
-        result.globalMap = unsharedData(m_globalMap.snapshot());
+        result.globalChannelMap = GlobalCopies::dataOf(m_globalChannelMap);
+        result.globalMap = GlobalCopies::dataOf(m_globalMap);
     });
     return result;
 }

@@ -4,6 +4,7 @@
 #include "engine/channel/channel.h"
 #include "engine/channel/global_script.h"
 #include "engine/preview/simulation_gaps.h"
+#include "engine/script/trace/global_copies.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/store/memory_message_store.h"
 
@@ -34,8 +35,8 @@ public:
         /// As for deploying the channel. What it refers to must outlive the preview.
         ChannelServices services;
         std::vector<CodeTemplate> globalTemplates = {}; ///< For the global deploy script.
-        ValueMap globalMap = {}; ///< Must share no object with a deployed channel.
-        ValueMap globalChannelMap = {}; ///< Likewise.
+        GlobalCopies globalMap = {};
+        GlobalCopies globalChannelMap = {};
         std::vector<SavedRecording> recordings = {};
         /// If set, such a preview answers the messages that are routed to its channel.
         OpenUndeployed openUndeployed = {};

@@ -306,8 +306,9 @@ ENUM(SendResult, NotSent, Refused, MayHaveArrived, Accepted, Routed);
 ENUM(SendRetry, Allowed, Never, WithBackoff);
 ENUM(SideEffect, Files, Network, Processes, Channels, Jvm);
 ENUM(SavedCalls, Replayed, Ignored);
-ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed, NoReply, AfterSkippedWrite, Variable);
-ENUM(ListedCall::Handling, Replayed, Recorded, Skipped);
+ENUM(BlockedCall::Reason, Blocked, Unrecorded, Assumed, NoReply, AfterSkippedWrite, Variable,
+     UncopiedObject);
+ENUM(ListedCall::Handling, Replayed, Recorded, Skipped, Redirected);
 ENUM(SampleInput::Kind, Deployment, Message, Test);
 ENUM(SampleProblem::Kind, Error, Difference, InvalidFhir, Warning, DoubtfulOutput, Blocked,
      Filtered);
@@ -325,7 +326,7 @@ ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blo
 ENUM(HistoryCheckRequest::Extent, All, Affordable);
 ENUM(MessageEffect::Kind, Failing, NoReply, NoLongerSent, NoLongerFiltered, TestDiffers,
      DestinationGone, Repaired, DestinationAdded, ContentChanges, ReplyChanges, OtherChange,
-     NotReproduced, Same);
+     NotReproduced, PartlyChecked, Same);
 ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(ExportRequest::PatientData, Kept, Deidentified);
@@ -569,7 +570,7 @@ STRUCT(PreviewOutput, messages, attachments, response, error, scriptsNotRun);
 STRUCT(Breakpoint, position, condition, kind);
 STRUCT(PreviewScriptError, text, position);
 STRUCT(OieDifference, diagnostic, position);
-STRUCT(BlockedCall, kind, target, position, reason, nearest);
+STRUCT(BlockedCall, kind, target, position, reason, nearest, receivers);
 STRUCT(ListedCall, name, content, isWrite, handling, position);
 STRUCT(PreviewLogEntry, level, text, position);
 STRUCT(ValuePart, path, type);
@@ -593,7 +594,7 @@ STRUCT(SampleTrait, kind, part);
 STRUCT(KeptSample, kind, id, name, content, messageId, receivedDate, trait, others);
 STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
-STRUCT(TestObstacle, text, blocked, unrecorded);
+STRUCT(TestObstacle, text, blocked, unrecorded, receivers);
 STRUCT(TestRecording, obstacle, results, proposedRules, calls, assumptions);
 STRUCT(TestDifference, part, field, expected, actual, isIgnored);
 STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences, scriptsNotRun);

@@ -2,37 +2,16 @@
 #include "engine/runtime/preview_runner.h"
 
 #include "engine/model/diagnostics/diagnostic_levels.h"
-#include "engine/model/live_object.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/deployed_versions.h"
 #include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/recorded_answers.h"
-#include "engine/script/host/unshared_data.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
 namespace millrace {
-
-namespace {
-
-// Takes the data as of put(), because reading it anew would run code of deployed channels.
-//
-// A function or a connection has only a text as its data. It is left out, so that a script that
-// creates it on demand does so again.
-ValueMap copyOf(const SharedMap &map)
-{
-    const ValueMap entries = map.entries();
-    ValueMap data = unsharedData(entries);
-    for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
-        if (LiveObject::in(*entry) && data.value(entry.key()).get<QString>())
-            data.remove(entry.key());
-    }
-    return data;
-}
-
-} // namespace
 
 std::unique_ptr<ChannelPreview> PreviewRunner::openUndeployed(const ChannelId &id,
                                                               const PreviewSetup &sender, int depth,
@@ -87,10 +66,10 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
 
     if (setup.maps == PreviewMaps::Empty)
         return workspace;
-    workspace.globalMap = copyOf(workspace.services.globalMap);
-    const SharedMap *own = m_deployer.globalChannelMap(setup.channel.id);
+    workspace.globalMap = GlobalCopies(workspace.services.globalMap, u"$g"_s);
+    SharedMap *own = m_deployer.globalChannelMap(setup.channel.id);
     if (own && !setup.channel.clearGlobalChannelMap)
-        workspace.globalChannelMap = copyOf(*own);
+        workspace.globalChannelMap = GlobalCopies(*own, u"$gc"_s);
     return workspace;
 }
 

@@ -62,7 +62,6 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         host/rtf_text.cpp
         host/script_endpoints.cpp
         host/service_natives.cpp
-        host/unshared_data.cpp
         host/unsupported_calls.cpp
         host/xml_natives.cpp
         host/xml_output.cpp
@@ -125,6 +124,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         realm/script_failure.cpp
         realm/script_program.cpp
         realm/script_realm.cpp
+        realm/unshared_data.cpp
         realm/values.cpp
         realm_setup.cpp
         script_access.cpp
@@ -140,6 +140,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         trace/call_session.cpp
         trace/configuration_references.cpp
         trace/debugging.cpp
+        trace/global_copies.cpp
         trace/script_trace.cpp
         trace/site_table.cpp
         trace/skipped_updates.cpp
@@ -183,6 +184,7 @@ set(java_parts
     sharing=realm/sharing.js
     jvm=jvm/jvm.js
     jdbc=jvm/jdbc.js
+    copying=trace/copying.js
     probes=trace/probes.js
     differences=trace/differences.js
     apiDifferences=trace/api_differences.js

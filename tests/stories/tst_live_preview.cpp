@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Uses the preview, completion and the reference in each kind of editor, with the real engine.
 #include "engine/authoring/adt_example.h"
+#include "engine/model/java_settings.h"
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
@@ -13,6 +14,7 @@
 #include "ui/widgets/message_bar.h"
 
 #include <QInputDialog>
+#include <QMessageBox>
 #include <QPlainTextEdit>
 
 namespace tst_live_preview {
@@ -171,6 +173,62 @@ private Q_SLOTS:
         QCOMPARE(QFileInfo(file).size(), 1);
     }
 
+    void recordingARoutedCallNamesItsReceivers()
+    {
+        const ChannelId lab = savePreviewChannel(
+            engine(),
+            *authoring::readElement(
+                authoring::adt_example::labFile(freePort(), engine().dataDir())));
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy, lab)).ok());
+        start(previewChannel(
+            {scriptStep("Ask", "router.routeMessage('Example lab', 'x').getMessage();")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        QVERIFY(m_person->clickLink(u"Record…"_s));
+        auto *question = m_person->see<QMessageBox>("recordingQuestion");
+        QVERIFY(question);
+        VERIFY_CONTAINS(question->informativeText(), u"Example lab › "_s);
+        ui::test::keepScreen(*question, u"preview-record-question"_s);
+    }
+
+    void anObjectThatCannotBeCopiedIsNamed()
+    {
+        PropertyTree loader = previewChannel({});
+        loader.set("id", "loader");
+        loader.set("name", "Loader");
+        loader.set("deployScript", "$g('ward', function() { return 'ICU'; });");
+        QVERIFY(await(engine().deployment().apply(ChannelAction::Deploy,
+                                                  savePreviewChannel(engine(), loader)))
+                    .ok());
+        start(previewChannel({scriptStep("Ward", "var ward = $g('ward')();")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(m_person->status(), u"Partly checked. $g('ward') holds an object"_s);
+        QCOMPARE(outcome(0), u"Not checked"_s);
+        m_person->keepScreen("preview-uncopied");
+    }
+
+    void aWarningThatFailsSendsNothing()
+    {
+        PropertyTree document = previewChannel({});
+        connectorElement(document, 3)->find("filter/elements")->children.clear();
+        connectorElement(document, 3)->set("properties/channelId", "other");
+        connectorElement(document, 3)->set("properties/channelTemplate", "${unset}");
+        setSavedLevels(document, u"unset-variable=fail"_s);
+        start(document);
+        m_person->window()->navigateTo({PageId::Channel, m_channel, ConnectorPlace{3}});
+        QVERIFY(waitForIdle());
+        m_person->keepScreen("preview-withheld");
+        const auto *request = m_person->see<QPlainTextEdit>("sentRequest");
+        QVERIFY(request);
+        VERIFY_CONTAINS(request->toPlainText(), u"Nothing would be sent: "_s);
+
+        go(u"steps"_s, u"3/transformer"_s);
+        QVERIFY(m_person->chooseFromMenu("previewOptions", {u"Show what would be sent"_s}));
+        QVERIFY(waitForIdle());
+        const auto *notice = m_person->see<QLabel>("previewNotice");
+        QVERIFY(notice);
+        VERIFY_CONTAINS(notice->text(), u"Nothing would be sent: "_s);
+    }
+
     void recordsALookupAndReplaysItWhileTyping()
     {
         const QString codes = m_workspace->file(u"codes.txt"_s, "2345-7");
@@ -182,13 +240,15 @@ private Q_SLOTS:
         go(u"steps"_s, u"0/transformer/0/1"_s);
         VERIFY_CONTAINS(barText(), u"Not recorded: read"_s);
         m_person->keepScreen("preview-unrecorded");
-        QVERIFY(m_person->clickLink(u"Record"_s));
+        QVERIFY(m_person->clickLink(u"Record…"_s));
+        QVERIFY(m_person->click("confirmRecording"));
         VERIFY_CONTAINS(barText(), u"The calls were recorded."_s);
         VERIFY_CONTAINS(m_person->note(2), u"Skipped: append"_s);
         m_person->keepScreen("preview-recorded");
         QCOMPARE(QFileInfo(audit).size(), 0);
 
         QVERIFY(QFile::remove(codes));
+        QVERIFY(m_person->click(m_person->editor()));
         m_person->editor()->goTo(3);
         m_person->replaceLine(u"var part = code + '!';"_s);
         QTRY_COMPARE(m_person->note(3), u"part = \"2345-7!\""_s);

@@ -161,14 +161,15 @@ private Q_SLOTS:
         QVERIFY(m_user->click("previewSample") && m_user->click("sampleStored"));
         QCOMPARE(
             m_user->rows("sampleTable"),
-            u"A01, like 2 others|Message 5|Same|\nA01, no PV1|Message 2|Same|\n"
-            "A01, PID-3 repeats|Message 3|Same|\nThe 5 newest messages|Stored|This version is deployed|\n"_s);
+            u"A01, like 2 others|Message 5|Would not change|\n"
+            "A01, no PV1|Message 2|Would not change|\n"
+            "A01, PID-3 repeats|Message 3|Would not change|\nThe 5 newest messages|Stored|This version is deployed|\n"_s);
         QVERIFY(chooseRow(u"A01, like 2 others"_s));
 
         setScript(needsVisit
                   + "\nmsg['PID']['PID.2']['PID.2.1'] = "
                     "msg['PID']['PID.3']['PID.3.1'].toString().replace(/\\n/g, '');");
-        QCOMPARE(summary(), u"1 of 3 would fail, 1 would warn"_s);
+        QCOMPARE(summary(), u"1 of 3 would fail"_s);
         QVERIFY(m_user->click("sampleStatus") && m_user->click("sampleVariations"));
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"line 2: No visit for Novisit"_s);
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"PID-3 repeats|Variation|"_s);
@@ -261,7 +262,7 @@ private Q_SLOTS:
         setScript(losing + ifNamed("Failing", "throw 'Broken'"));
         const QStringList rows = resultsIn(session().samples()).split(u'\n');
         const QStringList starts{
-            u"Same"_s,
+            u"Would not change"_s,
             u"D1 Lab: PID-8"_s,
             u"Would no longer be sent to D1"_s,
             u"Would no longer be filtered for D1"_s,
@@ -312,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Source › Transformer › Visit"_s);
         VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1\n2   Two, Robin"_s);
-        VERIFY_CONTAINS(review(), u"Same|2"_s);
+        VERIFY_CONTAINS(review(), u"Would not change|2"_s);
         VERIFY_CONTAINS(pane("comparedBefore"), u"19440211|M"_s);
         VERIFY_CONTAINS(pane("comparedAfter"), u"19440211|F"_s);
         VERIFY_CONTAINS(m_user->rows("comparedFields"), u"|M|F|Source step 1, line 2"_s);
@@ -367,7 +368,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(count(), u"1 of 1 message would get no reply"_s);
         QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
-                 u"The channel makes no reply."_s);
+                 u"The channel would make no reply."_s);
         VERIFY_CONTAINS(deploy(), u"The sender would get no reply to 1 message."_s);
         QVERIFY(m_user->click("reviewBack") && !isDeployed());
 
@@ -392,9 +393,10 @@ private Q_SLOTS:
         m_user->window()->navigateTo(
             {PageId::Channel, m_channel, ConnectorPlace{sourceMetaDataId}});
         QVERIFY(waitForIdle());
-        QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
-                 u"The channel makes no reply. The sender still gets an HTTP status, which is a "
-                 "success by default, even if the message fails."_s);
+        QCOMPARE(
+            m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
+            u"The channel would make no reply. The sender still gets an HTTP status, which is a "
+            "success by default, even if the message fails."_s);
     }
 
     void aLargeMessageIsCheckedOnRequest()

@@ -67,6 +67,17 @@ def soap_sender(box, peer, **settings):
     )
 
 
+def with_hl7(file):
+    """Gives every transformer in a channel's file the data type HL7 v2, and returns the file."""
+    channel = ET.parse(file)
+    for transformer in *channel.iter("transformer"), *channel.iter("responseTransformer"):
+        for side in "inbound", "outbound":
+            transformer.find(side + "DataType").text = "HL7V2"
+            transformer.remove(transformer.find(side + "Properties"))
+    channel.write(file)
+    return file
+
+
 def make_strict(box):
     box.output("settings", "--set", "warningsAsErrors=true")
     box.serve()

@@ -31,20 +31,32 @@ bool isInIsolatedWindow(const QWidget &widget)
         || (widget.parentWidget() && isInIsolatedWindow(*widget.parentWidget()));
 }
 
-void whenRecordingConfirmed(QWidget *context, const std::function<void()> &record)
+void whenRecordingConfirmed(QWidget *context, QStringList receivers,
+                            const std::function<void()> &record)
 {
-    if (!isInIsolatedWindow(*context))
-        return record();
-
+    const bool isIsolated = isInIsolatedWindow(*context);
     auto *box = new QMessageBox(
         QMessageBox::Warning, u"Millrace"_s,
-        RecordingQuestionTr::tr("Reach the site from this isolated workspace?"),
+        isIsolated ? RecordingQuestionTr::tr("Reach the site from this isolated workspace?")
+                   : RecordingQuestionTr::tr("Reach the real systems?"),
         QMessageBox::Cancel, context);
     box->setObjectName(u"recordingQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(
-        RecordingQuestionTr::tr("For this one run, the queries, requests and file reads of scripts "
-                                "go to the real systems, unless you have redirected them."));
+
+    QString text = isIsolated
+        ? RecordingQuestionTr::tr("For this one run, the queries, requests and file reads of "
+                                  "scripts go to the real systems, unless you have redirected "
+                                  "them.")
+        : RecordingQuestionTr::tr("For this one run, the queries, requests and file reads of "
+                                  "scripts really happen.");
+    receivers.removeDuplicates();
+    if (!receivers.isEmpty()) {
+        text += u"\n\n"_s
+            + RecordingQuestionTr::tr("These receivers can get the sample's data, and so can any "
+                                      "that scripts call afterwards:")
+            + u"\n• "_s + receivers.join(u"\n• "_s);
+    }
+    box->setInformativeText(text);
     QPushButton *confirm = box->addButton(RecordingQuestionTr::tr("Record"),
                                           QMessageBox::AcceptRole);
     confirm->setObjectName(u"confirmRecording"_s);

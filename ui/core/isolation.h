@@ -4,6 +4,8 @@
 /// \file
 /// Lets any widget find out whether its window shows an isolated workspace. UI thread only.
 
+#include <QStringList>
+
 #include <functional>
 
 class QWidget;
@@ -15,8 +17,10 @@ void markAsIsolated(QWidget &window);
 /// Returns whether `widget` or one of its ancestors has that mark.
 bool isInIsolatedWindow(const QWidget &widget);
 
-/// Calls `record`, which records the calls of scripts. In an isolated workspace, the user must
-/// first agree that this reaches the site. Nothing is called after `context` is destroyed.
-void whenRecordingConfirmed(QWidget *context, const std::function<void()> &record);
+/// Calls `record`, which records the calls of scripts, once the user has agreed that they really
+/// happen. The question names the known `receivers`. Nothing is called after `context` is
+/// destroyed.
+void whenRecordingConfirmed(QWidget *context, QStringList receivers,
+                            const std::function<void()> &record);
 
 } // namespace millrace::ui

@@ -103,6 +103,8 @@ QString messageCountsOf(const EditEffect &effect)
             parts << grouped(count) + u' ' + translatedEffect(words);
         }
     }
+    if (effect.isPartlyChecked() && effect.countOf(MessageEffect::Kind::PartlyChecked) == 0)
+        parts << translatedEffect(u"partly checked"_s);
     return parts.join(u", "_s);
 }
 
@@ -177,7 +179,7 @@ Token effectColor(MessageEffect::Kind kind)
     using enum MessageEffect::Kind;
     if (kind <= NoLongerSent)
         return Token::Error;
-    if (kind <= DestinationGone)
+    if (kind <= DestinationGone || kind == PartlyChecked)
         return Token::Warning;
     return kind == Same ? Token::Text2 : Token::Text;
 }

@@ -43,7 +43,7 @@ void PreviewBar::offerRecording(PreviewSession &session, const BlockedCall &call
     setDismissable(!session.allowed());
     present(session, Kind::Info, blockedText(call, mask).left(160),
             tr("Recording runs the channel once with real queries, requests and routing."),
-            {{tr("Record"), [this, &session] { session.record(this); }}});
+            {{tr("Record…"), [this, &session] { session.record(this); }}});
 }
 
 void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
@@ -56,6 +56,14 @@ void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
         };
         present(session, Kind::Info, blockedText(gap, mask).left(160), {},
                 {{tr("Edit the answer…"), edit}});
+        return;
+    }
+
+    if (gap.reason == BlockedCall::Reason::UncopiedObject) {
+        present(session, Kind::Info, blockedText(gap, mask),
+                tr("Functions and connections are left out, so the deployed channel may have "
+                   "another result."),
+                {});
         return;
     }
 

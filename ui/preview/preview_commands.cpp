@@ -36,7 +36,7 @@ PreviewCommands::PreviewCommands(QObject *owner)
                       {ScriptWorkbench::tr("Save as test…"), u"flask"_s, u"Ctrl+T"_s,
                        ScriptWorkbench::tr("Keep the sample and its results as a test")});
     record = make("preview.record",
-                  {ScriptWorkbench::tr("Record from the real peers"),
+                  {ScriptWorkbench::tr("Record from the real peers…"),
                    {},
                    {},
                    ScriptWorkbench::tr("Run once with real queries, requests, file reads and "

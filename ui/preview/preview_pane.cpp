@@ -433,6 +433,8 @@ std::pair<QString, Token> PreviewPane::status() const
         return {tr("Not run."), Token::Warning};
     }
 
+    if (run->gap && run->gap->reason == BlockedCall::Reason::UncopiedObject)
+        return {tr("Partly checked. %1").arg(blockedText(*run->gap, mask)), Token::Warning};
     if (run->gap)
         return {tr("Not checked. %1").arg(blockedText(*run->gap, mask)), Token::Warning};
     const ScriptPosition edited{m_script.connector, {m_script.location.context}};
@@ -609,6 +611,12 @@ void PreviewPane::showStage(Tab tab, const Message &message)
 
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
     const ConnectorMessage *sender = findConnector(message, connector());
+    if (tab == Sent && content.content && authoring::isWithheld(*sender)) {
+        const QString reason = currentMask().sentence(errorReason(sender->processingError));
+        return m_stage->setNotice(tr("Nothing would be sent: %1").arg(reason.left(1000)),
+                                  Token::Error);
+    }
+
     QStringList head;
     if (tab == Sent && content.content) {
         const authoring::SentRequest request = authoring::sentRequest(*sender);

@@ -368,9 +368,16 @@ std::optional<PreviewRequest> PreviewSession::prepare()
 
 void PreviewSession::record(QWidget *asker)
 {
-    whenRecordingConfirmed(asker, [self = QPointer(this)] {
+    SideEffects unrecorded;
+    QStringList receivers;
+    for (const BlockedCall &call : m_blocked) {
+        if (call.needsPermission())
+            unrecorded |= call.kind;
+        receivers += call.receivers;
+    }
+    whenRecordingConfirmed(asker, receivers, [self = QPointer(this), unrecorded] {
         if (self)
-            self->start(recordableEffects);
+            self->start(effectsToRecord(unrecorded));
     });
 }
 

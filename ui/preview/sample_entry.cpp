@@ -64,6 +64,8 @@ QString mainProblemText(const SampleResult &result, const ChannelConfig &channel
         return SampleEntry::tr("Would be filtered by %1").arg(shortPlaceOf(*problem, channel));
 
     const QString text = shownProblemText(*problem, result.mask.get()).left(500);
+    if (problem->code == "uncopied-object")
+        return SampleEntry::tr("Partly checked: %1").arg(text);
     if (problem->kind == SampleProblem::Kind::Blocked)
         return SampleEntry::tr("Not checked: %1").arg(text);
     if (problem->position == ScriptPosition())
@@ -86,7 +88,7 @@ QString sampleEffectText(const SampleResult &result, const ChannelConfig &channe
     for (const EffectGroup &group : result.effect.groups) {
         const bool saysLittle = group.effect.kind == MessageEffect::Kind::Same
             && (result.isUnchecked() || result.effect.different() > 0);
-        if (!saysLittle)
+        if (!saysLittle && group.effect.kind != MessageEffect::Kind::PartlyChecked)
             parts << effectText(group.effect, {{channel}});
     }
     if (parts.size() > maxEffects)

@@ -176,8 +176,6 @@ void SampleStatus::showSamples()
     bool isToldByCount = false;
     if (failing > 0) {
         text = tr("%n of %1 would fail", nullptr, failing).arg(total);
-        if (warning > 0)
-            text += u", "_s + tr("%n would warn", nullptr, warning);
         color = Token::Error;
     } else if (warning > 0) {
         text = tr("%n of %1 would warn", nullptr, warning).arg(total);

@@ -108,6 +108,9 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
     if (call.reason == BlockedCall::Reason::Variable)
         return ScriptMarks::tr("The preview may not read the environment variable %1.")
             .arg(mask.sentence(call.target));
+    if (call.reason == BlockedCall::Reason::UncopiedObject)
+        return ScriptMarks::tr("%1 holds an object that the preview could not copy.")
+            .arg(mask.sentence(call.target));
     if (call.reason != BlockedCall::Reason::Blocked) {
         // Parameters and bodies may have any part of a patient field.
         const QString text = call.reason == BlockedCall::Reason::Assumed
@@ -129,9 +132,13 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
 QString listedCallText(const ListedCall &call, const PreviewMask &mask)
 {
     using enum ListedCall::Handling;
-    const QString text = call.handling == Replayed ? ScriptMarks::tr("Replayed: %1")
-        : call.handling == Recorded                ? ScriptMarks::tr("Recorded: %1")
-                                                   : ScriptMarks::tr("Skipped: %1");
+    QString text;
+    switch (call.handling) {
+    case Replayed: text = ScriptMarks::tr("Replayed: %1"); break;
+    case Recorded: text = ScriptMarks::tr("Recorded: %1"); break;
+    case Skipped: text = ScriptMarks::tr("Skipped: %1"); break;
+    case Redirected: text = ScriptMarks::tr("Answered by the redirected database: %1"); break;
+    }
     const QString content = QString::fromUtf8(call.content.left(10 * maxNoteLength));
     const bool hasContent = !content.isEmpty() && content != u"[]";
     return text.arg(mask.value(hasContent ? call.name + u" · "_s + content : call.name));
@@ -269,12 +276,18 @@ std::vector<PreviewedVariable> previewedVariables(const PreviewResult &result,
 OutcomeText outcomeText(const PreviewRun &run, size_t index, const PreviewMask &mask)
 {
     const ElementOutcome &outcome = run.result.elements[index];
+    const auto mayCauseFailure = [&outcome](const BlockedCall &call) {
+        return call.position.connector == outcome.position.connector
+            && (call.hasThrown() || call.reason == BlockedCall::Reason::UncopiedObject);
+    };
     switch (outcome.verdict) {
     case ElementOutcome::Verdict::Accepted:
         return {u"check"_s, Token::Good, ScriptMarks::tr("Would accept")};
     case ElementOutcome::Verdict::Rejected:
         return {u"filter"_s, Token::Warning, ScriptMarks::tr("Would reject")};
     case ElementOutcome::Verdict::Failed:
+        if (std::ranges::any_of(run.result.blocked, mayCauseFailure))
+            return {u"warning"_s, Token::Warning, ScriptMarks::tr("Not checked")};
         return {u"error"_s, Token::Error, ScriptMarks::tr("Would fail")};
     case ElementOutcome::Verdict::Completed: break;
     }

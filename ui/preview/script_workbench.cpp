@@ -452,8 +452,13 @@ void ScriptWorkbench::showMarks()
         notes = valueNotes(run->result, *m_script, mask);
     if (showsValues) {
         for (const auto &[problem, isInPreview] : runProblems(*m_session, *m_script, mask)) {
+            const auto isAtLine = [this, line = problem.line](const PreviewScriptError &error) {
+                return m_script->lineOf(error.position) == line;
+            };
+            const bool hasReallyFailed = std::ranges::any_of(m_session->storedErrors(), isAtLine);
+            const QString failure = hasReallyFailed ? tr("Failed") : tr("Would fail");
             notes[problem.line] = problem.severity == CodeProblem::Severity::Error
-                ? LineNote{LineNote::Kind::Error, tr("Would fail"), problem.text}
+                ? LineNote{LineNote::Kind::Error, failure, problem.text}
                 : LineNote{LineNote::Kind::Warning, tr("Blocked"), problem.text};
         }
     }

@@ -512,7 +512,7 @@ void ServersPage::runProof(const ProofRequest &request)
             };
             const auto confirmAndSave = [this, request, saveWithData] {
                 if (request.recorded) // The proof runs again.
-                    whenRecordingConfirmed(this, saveWithData);
+                    whenRecordingConfirmed(this, {}, saveWithData);
                 else
                     saveWithData();
             };
@@ -525,9 +525,9 @@ void ServersPage::runProof(const ProofRequest &request)
             if (!request.recorded && std::ranges::any_of(m_proofs, lacksRecording)) {
                 ProofRequest recording = request;
                 recording.recorded = recordableEffects;
-                links.push_back({tr("Read from the real peers"), [this, recording] {
+                links.push_back({tr("Read from the real peers…"), [this, recording] {
                                      whenRecordingConfirmed(
-                                         this, [this, recording] { runProof(recording); });
+                                         this, {}, [this, recording] { runProof(recording); });
                                  }});
             }
             m_bar->show(different > 0                  ? BarKind::Error

@@ -316,7 +316,8 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
     std::ranges::stable_sort(all.effect.groups, {},
                              [](const EffectGroup &group) { return group.effect.kind; });
     DeployedEffect effect{reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
-    effect.isUnchecked = all.effect.total > 0 && all.effect.compared() == 0;
+    effect.isUnchecked = (all.effect.total > 0 && all.effect.compared() == 0)
+        || all.effect.isPartlyChecked();
     if (!passing.empty()) {
         // A job is for one channel. Needs attention lists the failures of the others.
         effect.reprocess = {PageId::Messages, passing.front(),

@@ -28,7 +28,7 @@ struct DeployedEffect
     QString text = {}; ///< Such as "3 of 3 messages would change.", or empty if there are none.
     NavigationTarget review = {}; ///< Null if there is nothing to show.
     NavigationTarget reprocess = {}; ///< Null unless a stored failure would now pass.
-    bool isUnchecked = false; ///< Whether there are messages, but none was fully checked.
+    bool isUnchecked = false; ///< Whether none of the messages was checked, or some only partly.
 };
 /// Returns the effect of the deployment of `ids`, which has just ended. UI thread only.
 DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelId> &ids);

@@ -79,16 +79,18 @@ std::vector<MessageBar::Link> permissionLinks(QWidget *asker, const TestObstacle
                                               RunPermission had,
                                               const std::function<void(RunPermission)> &run)
 {
-    const auto runWith = [asker, run](RunPermission permission) -> std::function<void()> {
+    const auto runWith = [asker, run, receivers = obstacle.receivers](
+                             RunPermission permission) -> std::function<void()> {
         if (!permission.recorded)
             return std::bind(run, permission);
-        return [=] { whenRecordingConfirmed(asker, std::bind(run, permission)); };
+        return [=] { whenRecordingConfirmed(asker, receivers, std::bind(run, permission)); };
     };
 
     std::vector<MessageBar::Link> links;
-    if (obstacle.unrecorded && !had.recorded) {
-        links.push_back({TestDisplayTr::tr("Record from the real peers"),
-                         runWith({had.allowed, recordableEffects})});
+    if (obstacle.unrecorded & ~had.recorded) {
+        links.push_back(
+            {TestDisplayTr::tr("Record from the real peers…"),
+             runWith({had.allowed, had.recorded | effectsToRecord(obstacle.unrecorded)})});
     }
 
     const SideEffects blocked = obstacle.blocked & ~obstacle.unrecorded;

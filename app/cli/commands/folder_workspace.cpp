@@ -178,6 +178,20 @@ Result<OpenedWorkspace> openFiles(const QString &root, const CommandLine &line,
     return OpenedWorkspace{services, channel, std::move(project), false, leftOut};
 }
 
+// Only a running engine has the global maps that these commands copy. But calls that really happen
+// must have this user's files and rights, and not the engine's.
+Result<EngineServices> openForChecking(const CommandLine &line, EngineAccess &engine)
+{
+    const bool copiesGlobalMaps = line.command == u"preview" || line.command == u"check-history";
+    ASSIGN_OR_RETURN(const EngineServices services,
+                     engine.open(copiesGlobalMaps ? Need::Inspect : Need::Read));
+    const bool hasRealCalls = line.has(u"--allow"_s) || line.has(u"--record-calls"_s);
+    if (!hasRealCalls || !engine.isAttached() || line.has(u"--ssh"_s))
+        return services;
+    printError(u"with --allow or --record-calls, the global maps start empty"_s, LogLevel::Info);
+    return engine.open(Need::Read);
+}
+
 } // namespace
 
 Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &services)
@@ -196,12 +210,12 @@ Result<void> checkLinkedFolder(const CommandLine &line, const EngineServices &se
 
 Result<EngineServices> openCheckedWorkspace(const CommandLine &line, EngineAccess &engine)
 {
-    ASSIGN_OR_RETURN(const EngineServices readable, engine.open(Need::Read));
+    ASSIGN_OR_RETURN(const EngineServices readable, openForChecking(line, engine));
     if (line.has(u"--ignore-files"_s) || readable.folder.status().folder.isEmpty())
         return readable;
     ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
     RETURN_IF_ERROR(checkLinkedFolder(line, writable));
-    return engine.open(Need::Read);
+    return openForChecking(line, engine);
 }
 
 QString projectFolderFor(const CommandLine &line)

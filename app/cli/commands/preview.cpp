@@ -84,6 +84,7 @@ QString blockedCallText(const BlockedCall &call)
     case NoReply: return u"not checked: %1; see --reply"_s.arg(call.sentence());
     case Variable:
     case AfterSkippedWrite: return u"not checked: "_s + call.sentence();
+    case UncopiedObject: return u"partly checked: "_s + call.sentence();
     case Unrecorded:
     case Assumed: break;
     }
@@ -107,7 +108,7 @@ void printTrace(const ChannelConfig &channel, const PreviewResult &result)
     for (const BlockedCall &call : result.blocked)
         print(call.position, blockedCallText(call));
     for (const ListedCall &call : result.calls) {
-        constexpr const char *handlings[] = {"replayed", "recorded", "skipped"};
+        constexpr const char *handlings[] = {"replayed", "recorded", "skipped", "redirected"};
         print(call.position, QLatin1String(handlings[int(call.handling)]) + u": "_s + call.name);
     }
 
@@ -196,7 +197,8 @@ void printPreviewText(const QString &title, const Message &message)
         printOut(escapedForTerminal(
                      u"  %1: would be %2%3"_s.arg(name, statusName(connector.status), note))
                      .toUtf8());
-        if (connector.sent)
+        const bool isSent = connector.sent && !authoring::isWithheld(connector);
+        if (isSent)
             printPreviewPart(u"Would send"_s, authoring::sentPayload(connector.sent->data));
         else if (connector.encoded)
             printPreviewPart(u"Encoded"_s, connector.encoded->data);

@@ -43,6 +43,8 @@ std::vector<BlockedCall> decisiveCalls(const ChannelConfig &channel, const Previ
 {
     std::vector<BlockedCall> calls = result.blocked;
     std::erase_if(calls, [&result](const BlockedCall &call) {
+        if (call.reason == BlockedCall::Reason::UncopiedObject)
+            return false;
         return call.reason == BlockedCall::Reason::Assumed
             || (isInDeployScript(call.position) && result.missingKeys.empty());
     });
@@ -235,6 +237,8 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
     SampleVerdict uncertain{{Kind::Blocked, calls.front().position, calls.front().sentence()}};
     if (calls.front().reason == BlockedCall::Reason::NoReply)
         uncertain.front().code = "no-reply";
+    if (calls.front().reason == BlockedCall::Reason::UncopiedObject)
+        uncertain.front().code = "uncopied-object";
     const bool hasEndedEarly = std::ranges::any_of(calls, &BlockedCall::hasThrown);
     for (const SampleProblem &problem : verdict) {
         const bool isOfCall = std::ranges::any_of(result.blocked,

@@ -11,6 +11,7 @@
 #include "engine/script/trace/tracing.h"
 
 #include <QDir>
+#include <QUrl>
 
 namespace millrace {
 
@@ -22,13 +23,56 @@ int listCall(Host &host, const OutsideCall &admitted, ListedCall::Handling handl
                                    admitted.isWrite(), handling, currentPosition(host)});
 }
 
+// Adds the deployed channel `target` and its destinations, also those behind a Channel Writer. A
+// channel that is not deployed only answers from its own preview.
+void addReceiversOfChannel(const QString &target, const std::vector<ChannelSnapshot> &channels,
+                           QStringList &receivers)
+{
+    for (const ChannelSnapshot &channel : channels) {
+        const bool isTarget = channel.id == target || channel.name == target;
+        if (!isTarget || channel.state == ChannelState::Undeployed
+            || receivers.contains(channel.name))
+            continue;
+        receivers += channel.name;
+        for (const ConnectorSnapshot &connector : channel.connectors) {
+            if (connector.metaDataId == sourceMetaDataId || !connector.enabled)
+                continue;
+            const bool isRouting =
+                std::ranges::count(channels, connector.endpoint, &ChannelSnapshot::id) > 0;
+            if (isRouting) {
+                addReceiversOfChannel(connector.endpoint, channels, receivers);
+                continue;
+            }
+            const QString kind = connector.transportName + u' ' + connector.endpoint;
+            receivers += u"%1 › %2 (%3)"_s.arg(channel.name, connector.name, kind.trimmed());
+        }
+    }
+}
+
+QStringList receiversOfCall(const Host &host, const OutsideCall &call)
+{
+    QStringList receivers;
+    const ScriptChannels *channels = host.run() ? host.run()->context->services.channels : nullptr;
+    if (call.kind == OutsideCall::Kind::Route && channels)
+        addReceiversOfChannel(call.target, channels->channels(), receivers);
+    if (call.kind == OutsideCall::Kind::Http) {
+        receivers += QUrl(call.target.section(u' ', 1))
+                         .toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery
+                                   | QUrl::RemoveFragment);
+    }
+    return receivers;
+}
+
 BlockedCall reportUnrecorded(Host &host, SideEffect effect, const OutsideCall &admitted,
                              BlockedCall::Reason reason)
 {
     const std::optional<OutsideCall> nearest = traceOf(host)->calls().nearest(admitted);
-    const BlockedCall call{effect, admitted.description(nearest ? &*nearest : nullptr),
-                           currentPosition(host), reason,
-                           nearest ? nearest->description(&admitted) : QString()};
+    const BlockedCall call{effect,
+                           admitted.description(nearest ? &*nearest : nullptr),
+                           currentPosition(host),
+                           reason,
+                           nearest ? nearest->description(&admitted) : QString(),
+                           receiversOfCall(host, admitted)};
     traceOf(host)->addBlockedCall(call);
     return call;
 }
@@ -119,13 +163,19 @@ bool skipsWrites(JSContext *context, SideEffect effect)
 }
 
 std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, const OutsideCall &call,
-                                     const MakeCall &make, std::optional<int> listed)
+                                     const MakeCall &make, std::optional<int> listed,
+                                     const MakeCall &readRedirected)
 {
     Host &host = Host::of(context);
     ScriptTrace &trace = *traceOf(host);
     const OutsideCall admitted = trace.calls().admit(call);
     const bool records = trace.calls().records(effect);
-    const std::optional<CallAnswer> answer = records ? make() : trace.calls().replay(call);
+    std::optional<CallAnswer> answer = records ? make() : trace.calls().replay(call);
+    auto handling = records ? ListedCall::Handling::Recorded : ListedCall::Handling::Replayed;
+    if (!answer && !records && readRedirected && trace.calls().readsRedirected()) {
+        answer = readRedirected();
+        handling = ListedCall::Handling::Redirected;
+    }
     if (!answer) {
         if (!records) {
             throwJava(context, "java.lang.SecurityException",
@@ -137,7 +187,6 @@ std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, cons
 
     if (records)
         trace.calls().record(admitted, *answer);
-    const auto handling = records ? ListedCall::Handling::Recorded : ListedCall::Handling::Replayed;
     if (listed)
         trace.setHandling(*listed, handling);
     else

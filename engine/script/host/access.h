@@ -49,8 +49,10 @@ using MakeCall = std::function<std::optional<CallAnswer>()>;
 /// nothing with a pending java.lang.SecurityException. Requires interceptsCalls().
 ///
 /// It lists the call, unless `listed` is what listSkippedWrite() has returned for it.
+/// `readRedirected` may answer a call that has no recording, and never leaves an exception.
 std::optional<CallAnswer> answerCall(JSContext *context, SideEffect effect, const OutsideCall &call,
-                                     const MakeCall &make, std::optional<int> listed = {});
+                                     const MakeCall &make, std::optional<int> listed = {},
+                                     const MakeCall &readRedirected = {});
 /// Lists a write that does not happen, and returns its number. Requires skipsWrites().
 int listSkippedWrite(JSContext *context, const OutsideCall &call);
 /// Reports that the script gets an invented answer to a skipped write. Requires skipsWrites().

@@ -18,11 +18,13 @@
 #include "engine/script/trace/tracing.h"
 
 #include <QDeadlineTimer>
+#include <QFile>
 #include <QRegularExpression>
 #include <QTimeZone>
 
 #include <algorithm>
 
+#include <QFile>
 #include <QRegularExpression>
 
 namespace millrace {
@@ -65,6 +67,26 @@ public:
             return std::nullopt;
         const EndpointRoute route = gate.route(Endpoint::ofDatabase(m_address.url, gate.role()));
         return route.isSimulated() ? std::optional(route.rule) : std::nullopt;
+    }
+
+    bool isRedirected() const
+    {
+        const EndpointGate &gate = m_address.access.gate();
+        return gate.isIsolated()
+            && gate.route(Endpoint::ofDatabase(m_address.url, gate.role())).handling
+            == EndpointHandling::Redirected;
+    }
+    // Returns another connection to the same database, which is not open yet. Although a preview
+    // blocks files, it may open a SQLite database that exists.
+    Connection anotherForReading() const
+    {
+        ScriptDatabases::Address address = m_address;
+        address.fileFilter = [access = m_address.access](const QByteArray &path) {
+            static const QRegularExpression sideFile(u"-(journal|wal|shm)$"_s);
+            return QFile::exists(QFile::decodeName(path).remove(sideFile))
+                && !access.isProtected(path);
+        };
+        return {m_databases, std::move(address)};
     }
 
     // A preview that skips writes leaves this to use(), since it may never need the database.
@@ -332,6 +354,14 @@ std::optional<CallAnswer> simulateStatement(JSContext *context, const Statement 
     return recordedAnswer(context, rule.endpoint, call).value_or(answerToSkippedUpdate());
 }
 
+CallAnswer answerWithRows(ScriptDatabase::Rows rows)
+{
+    const qint64 count = qint64(rows.values.size());
+    return {.columns = QStringList(rows.columns.begin(), rows.columns.end()),
+            .rows = std::move(rows.values),
+            .count = count};
+}
+
 // Returns nothing if an exception is pending.
 std::optional<CallAnswer> execute(JSContext *context, const Statement &s, Wanted wanted)
 {
@@ -349,13 +379,32 @@ std::optional<CallAnswer> execute(JSContext *context, const Statement &s, Wanted
             ASSIGN_OR_RETURN(ScriptDatabase::Rows rows,
                              wanted == Wanted::Rows ? database.query(s.text, s.parameters)
                                                     : database.insertedKeys(s.text, s.parameters));
-            const qint64 count = qint64(rows.values.size());
-            return CallAnswer{.columns = QStringList(rows.columns.begin(), rows.columns.end()),
-                              .rows = std::move(rows.values),
-                              .count = count};
+            return answerWithRows(std::move(rows));
         },
         s.timeout);
     return answer ? std::move(*answer) : CallAnswer{answer.error().message};
+}
+
+// Lets the test database of an isolated workspace answer a query of a preview. Returns nothing if
+// there is none, or if it cannot be opened. A query can change data too, so it is rolled back.
+std::optional<CallAnswer> queryRedirected(JSContext *context, const Statement &s)
+{
+    static const QRegularExpression isQuery(uR"(\A[\s(]*(select|with|values)\b[^;]*;?\s*\z)"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    if (!Host::of(context).environment().access.isTrusted() || !s.text.contains(isQuery)
+        || !s.database->isRedirected())
+        return std::nullopt;
+
+    Connection own = s.database->anotherForReading();
+    own.setInitialCommit(ScriptDatabase::Commit::Manual);
+    Result<CallAnswer> answer = own.use(
+        [&s](ScriptDatabase &database) -> Result<CallAnswer> {
+            Result<ScriptDatabase::Rows> rows = database.query(s.text, s.parameters);
+            (void)database.rollback();
+            return rows ? answerWithRows(std::move(*rows)) : CallAnswer{rows.error().message};
+        },
+        s.timeout);
+    return answer ? std::optional(std::move(*answer)) : std::nullopt;
 }
 
 std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &s, Wanted wanted)
@@ -365,8 +414,11 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
     const OutsideCall call = callOfStatement(s, wanted);
     if (s.database->isClosed())
         return CallAnswer{u"The connection is closed"_s};
-    if (call.kind == Kind::Query || !skipsWrites(context, effect))
-        return answerCall(context, effect, call, [&] { return execute(context, s, wanted); });
+    if (call.kind == Kind::Query || !skipsWrites(context, effect)) {
+        return answerCall(
+            context, effect, call, [&] { return execute(context, s, wanted); }, {},
+            [&] { return queryRedirected(context, s); });
+    }
 
     // Such a statement changes only the session, and the queries that follow depend on it.
     static const QRegularExpression setsSession(uR"(\A\s*(set|use)\s)"_s,

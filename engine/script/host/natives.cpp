@@ -8,7 +8,6 @@
 #include "engine/script/host/attachment_natives.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/script_endpoints.h"
-#include "engine/script/host/unshared_data.h"
 #include "engine/script/host/unsupported_calls.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
@@ -22,6 +21,7 @@
 #include "engine/script/realm/script_failure.h"
 #include "engine/script/realm/script_program.h"
 #include "engine/script/realm/script_realm.h"
+#include "engine/script/realm/unshared_data.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
 #include "engine/xml/xml_escaping.h"
@@ -393,9 +393,9 @@ struct RouterCall
     }
 };
 
-// Most scripts ignore the response. For them, routing is a write like any other, which needs no
-// recording and is skipped even while the preview records. So the call waits until its response is
-// used.
+// Most scripts ignore the response, or read only its status. For them, routing is a write like any
+// other, which needs no recording and is skipped even while the preview records. So the call waits
+// until more of its response is used.
 JSValue routeInPreview(JSContext *context, RouterCall call)
 {
     CallSession &calls = traceOf(Host::of(context))->calls();

@@ -101,9 +101,11 @@ public:
 
     bool contains(const QString &key) const
     {
-        if (m_store.shared)
-            return sharedValues().contains(key);
-        return m_store.plain && m_store.plain->contains(key);
+        if (!m_store.shared)
+            return m_store.plain && m_store.plain->contains(key);
+        const Value held = entryOfPreview(key);
+        const DeferredObject *deferred = DeferredObject::in(held);
+        return deferred ? deferred->isAvailable(m_host) : sharedValues().contains(key);
     }
 
     // Resolves a destination name to its response map key.
@@ -188,8 +190,11 @@ public:
 
         // As in OIE, the global maps do not return the previous value.
         js::Owned previous(m_context, m_store.shared ? JS_UNDEFINED : getQuietly(key));
+        const Value replaced = entryOfPreview(key);
         if (!store(key, *converted))
             return js::throwExhausted(m_context);
+        if (const auto *deferred = DeferredObject::in(replaced); deferred && isLiveInMap(value))
+            deferred->noteReplaced();
 
         dropLive(key);
         track(key, value, *converted);
@@ -306,9 +311,17 @@ private:
         return m_section == MapSection::Plain ? *m_store.shared : m_store.shared->synchronized();
     }
 
+    // Only the global maps of a preview can have a DeferredObject.
+    Value entryOfPreview(const QString &key) const
+    {
+        return m_store.shared && m_host.environment().trace ? sharedValues().entry(key) : Value();
+    }
+
     bool holdsObject(const QString &key, JSValueConst value) const
     {
-        const Value held = JS_IsObject(value) ? sharedValues().entry(key) : Value();
+        Value held = JS_IsObject(value) ? sharedValues().entry(key) : Value();
+        if (const DeferredObject *deferred = DeferredObject::in(held))
+            held = deferred->made();
         if (!isReference(held))
             return false;
         const js::Owned object(m_context, mapValueToScript(m_host, held, key));

@@ -62,6 +62,7 @@ public:
         return dynamic_cast<const SharedValue *>(LiveObject::in(value));
     }
     const PortableValue &portable() const { return m_portable; }
+    const std::shared_ptr<ScriptRealm> &realm() const { return m_realm; }
     const Value &data() const override { return m_data; }
     qint64 memoryUse() const override { return m_bytes; }
 
@@ -158,6 +159,12 @@ void warnOfStoredContainer(const HostRun *run, const QString &key)
 
 } // namespace
 
+std::optional<ObjectPlace> placeOfObject(const Value &value)
+{
+    const SharedValue *shared = SharedValue::of(value);
+    return shared ? std::optional(ObjectPlace{shared->portable(), shared->realm()}) : std::nullopt;
+}
+
 bool checkShareable(Host &host, const QString &key, JSValueConst value)
 {
     if (!JS_IsSymbol(value) && (!isLiveInMap(value) || e4x::isXmlValue(value)))
@@ -237,9 +244,13 @@ JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
             boxes.add(box, *id, value);
         return box.release();
     }
-    const SharedValue *shared = SharedValue::of(value);
-    return shared ? ObjectExchange::current().unpack(shared->portable())
-                  : valueToScript(host, value);
+    if (const SharedValue *shared = SharedValue::of(value))
+        return ObjectExchange::current().unpack(shared->portable());
+    const DeferredObject *deferred = DeferredObject::in(value);
+    if (!deferred)
+        return valueToScript(host, value);
+    const std::optional<Value> made = deferred->make(host);
+    return made ? mapValueToScript(host, *made, key) : JS_EXCEPTION;
 }
 
 std::optional<Value> sharedMember(Host &host, JSValueConst map, const QString &key,
@@ -256,7 +267,8 @@ std::optional<Value> sharedMember(Host &host, JSValueConst map, const QString &k
 bool isCopied(const Value &value)
 {
     const SharedValue *shared = SharedValue::of(value);
-    return !shared || std::holds_alternative<PortableValue::Recipe>(shared->portable().content);
+    return shared ? std::holds_alternative<PortableValue::Recipe>(shared->portable().content)
+                  : !DeferredObject::in(value);
 }
 
 bool isReference(const Value &value)

@@ -78,7 +78,8 @@ enum ResponseField { FieldStatus, FieldMessage, FieldStatusMessage, FieldError }
 JSValue getField(JSContext *context, JSValueConst self, int field)
 {
     ResponseObject *object = objectOf(context, self);
-    if (!object || !object->settle(context, ResponseUse::Read))
+    // The placeholder's status will do, so that checking for an error routes nothing.
+    if (!object || (field != FieldStatus && !object->settle(context, ResponseUse::Read)))
         return JS_EXCEPTION;
     const Response *response = &object->response;
     if (field == FieldStatus)

@@ -20,7 +20,7 @@ void installResponseObjects(JSContext *context);
 JSValue newResponseObject(JSContext *context, const Response &response);
 /// How a script uses a response.
 enum class ResponseUse {
-    Read, ///< It gets or sets a property.
+    Read, ///< It sets a property, or gets another one than the status.
     Passed, ///< It returns the response, puts it into a map or makes a text of it.
 };
 /// Returns the real response. Returns nothing with a pending exception if it fails for a Read, and

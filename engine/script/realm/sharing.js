@@ -187,13 +187,18 @@ const share = (handle, value) => {
     handle.publish(value);
     new Attached(value, handle);
 };
+const blankFollower = (name) => {
+    switch (name) {
+    case 'Response': return new Response();
+    case 'Date': return new Date(0);
+    case 'java.util.Date': return new JavaDate(0);
+    default: return kit.java().use(name)(0);
+    }
+};
 const followerOf = (handle, name) => {
     let value = handle.proxy?.deref();
     if (value === undefined) {
-        value = name === 'Response'     ? new Response()
-            : name === 'Date'           ? new Date(0)
-            : name === 'java.util.Date' ? new JavaDate(0)
-                                        : kit.java().use(name)(0);
+        value = blankFollower(name);
         prepare(Object.getPrototypeOf(value));
         new Attached(value, handle);
     }
@@ -410,11 +415,27 @@ const callMethod = ([object, name, ...args]) => {
     return result === (result | 0) ? kit.native.javaInteger(result) : kit.native.javaLong(result);
 };
 
+const rebuild = (builder, ...parts) => builders[builder](...parts);
+
+let copying = null;
+const copier = () => copying ??= kit.native.part('copying')(kit, {
+    isProxy: (value) => proxies.has(value),
+    assign,
+    blankFollower,
+    canFollow,
+    fieldsOf,
+    rebuild,
+    recipeOf,
+    typedArrays
+});
+
 return {
+    snapshot: (value, room) => copier().snapshot(value, room),
+    restore: (parts) => copier().restore(parts),
     callMethod,
     describe,
     javaRecipe,
-    rebuild: (builder, ...parts) => builders[builder](...parts),
+    rebuild,
     perform,
     proxyOf,
     readCacheOf: (map, fresh) => kit.java().part('javaUtil').readCacheOf(map, fresh),

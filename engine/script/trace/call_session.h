@@ -27,6 +27,8 @@ public:
         /// The channel and its code as they are in git. A value that occurs there is no secret.
         QByteArray published = {};
         QStringList secrets = {}; ///< Further values to mask.
+        /// Whether a query without a recording goes to a database that is redirected.
+        bool readsRedirected = false;
     };
 
     explicit CallSession(Options options);
@@ -38,6 +40,7 @@ public:
     bool records(SideEffect effect) const { return m_options.recorded.testFlag(effect); }
     /// Returns whether reads are replayed or recorded, rather than made as in a deployed channel.
     bool intercepts(SideEffect effect) const { return skipsWrites(effect) || records(effect); }
+    bool readsRedirected() const { return m_options.readsRedirected; }
     /// Returns whether any call can really happen.
     bool hasRealEffects() const { return m_options.allowed || m_options.recorded; }
 

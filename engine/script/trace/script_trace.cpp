@@ -42,6 +42,11 @@ void addMapChanges(const QString &map, const ValueMap &before, const ValueMap &a
     }
 }
 
+bool isReadOf(const QString &uncopiedObject, const BlockedCall &call)
+{
+    return call.reason == BlockedCall::Reason::UncopiedObject && call.target == uncopiedObject;
+}
+
 } // namespace
 
 e4x::ProbeOptions ScriptTrace::probesFor(const SourceLocation &origin) const
@@ -74,6 +79,22 @@ void ScriptTrace::addBlockedCall(BlockedCall call)
 {
     const std::lock_guard lock(m_mutex);
     appendUpToLimit(m_result.blocked, std::move(call));
+}
+
+void ScriptTrace::addUncopiedObject(const QString &name, const ScriptPosition &position)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_isInspecting || std::ranges::any_of(m_result.blocked, std::bind_front(isReadOf, name)))
+        return;
+    appendUpToLimit(
+        m_result.blocked,
+        {.target = name, .position = position, .reason = BlockedCall::Reason::UncopiedObject});
+}
+
+void ScriptTrace::removeUncopiedObject(const QString &name)
+{
+    const std::lock_guard lock(m_mutex);
+    std::erase_if(m_result.blocked, std::bind_front(isReadOf, name));
 }
 
 void ScriptTrace::addMissingKey(MissingKey key)

@@ -58,6 +58,9 @@ public:
     void addLogEntry(PreviewLogEntry entry);
     void addError(PreviewScriptError error);
     void addBlockedCall(BlockedCall call);
+    /// Adds a BlockedCall for the global object `name`, unless it has one.
+    void addUncopiedObject(const QString &name, const ScriptPosition &position);
+    void removeUncopiedObject(const QString &name);
     void addMissingKey(MissingKey key);
     /// Returns a number for the next two methods, which is valid until takeResult().
     int addCall(ListedCall call);

@@ -18,7 +18,7 @@ import xml.etree.ElementTree as ET
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
 from harness import DESTINATION, FAST_POLLING, SOURCE, Sandbox, check, expect, main
 from repair_channels import chain, destination
-from scripted_peers import Http, Peer, http_sender, reply
+from scripted_peers import Http, Peer, http_sender, reply, with_hl7
 
 
 def start(box, *channels):
@@ -414,19 +414,76 @@ def a_sent_message_has_the_source_map_of_its_listener(box):
 @check
 def a_sample_acknowledgment_fits_every_message(box):
     settings = {"remoteAddress": "ehr.invalid", "remotePort": 6661, "validateResponse": True}
-    file = box.channel("lab", destination=("TCP Sender", "TcpDispatcher", settings))
-    channel = ET.parse(file)
-    for transformer in *channel.iter("transformer"), *channel.iter("responseTransformer"):
-        for side in "inbound", "outbound":
-            transformer.find(side + "DataType").text = "HL7V2"
-            transformer.remove(transformer.find(side + "Properties"))
-    channel.write(file)
-    start(box, file)
+    start(box, with_hl7(box.channel("lab", destination=("TCP Sender", "TcpDispatcher", settings))))
+    without_id = b"MSH|^~\\&|ADT||||2026||ADT^A01||P|2.5\rPID|1"
+    box.send("lab", without_id)
+    box.wait_for("lab", sent=1)
+
     (ack,) = box.files(["MSH|^~\\&|EHR||||2026||ACK|9|P|2.5\rMSA|AA|OTHER|Welcome\r"])
     box.run("sample-reply", "--channel", "lab", "--file", ack)
     box.send("lab", b"MSH|^~\\&|ADT||||2026||ADT^A01|C42|P|2.5\rPID|1")
-    box.wait_for("lab", sent=1)
+    box.send("lab", without_id)
+    box.wait_for("lab", sent=3)
     assert "MSA|AA|C42|Welcome" in stored(box), stored(box)
+
+
+@check
+def an_address_that_fails_on_the_site_fails_here(box):
+    tcp = {"remoteAddress": "${host}", "remotePort": "${port}"}
+    step = "$c('host', String(msg).split(':')[0]); $c('port', String(msg).split(':')[1]);"
+    start(
+        box,
+        sender(box, "htps://fhir.test/r4"),
+        box.channel("tcp", destination=("TCP Sender", "TcpDispatcher", tcp), step=step),
+    )
+    box.send("lab", b"x")
+    box.wait_for("lab", error=1, sent=0)
+    assert "htps" in box.engine.messages("lab")[0]["connectorMessages"][1]["errors"]["processing"]
+    box.send_all("tcp", ["ehr:70000", ":6661", "ehr:6661"])
+    box.wait_for("tcp", error=2, sent=1)
+
+
+@check
+def a_sender_follows_the_listener_on_its_address(box):
+    def to(name, host):
+        settings = {"remoteAddress": host, "remotePort": 6700, "ignoreResponse": True}
+        return box.channel(name, destination=("TCP Sender", "TcpDispatcher", settings))
+
+    listener = box.channel(
+        "in", ("TCP Listener", "TcpReceiver", {"host": "10.1.2.3", "port": 6700})
+    )
+    start(box, listener, to("lab", "10.1.2.3"), to("other", "10.1.2.4"))
+    box.send("other", b"other")
+    box.send("lab", b"x")
+    box.wait_for("in", received=1)
+    expect([each["outcome"] for each in box.engine.messages("other")], ["simulated"])
+
+
+@check
+def a_check_reads_a_redirected_database_without_changing_it(box):
+    step = """
+        var db = DatabaseConnectionFactory.createDatabaseConnection(
+            'org.postgresql.Driver', 'jdbc:postgresql://db.invalid/mpi', 'site', 'secret');
+        var rows = db.executeCachedQuery('select name from wards');
+        rows.next();
+        msg = rows.getString(1);
+        db.executeCachedQuery('with one as (select 1) insert into seen select * from one returning id');
+        db.executeUpdate('insert into seen values (2)');
+        db.close();
+    """
+    file = box.folder / "test.db"
+    with contextlib.closing(sqlite3.connect(file)) as database, database:
+        database.executescript("create table seen (id); create table wards as select 'ICU' name")
+        start(box, box.channel("lab", step=step))
+        url = f"jdbc:sqlite:{file}"
+        box.run(
+            "endpoints", "--address", "jdbc:postgresql://db.invalid/mpi", "--add", "--redirect", url
+        )
+        box.send("lab", b"x")
+        box.wait_for("lab", sent=1)
+        said = box.output("check-history", "--channel", "lab")
+        assert "1 checked, 0 would change" in said and "not reproduced" not in said, said
+        expect(database.execute("select * from seen").fetchall(), [(1,), (2,)])
 
 
 @check

@@ -10,7 +10,9 @@ import sys
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
+from failing_peers import MllpPeer
 from harness import DESTINATION, SOURCE, apply_settings, check, expect, main
+from scripted_peers import Http, Peer, http_sender, reply, with_hl7
 
 HTTP = "HTTP Sender", "HttpDispatcher", {"host": "http://127.0.0.1:1/", "content": "x"}
 
@@ -227,6 +229,69 @@ def a_query_after_a_skipped_insertion_is_not_checked(box):
             db.executeCachedQuery('select * from patients where mrn = {mrn}');
         """
         expect("not checked" in preview(box, database_writer(box, script), *calls)[1], is_missed)
+
+
+ADMISSION = "MSH|^~\\&|ADT||||2026||ADT^A01|C42|P|2.5\rPID|1"
+
+
+def mllp_sender(peer, **settings):
+    address = {"remoteAddress": "127.0.0.1", "remotePort": peer.port, "validateResponse": True}
+    return "TCP Sender", "TcpDispatcher", address | settings
+
+
+@check
+def a_stored_acknowledgment_follows_a_new_control_id(box):
+    sender = mllp_sender(MllpPeer(box))
+    box.serve(with_hl7(box.channel("lab", destination=sender)))
+    box.send_all("lab", [ADMISSION])
+    step = "msg['MSH']['MSH.10']['MSH.10.1'] = 'L' + msg['MSH']['MSH.10']['MSH.10.1'];"
+    said = history(box, with_hl7(box.channel("lab", destination=sender, step=step)))
+    assert "DIFFERENT: 1 would change" in said, said
+
+
+@check
+def a_destination_that_reads_no_reply_gives_the_sender_none(box):
+    def answered_by(destination):
+        return with_hl7(box.channel("lab", destination=destination, settings=settings))
+
+    peer, settings = MllpPeer(box), {SOURCE + "properties//responseVariable": "d1"}
+    box.serve(answered_by(mllp_sender(peer)))
+    box.send_all("lab", [ADMISSION])
+    writer = {"host": box.folder, "outputPattern": "a", "template": "x"}
+    for silent in (
+        ("File Writer", "FileDispatcher", writer),
+        mllp_sender(peer, ignoreResponse=True),
+        None,
+    ):
+        said = history(box, answered_by(silent))
+        assert "1 would get no reply" in said, said
+
+
+@check
+def the_status_of_a_routed_message_needs_no_recording(box):
+    def splitter(count):
+        step = f"""
+            for (var i = 0; i < {count}; ++i) {{
+                if (router.routeMessage('parts', msg + i).getStatus() == Status.ERROR) throw 'no';
+            }}
+        """
+        return box.channel("lab", step=step)
+
+    peer = Peer(box, Http, reply(200))
+    answering = {SOURCE + "properties//responseVariable": "d1"}
+    box.serve(splitter(2), box.channel("parts", destination=http_sender(peer), settings=answering))
+    box.send_all("lab", ["a"])
+    for options in [], ["--record-calls", "--calls", box.folder / "calls.json"]:
+        said = preview(box, splitter(2), *options)[1]
+        assert said.count("skipped: route parts") == 2 and "Exception" not in said, said
+    assert "DIFFERENT: 1 would change" in history(box, splitter(1))
+
+    # Its content does, and a recording gives the status too.
+    reader = box.channel("lab", step="msg = router.routeMessage('parts', 'x').getMessage();")
+    assert "There is no recording" in preview(box, reader)[1]
+    (calls,) = box.files(['{"calls": [{"route": "parts", "status": "ERROR"}]}'])
+    assert '"ERROR"' in preview(box, splitter(1), "--calls", calls)[0]
+    expect(peer.received, [b"a0", b"a1"])
 
 
 sys.exit(main(__doc__))

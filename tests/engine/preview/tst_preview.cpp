@@ -256,7 +256,9 @@ private Q_SLOTS:
 
         QCOMPARE(connectorOf(result).processingError, QString());
         QList<int> lines, expected;
-        for (const BlockedCall &call : result.blocked)
+        QCOMPARE(result.blocked.back().target, u"$g('call')"_s);
+        QCOMPARE(result.blocked.back().reason, BlockedCall::Reason::UncopiedObject);
+        for (const BlockedCall &call : std::span(result.blocked).first(result.blocked.size() - 1))
             lines << call.position.location.line;
         QCOMPARE(lines, (QList<int>{9, 10, 12})); // The others are writes.
         for (const ListedCall &call : result.calls)
@@ -267,7 +269,7 @@ private Q_SLOTS:
         QCOMPARE(lines, expected);
         QCOMPARE(result.globalMap.value(u"object"_s).toText(), u"{\"n\":[1,2]}"_s);
         QCOMPARE(result.globalChannelMap.value(u"n"_s).toText(), u"2.0"_s);
-        QCOMPARE(connectorOf(result).channelMap.value(u"objects"_s).toText(), u"null null"_s);
+        QCOMPARE(connectorOf(result).channelMap.value(u"objects"_s).toText(), u"1 null"_s);
         QCOMPARE(result.outputs[0].attachments.at(1).at(0).content, "x");
 
         f->setup.maps = PreviewMaps::Empty;
