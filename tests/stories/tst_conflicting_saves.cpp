@@ -3,18 +3,26 @@
 #include "engine/api/as4_service.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/api/server_service.h"
 #include "engine/authoring/alerts.h"
 #include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/admin/form_dialog.h"
+#include "ui/endpoints/endpoint_dialogs.h"
+#include "ui/endpoints/endpoint_labels.h"
+#include "ui/servers/server_dialogs.h"
 #include "ui/settings/resource_dialog.h"
+#include "ui/shell/tags_dialog.h"
+#include "ui/testing/recorded_calls_dialog.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QJsonArray>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QSpinBox>
+#include <QTableView>
 
 namespace tst_conflicting_saves {
 
@@ -69,8 +77,7 @@ private Q_SLOTS:
         document->save();
         QVERIFY(warns(window));
         QCOMPARE(service.channelConfig(window.id())->description, u"Theirs"_s);
-        document->save();
-        QVERIFY(!warns(window));
+        QVERIFY(window.clickLink(u"Overwrite"_s) && !warns(window));
         QCOMPARE(service.channelConfig(window.id())->description, u"Mine"_s);
     }
 
@@ -95,7 +102,8 @@ private Q_SLOTS:
         QVERIFY(await(service.saveAlert(first, Unconditional())) && window.open(u"alerts"_s));
         QTest::keyClicks(window.find<QLineEdit>("alertName"), u"1"_s);
         window.page()->save();
-        QVERIFY(service.saveAlert(first, Unconditional()).result() && warns(window));
+        QVERIFY(service.saveAlert(first, Unconditional()).result() && waitForIdle());
+        QCOMPARE(window.find<QLineEdit>("alertName")->text(), u"A"_s);
     }
 
     void removalsImportsAndPasswords()
@@ -176,7 +184,7 @@ private Q_SLOTS:
         theirs.environmentColor = u"#123456"_s;
         QVERIFY(
             await(window.engine().configuration().saveWorkspaceSettings(theirs, Unconditional()))
-            && warns(window));
+            && !warns(window));
         window.page()->save();
         QVERIFY(waitForIdle() && !window.page()->isModified());
         QVERIFY(window.engine().configuration().workspaceSettings() == theirs);
@@ -200,11 +208,11 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         ConfigurationService &service = window.engine().configuration();
+        QVERIFY(await(service.saveConfigurationMap({{u"host"_s, {}, {}}}, Unconditional())));
         QVERIFY(window.open(u"configurationMap"_s));
         const auto save = [&window](const QString &value) {
-            QJsonArray entries;
-            entries.append(QJsonArray{u"host"_s, value});
-            window.page()->recover({{u"entries"_s, entries}});
+            QAbstractItemModel *model = window.find<QTableView>("configurationTable")->model();
+            model->setData(model->index(0, 1), value);
             window.page()->save();
         };
         save(u"first"_s);
@@ -217,8 +225,7 @@ private Q_SLOTS:
         save(u"mine"_s);
         QVERIFY(warns(window));
         QCOMPARE(service.configurationMap().at(0).value, u"theirs"_s);
-        window.page()->save();
-        QVERIFY(!warns(window));
+        QVERIFY(window.clickLink(u"Overwrite"_s) && !warns(window));
         QCOMPARE(service.configurationMap().at(0).value, u"mine"_s);
     }
 
@@ -236,6 +243,83 @@ private Q_SLOTS:
         QVERIFY(warns(window) && service.resources() == theirs);
         dialog->accept();
         QVERIFY(waitForIdle() && service.resources() == original);
+    }
+
+    void tags()
+    {
+        ExampleWindow window;
+        const ChannelTag stored{u"id"_s, u"Old"_s, {}, {}};
+        auto *dialog = new TagsDialog({stored}, &*window);
+        dialog->open();
+        QTest::keyClicks(window.find<QLineEdit>("tagName"), u"er"_s);
+        ChannelTag theirs = stored;
+        theirs.color.red = 1;
+        dialog->follow({theirs});
+        QVERIFY(!warns(window));
+        theirs.name = u"Theirs"_s;
+        dialog->follow({theirs});
+        QVERIFY(warns(window));
+        QCOMPARE(window.find<QPushButton>("tagsSave")->text(), u"Overwrite"_s);
+    }
+
+    void recordedCalls()
+    {
+        ExampleWindow window;
+        TestService &service = window.engine().services().tests;
+        auto *dialog = new RecordedCallsDialog(service, window.id(), {}, PatientText::Shown,
+                                               &*window);
+        dialog->open();
+        QVERIFY(waitForIdle() && await(service.saveRecordedCalls(window.id(), R"({"calls": []})")));
+        const QByteArray theirs = *await(service.recordedCalls(window.id()));
+        QVERIFY(window.click(window.find("recordedCallsSave")) && warns(window));
+        QCOMPARE(*await(service.recordedCalls(window.id())), theirs);
+        QVERIFY(window.click(window.find("recordedCallsSave")));
+        QVERIFY(*await(service.recordedCalls(window.id())) != theirs);
+    }
+
+    void serverProfile()
+    {
+        ExampleWindow window;
+        ServerService &service = window.engine().services().servers;
+        ServerProfile profile;
+        profile.name = u"OIE"_s;
+        profile.url = u"https://oie.test:8443"_s;
+        profile.user = u"old"_s;
+        profile.password = u"secret"_s;
+        QVERIFY(await(service.addServer(profile)));
+        profile = await(service.servers())->front();
+        openServerDialog(service, profile, &*window, [](const ServerProfile &) {});
+        QTest::keyClicks(window.find<QLineEdit>("serverPassword"), u"secret"_s);
+        profile.user = u"theirs"_s;
+        profile.password = u"secret"_s;
+        QVERIFY(await(service.changeServer(profile)));
+
+        QVERIFY(window.click(window.find("formSubmit")) && warns(window));
+        QCOMPARE(await(service.servers())->front().user, u"theirs"_s);
+        QVERIFY(window.click(window.find("formSubmit")));
+        QCOMPARE(await(service.servers())->front().user, u"old"_s);
+    }
+
+    void endpointTargetAndSampleReply()
+    {
+        ExampleWindow window({1440, 900}, u"en"_s, Isolation::Isolated);
+        EndpointService &service = window.engine().services().endpoints;
+        EndpointDialogs dialogs(service, window.engine().messages(), &*window, [] {});
+        const auto listener = [&service] { return await(service.endpoints())->rows.at(0); };
+        const QString target = u"127.0.0.1:%1"_s.arg(freePort());
+        const EndpointRow row = listener();
+        const EndpointList list = *await(service.endpoints());
+        dialogs.editTarget(row, {row, list, window->pages()->context().channels});
+        QVERIFY(await(service.saveRule({row.rule.endpoint, target}, WaitingMessages::Send)));
+        QVERIFY(window.click(window.find("formSubmit")) && warns(window));
+        QCOMPARE(listener().rule.target, target);
+        QVERIFY(window.click(window.find("formSubmit")));
+        QCOMPARE(listener().rule.target, row.rule.target);
+
+        dialogs.editReply({window.id(), 2}, u"Lab"_s);
+        QVERIFY(await(service.saveSampleReply({window.id(), 2, "theirs"})));
+        QVERIFY(window.click(window.find("formSubmit")) && warns(window));
+        QCOMPARE(await(service.endpoints())->replies.size(), 1U);
     }
 
     void brokerSettings()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Kills the workbench while a running channel is being edited. The next start must offer the edits
-// and have every acknowledged message. The test runs itself as the process to kill.
+// Kills the workbench while a running channel is being edited. The next start must restore the
+// edits and have every acknowledged message. The test runs itself as the process to kill.
 #include "engine/base/literals.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
@@ -142,11 +142,10 @@ void tst_CrashRecovery::recoverTheEdit()
 {
     auto *bar = m_person->see<MessageBar>("recovery");
     QVERIFY(bar);
-    QVERIFY2(bar->text().startsWith(u"Unsaved edits of At work from "_s), qPrintable(bar->text()));
-    m_person->keepScreen("crash-1-offer");
-    QVERIFY(m_person->clickLink(u"Recover"_s));
+    QVERIFY2(bar->text().startsWith(u"Unsaved edits were recovered: At work"_s),
+             qPrintable(bar->text()));
+    m_person->keepScreen("crash-1-notice");
     QVERIFY(m_person->see("channelPage"));
-    QVERIFY(!bar->isVisible());
     QVERIFY(m_person->page()->isModified());
     QVERIFY(m_person->openSection({u"Summary"_s}));
     QCOMPARE(description(), sentence);
@@ -222,7 +221,7 @@ void tst_CrashRecovery::editsAndMessagesOutliveTheCrash()
         return;
     QVERIFY(m_person->leave());
     m_person = std::make_unique<SimulatedUser>(m_workspace->engine());
-    QVERIFY(!m_person->find("recovery")); // nothing is left to be offered
+    QVERIFY(!m_person->find("recovery")); // nothing is left to recover
     m_person.reset();
 }
 

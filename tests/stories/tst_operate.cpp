@@ -180,8 +180,7 @@ private Q_SLOTS:
         QVERIFY(m_user->write("alertSubject", u"Changed"_s));
         m_user->window()->writeRecoveryCopies();
         m_user.reset();
-        open(u"view.dashboard"_s);
-        QVERIFY(m_user->clickLink(u"Recover"_s));
+        open(u"tools.alerts"_s);
         QCOMPARE(m_user->see<QLineEdit>("alertSubject")->text(), u"Changed"_s);
         QVERIFY(await(engine().configuration().setAlertEnabled(other.id, true)));
         QVERIFY(m_user->click("pageSave") && waitForIdle());

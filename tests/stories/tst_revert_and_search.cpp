@@ -178,7 +178,7 @@ private Q_SLOTS:
 
         // It has a conflict marker when the edits are saved, and is corrected afterwards.
         putContent(script, "<<<<<<< HEAD\n");
-        QVERIFY(press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier));
+        QVERIFY(m_user->clickLink(u"Overwrite"_s) && waitForIdle());
         QVERIFY(await(engine().folder().synchronize()));
         QVERIFY(m_user->clickLink(u"Show files"_s));
         QVERIFY(m_user->see<QLabel>("fileExplanation")->text().contains(u"count.js: line 1"));

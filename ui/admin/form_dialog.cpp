@@ -240,7 +240,10 @@ void FormDialog::openWithButtons(const QString &action, const std::function<void
         if (!checkBeforeSubmit())
             return;
         m_submit->setEnabled(false);
-        m_request();
+        if (m_checkVersion)
+            m_checkVersion();
+        else
+            m_request();
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout()->addWidget(buttons);
@@ -333,9 +336,9 @@ bool FormDialog::checkBeforeSubmit()
 void FormDialog::showConflict(Conflict conflict)
 {
     if (conflict == Conflict::NameInUse)
-        showError(tr("The name is already in use."));
-    else
-        showError(tr("This was changed elsewhere. Saving again overwrites those changes."));
+        return showError(tr("The name is already in use."));
+    m_submit->setText(tr("Overwrite"));
+    showError(tr("This was changed elsewhere. Overwrite that change, or cancel to keep it."));
 }
 
 void FormDialog::showError(const QString &text)

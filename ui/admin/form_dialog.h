@@ -106,6 +106,22 @@ public:
         return *seen;
     }
 
+    /// Like trackOriginal(), for a request that takes no Original. Before each request, the dialog
+    /// calls `read`, and compares what `versionIn` makes of the value with `seen`.
+    template<typename Version, typename Read, typename VersionIn>
+    void trackVersion(const Version &seen, Read read, VersionIn versionIn)
+    {
+        m_checkVersion = [this, read, versionIn, known = &keep(seen)] {
+            whenReady(this, read(), [this, versionIn, known](const auto &all) {
+                if (!all)
+                    return showError(all.error().message);
+                if (const Version stored = versionIn(*all); std::exchange(*known, stored) != stored)
+                    return showConflict(Conflict::Changed);
+                m_request();
+            });
+        };
+    }
+
     /// Opens the dialog. Its button `action` calls `request`, which returns a future Result. If
     /// that succeeds, the dialog closes and passes it to `onDone`.
     template<typename Request, typename OnDone>
@@ -155,6 +171,7 @@ private:
     std::map<QWidget *, Row> m_rows; ///< By field.
     std::function<std::vector<Problem>()> m_validate;
     std::function<void()> m_onConflict;
+    std::function<void()> m_checkVersion; ///< Calls m_request.
     std::function<void()> m_request;
     bool m_wasSubmitted = false;
     ErrorLine *m_error;

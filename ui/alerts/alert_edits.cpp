@@ -4,6 +4,8 @@
 #include "engine/authoring/alerts.h"
 #include "engine/base/when_ready.h"
 
+#include <QJsonArray>
+
 #include <algorithm>
 
 namespace millrace::ui {
@@ -19,6 +21,22 @@ std::optional<Alert> findAlert(const std::vector<Alert> &alerts, const QString &
 bool isSameAlert(const std::optional<Alert> &first, const std::optional<Alert> &second)
 {
     return first && second ? first->document == second->document : !first && !second;
+}
+
+// An empty text stands for no alert.
+QString alertToText(std::optional<Alert> alert)
+{
+    if (alert && alert->name.trimmed().isEmpty()) { // It could not be read again.
+        alert->name = alert->id;
+        alert = authoring::withUpdatedDocument(*alert);
+    }
+    return alert ? QString::fromUtf8(authoring::writeAlerts({*alert})) : QString();
+}
+
+std::optional<Alert> alertFromText(const QString &text)
+{
+    const Result<Alert> alert = authoring::readAlert(text.toUtf8());
+    return alert ? std::optional(*alert) : std::nullopt;
 }
 
 } // namespace
@@ -89,100 +107,119 @@ void AlertEdits::remove(const QString &id)
 
 void AlertEdits::apply(const QString &id, const std::optional<Alert> &alert)
 {
+    m_bases.try_emplace(id, findAlert(m_stored, id));
     m_edits[id] = alert;
     reload(id);
 }
 
 void AlertEdits::reload(const QString &editedId)
 {
-    const std::vector<Alert> before = std::exchange(m_stored, m_service.alerts());
+    m_stored = m_service.alerts();
     if (!m_saving.isRunning()) { // Otherwise an edit may equal the version that is being replaced.
         std::erase_if(m_edits, [this](const auto &edit) {
-            return isSameAlert(edit.second, findAlert(m_stored, edit.first));
+            return isSameAlert(edit.second, findAlert(m_stored, edit.first))
+                || isSameAlert(edit.second, m_bases.at(edit.first));
         });
-        std::erase_if(m_conflicts, [this](const QString &id) { return !m_edits.contains(id); });
-        for (const Alert &known : before) {
-            if (m_edits.contains(known.id) && !isSameAlert(known, findAlert(m_stored, known.id))) {
-                m_conflicts.insert(known.id);
-                Q_EMIT changedExternally(known.name);
-            }
-        }
+        std::erase_if(m_bases, [this](const auto &base) { return !m_edits.contains(base.first); });
     }
     Q_EMIT changed(editedId);
 }
 
+QStringList AlertEdits::conflictingIds() const
+{
+    QStringList ids;
+    for (const auto &[id, base] : m_bases) {
+        if (!m_saving.isRunning() && !isSameAlert(base, findAlert(m_stored, id)))
+            ids << id;
+    }
+    return ids;
+}
+
+QStringList AlertEdits::conflicts() const
+{
+    QStringList names;
+    for (const QString &id : conflictingIds()) {
+        const std::optional<Alert> &edited = m_edits.at(id);
+        names << (edited ? edited : findAlert(m_stored, id))->name;
+    }
+    return names;
+}
+
 void AlertEdits::revertConflicts()
 {
-    for (const QString &id : std::exchange(m_conflicts, {}))
+    for (const QString &id : conflictingIds())
         m_undo->push(new Change(*this, {id, findAlert(m_stored, id)}, tr("Reload"), {}));
+}
+
+void AlertEdits::discard()
+{
+    m_edits.clear();
+    m_bases.clear();
+    m_undo->clear();
+    reload({});
+}
+
+void AlertEdits::overwrite()
+{
+    for (const QString &id : conflictingIds())
+        m_bases[id] = findAlert(m_stored, id);
+    save();
 }
 
 void AlertEdits::save()
 {
+    reload({});
+    if (!conflictingIds().isEmpty()) {
+        Q_EMIT refused();
+        return;
+    }
     if (!m_saving.tryStart())
         return;
+
     // Removals go first, because they may free a name.
     std::vector<Edit> edits(m_edits.begin(), m_edits.end());
     std::ranges::stable_partition(edits, [](const Edit &edit) { return !edit.second; });
-    m_originals = m_stored;
     saveNext(std::move(edits));
-}
-
-// Whatever is stored beyond the results of this save is someone else's change.
-void AlertEdits::endSave()
-{
-    m_saving.finish();
-    m_stored = m_originals;
-    reload({});
 }
 
 void AlertEdits::saveNext(std::vector<Edit> edits)
 {
+    std::erase_if(edits, [this](const Edit &edit) { return !m_bases.contains(edit.first); });
     if (edits.empty()) {
-        const bool savesAgain = m_saving.isRequested();
-        endSave();
-        if (savesAgain && !m_conflicts.empty())
-            Q_EMIT failed(*m_conflicts.begin(), tr("The alert was changed elsewhere."));
-        else if (savesAgain)
-            save();
-        else if (m_conflicts.empty()) // Otherwise the warning of changedExternally() must stay.
-            Q_EMIT saved();
+        if (m_saving.finish())
+            return save();
+        reload({});
+        Q_EMIT saved();
         return;
     }
 
     const Edit edit = edits.front();
     edits.erase(edits.begin());
+    const std::optional<Alert> &base = m_bases.at(edit.first);
     whenReady(this,
-              edit.second ? m_service.saveAlert(*edit.second, findAlert(m_originals, edit.first))
-                          : m_service.removeAlert(edit.first, findAlert(m_originals, edit.first)),
+              edit.second ? m_service.saveAlert(*edit.second, base)
+                          : m_service.removeAlert(edit.first, base),
               [this, edits, id = edit.first, sent = edit.second](const Result<void> &outcome) {
                   if (outcome || outcome.error().code == ErrorCode::NotFound) {
-                      std::erase_if(m_originals, [&id](const Alert &old) { return old.id == id; });
-                      m_conflicts.erase(id);
-                      if (sent)
-                          m_originals.push_back(*sent);
+                      if (m_bases.contains(id)) // It may have been discarded meanwhile.
+                          m_bases[id] = sent;
                       return saveNext(edits);
                   }
-                  endSave();
-                  Q_EMIT failed(id, outcome.error().message);
-                  const std::optional<Alert> edited = find(id);
-                  if (outcome.error().code == ErrorCode::Conflict && edited) {
-                      m_conflicts.insert(id);
-                      Q_EMIT changedExternally(edited->name);
-                  }
+                  m_saving.finish();
+                  reload({});
+                  if (conflictingIds().contains(id))
+                      Q_EMIT refused();
+                  else
+                      Q_EMIT failed(id, outcome.error().message);
               });
 }
 
+// Has the edit and its base for each ID.
 QJsonObject AlertEdits::recoveryState() const
 {
     QJsonObject state;
-    for (auto [id, alert] : m_edits) {
-        if (alert && alert->name.trimmed().isEmpty()) { // It could not be read again.
-            alert->name = id;
-            alert = authoring::withUpdatedDocument(*alert);
-        }
-        state.insert(id, alert ? QString::fromUtf8(authoring::writeAlerts({*alert})) : QString());
-    }
+    for (const auto &[id, alert] : m_edits)
+        state.insert(id, QJsonArray{alertToText(alert), alertToText(m_bases.at(id))});
     return state;
 }
 
@@ -190,11 +227,20 @@ void AlertEdits::recover(const QJsonObject &state)
 {
     m_undo->beginMacro(tr("Recover edits"));
     for (const QString &id : state.keys()) {
-        const QByteArray xml = state.value(id).toString().toUtf8();
-        if (xml.isEmpty())
-            remove(id);
-        else if (const Result<Alert> alert = authoring::readAlert(xml))
+        const QJsonValue entry = state.value(id);
+        // Version 1.5 kept no base.
+        const QString edited = entry.isArray() ? entry[0].toString() : entry.toString();
+        const QString base = entry[1].toString();
+        const std::optional<Alert> alert = alertFromText(edited);
+        if (!alert && !edited.isEmpty())
+            continue;
+
+        const std::optional<Alert> stored = findAlert(m_stored, id);
+        m_bases[id] = base == alertToText(stored) ? stored : alertFromText(base);
+        if (alert)
             put(*alert, {});
+        else
+            remove(id);
     }
     m_undo->endMacro();
 }

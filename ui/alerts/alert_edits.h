@@ -9,7 +9,6 @@
 
 #include <map>
 #include <optional>
-#include <set>
 
 namespace millrace::ui {
 
@@ -34,10 +33,17 @@ public:
     void put(const Alert &alert, const QString &text, const QString &field = {});
     /// Removes an alert as an undoable edit.
     void remove(const QString &id);
-    /// Saves the edits one by one, until saved(), failed() or changedExternally().
+    /// Returns the names of the edited alerts that someone else has changed or removed.
+    QStringList conflicts() const;
+    /// Saves the edits one by one, until saved() or failed(). While there are conflicts(), it emits
+    /// refused() instead.
     void save();
+    /// Saves the edits in place of whatever is stored.
+    void overwrite();
     /// Drops the edits of the alerts that were changed elsewhere. This can be undone.
     void revertConflicts();
+    /// Drops all edits.
+    void discard();
 
     /// These implement Page::recoveryState() and Page::recover().
     QJsonObject recoveryState() const;
@@ -47,8 +53,7 @@ Q_SIGNALS:
     /// Emitted after any change. `id` is the alert that was edited, or empty.
     void changed(const QString &id);
     void saved();
-    /// Emitted if someone else has changed or removed an alert that has unsaved edits.
-    void changedExternally(const QString &name);
+    void refused();
     /// Emitted if the alert `id` could not be saved. It and the later ones stay modified.
     void failed(const QString &id, const QString &reason);
 
@@ -58,15 +63,15 @@ private:
 
     void apply(const QString &id, const std::optional<Alert> &alert);
     void reload(const QString &editedId);
-    void endSave();
+    QStringList conflictingIds() const;
     void saveNext(std::vector<Edit> edits);
 
     ConfigurationService &m_service;
     QUndoStack *m_undo;
     std::vector<Alert> m_stored;
-    std::vector<Alert> m_originals; ///< What m_stored was when the running save began.
     std::map<QString, std::optional<Alert>> m_edits; ///< By ID. Empty for a removed alert.
-    std::set<QString> m_conflicts; ///< The IDs of edited alerts that were changed elsewhere.
+    /// The stored version that each edit is based on. Empty for a new alert.
+    std::map<QString, std::optional<Alert>> m_bases;
     CoalescedTask m_saving;
 };
 

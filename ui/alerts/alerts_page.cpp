@@ -13,10 +13,10 @@
 #include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/popups.h"
 #include "ui/widgets/row_menu.h"
-#include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/tool_command.h"
 
@@ -80,10 +80,13 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     });
     connect(m_edits, &AlertEdits::changed, this, &AlertsPage::showAlerts);
     connect(m_edits, &AlertEdits::saved, m_bar, &MessageBar::dismiss);
-    connect(m_edits, &AlertEdits::changedExternally, this, [this](const QString &name) {
-        ConflictNotice::show(m_bar, tr("The alert %1 was changed elsewhere.").arg(name),
-                             [this] { m_edits->revertConflicts(); });
-    });
+    auto *conflict = new ConflictNotice(
+        tr("The alerts were changed elsewhere."),
+        {[this] { m_edits->revertConflicts(); }, [this] { m_edits->overwrite(); }}, this);
+    connect(m_edits, &AlertEdits::changed, conflict,
+            [this, conflict] { conflict->setConflicts(m_edits->conflicts()); });
+    connect(m_edits, &AlertEdits::refused, conflict, &ConflictNotice::showRefusal);
+    connect(m_edits, &AlertEdits::refused, this, &Page::saveRefused);
     connect(m_edits, &AlertEdits::failed, this, [this](const QString &id, const QString &reason) {
         showAlerts(id);
         m_bar->show(MessageBar::Kind::Error, tr("The alert was not saved."), reason);
@@ -174,6 +177,11 @@ bool AlertsPage::isModified() const
 void AlertsPage::save()
 {
     m_edits->save();
+}
+
+void AlertsPage::discard()
+{
+    m_edits->discard();
 }
 
 QJsonObject AlertsPage::recoveryState() const

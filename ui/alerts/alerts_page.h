@@ -36,6 +36,7 @@ public:
     QString helpKeyword() const override;
     bool isModified() const override;
     void save() override;
+    void discard() override;
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     QUndoStack *undoStack() const override;

@@ -3,13 +3,16 @@
 
 #include "engine/base/literals.h"
 #include "ui/commands/channel_commands.h"
+#include "ui/core/history_target.h"
 #include "ui/document/channel_document.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/status_chip.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/focus_target.h"
+#include "ui/widgets/link_button.h"
 #include "ui/widgets/revision_text.h"
 #include "ui/widgets/text.h"
 
@@ -97,7 +100,8 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
                              const ChannelId &channel, QWidget *parent)
     : CompactRow(parent), m_channel(sources, channel), m_layout(new QHBoxLayout(this)),
       m_name(new DropDownLabel(120, this)), m_state(new DropDownLabel(200, this)),
-      m_edited(new ElidedLabel(this)), m_send(new QPushButton(icon(u"send"_s), tr("Send"), this)),
+      m_edited(new ElidedLabel(this)), m_discard(new LinkButton(tr("Discard…"), this)),
+      m_send(new QPushButton(icon(u"send"_s), tr("Send"), this)),
       m_save(new QPushButton(tr("Save"), this)),
       m_deploy(new QPushButton(tr("Save and deploy"), this)),
       m_push(new QPushButton(tr("Push…"), this))
@@ -117,6 +121,9 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     m_edited->setObjectName(u"editedSinceDeployment"_s);
     m_edited->setForegroundRole(QPalette::PlaceholderText);
     m_edited->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_discard->setObjectName(u"editorDiscard"_s);
+    m_discard->setToolTip(tr("Discard the unsaved edits of the channel"));
+    m_discard->hide();
     m_deploy->setIcon(icon(u"deploy"_s, Token::OnAccent));
     m_deploy->setProperty("primary", true);
     m_send->setObjectName(u"editorSend"_s);
@@ -135,6 +142,8 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     m_layout->addWidget(m_name);
     m_layout->addWidget(m_state);
     m_layout->addWidget(m_edited, 1);
+    m_layout->addWidget(m_discard);
+    m_layout->addStretch();
     for (QPushButton *button : {m_send, m_save, m_deploy, m_push}) {
         button->setAccessibleName(button->text());
         m_layout->addWidget(button);
@@ -165,25 +174,57 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     });
     connect(m_deploy, &QPushButton::clicked, &commands, [&commands, channel] {
         if (commitEditedCell())
-            commands.run(ChannelCommands::Command::Deploy, channel);
+            commands.saveAndDeploy(channel);
     });
     connect(m_push, &QPushButton::clicked, this, &ChannelHeader::saveAndPush);
+    connect(m_discard, &LinkButton::clicked, &commands,
+            [&commands, channel] { Q_EMIT commands.discardRequested(channel); });
     connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::refresh);
+    addConflictNotice(commands);
+}
+
+void ChannelHeader::addConflictNotice(ChannelCommands &commands)
+{
+    const auto withDocument = [this](void (ChannelDocument::*action)()) {
+        return [this, action] {
+            if (ChannelDocument *document = m_channel.document(); document && commitEditedCell())
+                std::invoke(action, document);
+        };
+    };
+    const auto compare = [this, &commands] {
+        Q_EMIT commands.navigationRequested(targetForHistory(
+            {HistorySubject::Kind::Channel, m_channel.id()}, HistoryComparison::Editor));
+    };
+    auto *notice = new ConflictNotice(tr("The channel was changed elsewhere."),
+                                      {withDocument(&ChannelDocument::reload),
+                                       withDocument(&ChannelDocument::overwrite), compare},
+                                      this);
+
+    const auto follow = [this, notice] {
+        const ChannelDocument *document = m_channel.document();
+        const bool hasConflict = document && document->hasConflict();
+        notice->setConflicts(hasConflict ? QStringList{document->channel().name} : QStringList());
+    };
+    connect(&m_channel, &EditedChannel::changed, notice, follow);
+    connect(&m_channel, &EditedChannel::saveRefused, notice, &ConflictNotice::showRefusal);
+    follow();
 }
 
 void ChannelHeader::setSampleChooser(QWidget *chooser)
 {
     m_sampleChooser = chooser;
     m_layout->insertWidget(m_layout->indexOf(m_send), chooser);
-    setTabOrder(m_state, chooser);
+    setTabOrder(m_discard, chooser);
 }
 
 void ChannelHeader::setSampleStatus(QWidget *status)
 {
     m_sampleStatus = status;
     // Next to the free space, it moves no button when a result changes its width.
-    m_layout->insertWidget(m_layout->indexOf(m_edited) + 1, status);
-    setTabOrder(m_state, status);
+    // With a stretch factor, it is also the first to give way in a narrow header.
+    status->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    m_layout->insertWidget(m_layout->indexOf(m_discard) + 2, status, 1);
+    setTabOrder(m_discard, status);
 }
 
 void ChannelHeader::setOrigin(Origin origin)
@@ -269,8 +310,9 @@ void ChannelHeader::showState(const ChannelSnapshot &snapshot)
     m_state->setText(channelStateLabel(snapshot.state));
     m_state->setAccessibleName(m_state->text());
     m_state->setIcon(channelStateIcon(snapshot.state, *this));
-    const bool isEdited = snapshot.isEditedSinceDeployed()
-        || (m_channel.document() && m_channel.document()->isModified());
+    const bool isModified = m_channel.document() && m_channel.document()->isModified();
+    const bool isEdited = snapshot.isEditedSinceDeployed() || isModified;
+    m_discard->setVisible(isModified);
     // The count of the edit's effect needs the room.
     const bool isBrief = m_sampleStatus && !m_showsMessages;
     if (snapshot.deployedRevision > 0 && isEdited)
@@ -283,6 +325,7 @@ void ChannelHeader::showState(const ChannelSnapshot &snapshot)
     else
         m_edited->clear();
     m_edited->setMinimumWidth(isBrief ? m_edited->sizeHint().width() : 0);
+    m_edited->setMaximumWidth(m_edited->sizeHint().width()); // Discard stays beside it.
     m_edited->setToolTip(changeText(snapshot));
     m_send->setEnabled(snapshot.state == ChannelState::Started
                        || snapshot.state == ChannelState::Paused);

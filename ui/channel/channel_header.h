@@ -13,6 +13,7 @@ namespace millrace::ui {
 
 class CellTyping;
 class ChannelCommands;
+class LinkButton;
 
 /// Returns the symbol of `state` in the size and colors of `widget`. UI thread only.
 QIcon channelStateIcon(ChannelState state, const QWidget &widget);
@@ -54,6 +55,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void addConflictNotice(ChannelCommands &commands);
     void saveAndPush();
     void refresh();
     void showState(const ChannelSnapshot &snapshot);
@@ -63,6 +65,7 @@ private:
     QToolButton *m_name;
     QToolButton *m_state;
     QLabel *m_edited;
+    LinkButton *m_discard;
     QPushButton *m_send;
     QWidget *m_sampleChooser = nullptr;
     QWidget *m_sampleStatus = nullptr;

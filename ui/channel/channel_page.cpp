@@ -17,7 +17,6 @@
 #include "ui/channel/summary_view.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/export_notice.h"
-#include "ui/core/history_target.h"
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
 #include "ui/document/channel_documents.h"
@@ -28,7 +27,6 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/saved_state.h"
 
 #include <QApplication>
 #include <QDir>
@@ -103,23 +101,15 @@ void ChannelPage::connectParts()
     const ChannelId id = m_document->id();
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, [this](bool isModified) {
         if (!isModified)
-            m_bar->dismiss(); // Any external change has been loaded or overwritten.
+            m_bar->dismiss(); // A failed save no longer matters.
         Q_EMIT titleChanged();
     });
 
     connect(m_document.get(), &ChannelDocument::saved, m_bar, &MessageBar::dismiss);
-    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
-        const auto compare = [this] {
-            Q_EMIT navigationRequested(targetForHistory(
-                {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
-        };
-        ConflictNotice::show(
-            m_bar, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
-            compare);
-    });
-
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
-        m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."), error.message);
+        if (!m_document->hasConflict()) // The header shows that.
+            m_bar->show(MessageBar::Kind::Error, tr("The channel could not be saved."),
+                        error.message);
     });
 
     connect(&m_channels, &ChannelList::listChanged, this, [this, id] {

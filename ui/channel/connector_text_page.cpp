@@ -15,7 +15,6 @@
 #include "ui/preview/script_workbench.h"
 #include "ui/widgets/caret.h"
 #include "ui/widgets/message_bar.h"
-#include "ui/widgets/saved_state.h"
 
 #include <QBoxLayout>
 #include <QSplitter>
@@ -49,10 +48,9 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
     connect(m_document.get(), &ChannelDocument::modifiedChanged, this, &Page::titleChanged);
     connect(m_document.get(), &ChannelDocument::saved, m_bar, &MessageBar::dismiss);
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
-        m_bar->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
+        if (!m_document->hasConflict()) // The header shows that.
+            m_bar->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
     });
-    connect(m_document.get(), &ChannelDocument::changedExternally, this,
-            [this] { ConflictNotice::show(m_bar, tr("The channel was changed elsewhere.")); });
     connect(&channels, &ChannelList::listChanged, this, [this] {
         if (!m_channels.find(m_document->id()))
             Q_EMIT subjectRemoved();

@@ -32,6 +32,11 @@ void EditedChannel::watch(ChannelDocument *document)
     m_document = document;
     connect(document, &ChannelDocument::changed, this, &EditedChannel::invalidate);
     connect(document, &ChannelDocument::modifiedChanged, this, &EditedChannel::changed);
+    connect(document, &ChannelDocument::conflictChanged, this, &EditedChannel::changed);
+    connect(document, &ChannelDocument::saveFailed, this, [this, document] {
+        if (document->hasConflict())
+            Q_EMIT saveRefused();
+    });
     // Queued, because the receivers may belong to the page that is being destroyed.
     connect(document, &QObject::destroyed, this, &EditedChannel::invalidate, Qt::QueuedConnection);
     invalidate();

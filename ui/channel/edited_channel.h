@@ -45,6 +45,8 @@ public:
 Q_SIGNALS:
     /// Emitted when the result of any of the methods may have changed.
     void changed();
+    /// Emitted if the document is not saved because it has a conflict.
+    void saveRefused();
 
 private:
     void watch(ChannelDocument *document);

@@ -30,11 +30,10 @@ ChannelCommands::ChannelCommands(ChannelService &channelService,
 {
     using enum Command;
     const auto key = [](const char *keys) { return QKeySequence(QLatin1String(keys)); };
-    addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("Ctrl+Alt+P"),
-              tr("Save any changes and deploy the channel"));
+    addAction(Deploy, tr("&Deploy"), u"deploy"_s, key("Ctrl+Alt+P"), tr("Deploy the channel"));
     addAction(Undeploy, tr("&Undeploy"), u"undeploy"_s, {}, tr("Stop and undeploy the channel"));
     addAction(DeployAll, tr("Deploy all…"), {}, key("Ctrl+Alt+A"),
-              tr("Save any changes and deploy all enabled channels"));
+              tr("Deploy all enabled channels"));
     addAction(RedeployAll, tr("Redeploy all…"), {}, {},
               tr("Undeploy all channels, then deploy the enabled ones"));
     addAction(Start, tr("&Start"), u"start"_s, key("Ctrl+F9"),
@@ -329,11 +328,8 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
                           std::bind_front(&ChannelCommands::applyWith, this, action, ids));
     };
     switch (command) {
-    case Command::Deploy: // The edits may change the dependencies.
-        return whenSaved(ids, [this](const std::vector<ChannelId> &saved) {
-            whenRelatedChosen(m_deploymentService, ChannelAction::Deploy, saved, this,
-                              std::bind_front(&ChannelCommands::deployWith, this, saved));
-        });
+    case Command::Deploy:
+        return whenEditsAreSettled(ids, std::bind_front(&ChannelCommands::deploySaved, this));
     case Command::Undeploy: return askAndApply(ChannelAction::Undeploy);
     case Command::Start: return askAndApply(ChannelAction::Start);
     case Command::Pause: return askAndApply(ChannelAction::Pause);
@@ -342,6 +338,18 @@ void ChannelCommands::runForAll(Command command, const std::vector<ChannelId> &i
         for (const ChannelId &id : ids)
             run(command, id);
     }
+}
+
+void ChannelCommands::saveAndDeploy(const ChannelId &id)
+{
+    whenSaved({id}, std::bind_front(&ChannelCommands::deploySaved, this));
+}
+
+// This follows the saving, because the edits may change the dependencies.
+void ChannelCommands::deploySaved(const std::vector<ChannelId> &ids)
+{
+    whenRelatedChosen(m_deploymentService, ChannelAction::Deploy, ids, this,
+                      std::bind_front(&ChannelCommands::deployWith, this, ids));
 }
 
 // A related channel is only started, so that it keeps its version and its unsaved edits.
@@ -448,6 +456,19 @@ void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done
     });
 }
 
+void ChannelCommands::whenEditsAreSettled(const std::vector<ChannelId> &ids,
+                                          const WithChannels &then)
+{
+    if (!m_askToSave)
+        return whenSaved(ids, then);
+    m_askToSave(ids, [this, ids, then](Edits edits) {
+        if (edits == Edits::Save)
+            whenSaved(ids, then);
+        else
+            then(ids);
+    });
+}
+
 // Saves the channels in order. One that fails to save is reported and skipped.
 void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const WithChannels &then)
 {
@@ -460,11 +481,13 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const WithChannels &
             continue;
         auto *turn = new QObject(this); // Its connections keep the document alive until saved.
         connect(document.get(), &ChannelDocument::saved, turn, [this, turn, document, ids, then] {
+            document->disconnect(turn);
             turn->deleteLater();
             whenSaved(ids, then);
         });
         connect(document.get(), &ChannelDocument::saveFailed, turn,
                 [this, turn, document, ids, then](const Error &error) {
+                    document->disconnect(turn);
                     turn->deleteLater();
                     Q_EMIT failed(tr("%1 was not deployed because it could not be saved.")
                                       .arg(document->channel().name),
@@ -483,8 +506,8 @@ void ChannelCommands::whenSaved(std::vector<ChannelId> ids, const WithChannels &
 // Saves the channels, then has them reviewed.
 void ChannelCommands::whenDeployable(const std::vector<ChannelId> &ids, const Deployment &then)
 {
-    whenSaved(ids,
-              [this, then](const std::vector<ChannelId> &saved) { whenConfirmed(saved, then); });
+    whenEditsAreSettled(
+        ids, [this, then](const std::vector<ChannelId> &saved) { whenConfirmed(saved, then); });
 }
 
 // Asks the questions that come before deploying the saved versions.
@@ -661,8 +684,14 @@ void ChannelCommands::cancelJob(qint64 jobId)
 
 void ChannelCommands::remove(const ChannelId &id)
 {
-    report(m_channelService.removeChannel(id),
-           tr("%1 could not be deleted.").arg(m_channels.name(id)));
+    whenReady(this, m_channelService.removeChannel(id),
+              [this, id, name = m_channels.name(id)](const Result<void> &removed) {
+                  if (!removed)
+                      Q_EMIT failed(tr("%1 could not be deleted.").arg(name),
+                                    removed.error().message);
+                  else if (m_documents)
+                      m_documents->discard(id);
+              });
 }
 
 } // namespace millrace::ui

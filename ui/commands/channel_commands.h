@@ -77,6 +77,14 @@ public:
     /// Sets the open documents, whose edits are saved before their channel is deployed. `documents`
     /// may be null and must otherwise outlive this object.
     void setDocuments(ChannelDocuments *documents) { m_documents = documents; }
+    /// What a deployment does with the unsaved edits of its channels.
+    enum class Edits { Save, Leave };
+    /// Calls `proceed` with the user's choice for these channels, unless the user cancels.
+    using SaveQuestion = std::function<void(const std::vector<ChannelId> &ids,
+                                            const std::function<void(Edits)> &proceed)>;
+    /// Sets a function that comes before each deployment except saveAndDeploy(). Without one, edits
+    /// are saved.
+    void setSaveQuestion(SaveQuestion question) { m_askToSave = std::move(question); }
     /// Takes the place of whenReviewed(), to which it may add questions of its own.
     using DeployGuard =
         std::function<void(const std::vector<ChannelId> &ids, const ReviewedDeployment &deploy)>;
@@ -94,6 +102,8 @@ public:
                       std::vector<SelectedConnector> connectors = {});
     /// Runs a lifecycle command or Rename on one channel, regardless of the selection.
     void run(Command command, const ChannelId &id);
+    /// Like run() for Deploy, for a button that says that it saves.
+    void saveAndDeploy(const ChannelId &id);
     /// Runs a lifecycle command on several channels in dependency order.
     void runForAll(Command command, const std::vector<ChannelId> &ids);
     /// Runs DeployAll or RedeployAll without asking for confirmation.
@@ -109,7 +119,7 @@ public:
     enum class ConnectorCommand { Start, Stop, Retry };
     /// Starts or stops one connector, or makes its queue try again. Connector 0 is the source.
     void run(ConnectorCommand command, const ChannelId &id, MetaDataId connector);
-    /// Deletes the channel without asking for confirmation.
+    /// Deletes the channel, with its unsaved edits, without asking for confirmation.
     void remove(const ChannelId &id);
 
 Q_SIGNALS:
@@ -141,6 +151,8 @@ Q_SIGNALS:
     /// Asks for the messages or the editor of a connector.
     void navigationRequested(const millrace::ui::NavigationTarget &target);
     void renameRequested(const QString &channelId);
+    /// Asks to discard the channel's unsaved edits, after a question.
+    void discardRequested(const QString &channelId);
     void cloneRequested(const QString &channelId);
     void exportRequested(const std::vector<QString> &channelIds);
     void removeRequested(const QString &channelId);
@@ -157,6 +169,8 @@ private:
     void updateActions();
     void trigger(Command command);
     using WithChannels = std::function<void(const std::vector<ChannelId> &ids)>;
+    void whenEditsAreSettled(const std::vector<ChannelId> &ids, const WithChannels &then);
+    void deploySaved(const std::vector<ChannelId> &ids);
     void whenSaved(std::vector<ChannelId> ids, const WithChannels &then);
     using Deployment =
         std::function<void(const std::vector<ChannelId> &saved, const QStringList &acceptedQueues)>;
@@ -180,6 +194,7 @@ private:
     MessageService &m_messageService;
     const ChannelList &m_channels;
     ChannelDocuments *m_documents = nullptr;
+    SaveQuestion m_askToSave;
     DeployGuard m_deployGuard;
     std::array<QAction *, commandCount> m_actions{};
     std::vector<ChannelId> m_selection;

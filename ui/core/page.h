@@ -41,12 +41,13 @@ public:
     /// Returns whether the page has unsaved edits to an item, such as a code template, that the
     /// given channel uses.
     virtual bool hasEditsUsedBy(const QString &) const { return false; }
-    /// Starts saving. If that fails, the page shows the error and stays modified.
+    /// Starts saving. If that fails, the page shows the error and stays modified. It never
+    /// overwrites someone else's change; see saveRefused().
     virtual void save() {}
-    /// Called when the page closes without saving. PageArea discards ChannelDocument edits itself.
+    /// Drops the unsaved edits. PageArea discards ChannelDocument edits itself.
     virtual void discard() {}
-    /// Returns the edited content for crash recovery. Empty if the page has none of its own;
-    /// ChannelDocuments takes care of channels.
+    /// Returns the edited content, and the version that it is based on, for crash recovery. Empty
+    /// if the page has none of its own; ChannelDocuments takes care of channels.
     virtual QJsonObject recoveryState() const { return {}; }
     /// Applies the result of recoveryState() as an unsaved edit.
     virtual void recover(const QJsonObject &) {}
@@ -64,6 +65,12 @@ Q_SIGNALS:
     void moved();
     /// Asks the main window to navigate to a target on any page.
     void navigationRequested(const millrace::ui::NavigationTarget &location);
+    /// Emitted if a save has failed because the edits conflict with someone else's change. The page
+    /// then shows a ConflictNotice.
+    void saveRefused();
+    /// Asks the main window to discard unsaved edits, after a question. It picks those of the
+    /// page, or of the page's channel.
+    void discardRequested();
     /// Emitted when the page's subject has been deleted. The page is then closed.
     void subjectRemoved();
 };

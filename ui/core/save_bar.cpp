@@ -22,6 +22,13 @@ SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
     text->setText(hint);
     text->setForegroundRole(QPalette::PlaceholderText);
 
+    auto *discard = new LinkButton(tr("Discard…"), this);
+    discard->setObjectName(u"pageDiscard"_s);
+    discard->hide();
+    connect(discard, &LinkButton::clicked, page, &Page::discardRequested);
+    connect(page, &Page::titleChanged, discard,
+            [page, discard] { discard->setVisible(page->isModified()); });
+
     auto *save = new QPushButton(tr("Save"), this);
     save->setObjectName(u"pageSave"_s);
     save->setToolTip(
@@ -40,6 +47,7 @@ SaveBar::SaveBar(const QString &hint, Page *page) : QWidget(page)
     layout->setContentsMargins(scaled(12, this), scaled(5, this), scaled(12, this),
                                scaled(6, this));
     layout->addWidget(text, 1);
+    layout->addWidget(discard);
     layout->addWidget(save);
 }
 

@@ -8,8 +8,8 @@ namespace millrace::ui {
 
 class Page;
 
-/// The top row of a page that edits workspace settings or shared code: a hint and a Save button,
-/// which is enabled while the page is modified. No operation can fail. UI thread only.
+/// The top row of a page that edits workspace settings or shared code: a hint, and Discard and
+/// Save for as long as the page is modified. No operation can fail. UI thread only.
 class SaveBar : public QWidget
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::SaveBar)

@@ -16,16 +16,21 @@ namespace millrace::ui {
 
 namespace {
 
+PropertyTree withoutRevision(PropertyTree document)
+{
+    std::erase_if(document.children,
+                  [](const PropertyTree &child) { return child.name == "revision"; });
+    return document;
+}
+
 // Returns whether `stored` is more than what saving `sent` over `original` has made. Saving adds to
 // a document, so the revision tells. Enabling a channel does not change that.
-bool isLaterSave(const ChannelConfig &stored, PropertyTree sent, PropertyTree original,
-                 bool sentEnabled)
+bool isLaterSave(const ChannelConfig &stored, const PropertyTree &sent,
+                 const PropertyTree &original, bool sentEnabled)
 {
-    const qint64 revision = original.number("revision", 0);
-    for (PropertyTree *document : {&sent, &original})
-        std::erase_if(document->children,
-                      [](const PropertyTree &child) { return child.name == "revision"; });
-    return stored.revision > revision + (sent == original ? 0 : 1) || stored.enabled != sentEnabled;
+    const bool isChange = withoutRevision(sent) != withoutRevision(original);
+    return stored.revision > original.number("revision", 0) + (isChange ? 1 : 0)
+        || stored.enabled != sentEnabled;
 }
 
 } // namespace
@@ -82,7 +87,7 @@ private:
 ChannelDocument::ChannelDocument(ChannelService &channelService, ChannelConfig channel,
                                  QObject *parent)
     : QObject(parent), m_channelService(channelService), m_channel(std::move(channel)),
-      m_stored(m_channel.document), m_saved(m_stored), m_baseRevision(m_channel.revision)
+      m_stored(m_channel.document), m_saved(m_stored)
 {}
 
 ChannelDocument::~ChannelDocument() = default;
@@ -92,6 +97,15 @@ void ChannelDocument::updateModified()
     const bool isModified = m_channel.document != m_saved;
     if (std::exchange(m_isModified, isModified) != isModified)
         Q_EMIT modifiedChanged(isModified);
+    // Reloading clears the undo stack, which may be the caller.
+    if (m_hasConflict && !isModified)
+        QMetaObject::invokeMethod(this, &ChannelDocument::compareWithStored, Qt::QueuedConnection);
+}
+
+void ChannelDocument::setConflict(bool hasConflict)
+{
+    if (std::exchange(m_hasConflict, hasConflict) != hasConflict)
+        Q_EMIT conflictChanged();
 }
 
 Result<void> ChannelDocument::edit(const QString &text, const Change &change,
@@ -154,51 +168,56 @@ void ChannelDocument::save()
 {
     flush();
     endMerging();
-    if (!isModified() && !isSaving())
-        compareWithStored();
+    compareWithStored();
+    if (m_hasConflict) {
+        Q_EMIT saveFailed({ErrorCode::Conflict, tr("It conflicts with someone else's change.")});
+        return;
+    }
     if (!m_saving.tryStart())
         return;
 
-    std::optional<ChannelConfig> original; // Saving brings back a deleted channel.
-    if (m_channelService.channelConfig(id()))
-        original.emplace().document = m_stored;
+    ChannelConfig original;
+    original.document = m_stored;
     Q_EMIT savingChanged(true);
     whenReady(this, m_channelService.saveChannel(m_channel, original),
-              [this, original, saved = m_channel.document,
+              [this, saved = m_channel.document,
                enabled = m_channel.enabled](const Result<void> &outcome) {
                   const bool savesAgain = m_saving.finish();
                   Q_EMIT savingChanged(false);
-                  if (!outcome) {
-                      Error error = outcome.error();
-                      if (error.code == ErrorCode::Conflict)
-                          error.message = tr("The channel was changed elsewhere.");
-                      Q_EMIT saveFailed(error);
-                      compareWithStored(); // It may have failed for a change made elsewhere.
-                      return;
-                  }
                   const auto stored = m_channelService.channelConfig(id());
-                  const bool isOvertaken = stored && original
-                      && isLaterSave(*stored, saved, original->document, enabled);
-                  if (isOvertaken) {
-                      m_stored = saved;
-                  } else if (stored) {
-                      m_stored = stored->document; // Includes the new revision.
-                      m_baseRevision = stored->revision;
+                  if (!outcome) {
+                      const bool isOutdated = stored && stored->document != m_stored;
+                      if (outcome.error().code == ErrorCode::Conflict && isOutdated)
+                          return save(); // That merges the change, or refuses.
+                      Q_EMIT saveFailed(outcome.error());
+                      return compareWithStored();
                   }
+
+                  const bool isOvertaken = !stored
+                      || isLaterSave(*stored, saved, m_stored, enabled);
+                  m_stored = isOvertaken ? saved : stored->document; // That has the new revision.
                   m_saved = saved;
                   if (m_saved == tree())
                       m_typeMemory = m_typeMemory.lasting();
                   updateModified(); // There may have been edits during the save.
                   if (isOvertaken)
                       compareWithStored();
-                  if (savesAgain && isModified() && isOvertaken)
-                      Q_EMIT saveFailed(
-                          {ErrorCode::Conflict, tr("The channel was changed elsewhere.")});
-                  else if (savesAgain && isModified())
+                  if (savesAgain && isModified())
                       save();
                   else
                       Q_EMIT this->saved();
               });
+}
+
+void ChannelDocument::overwrite()
+{
+    const auto stored = m_channelService.channelConfig(id());
+    if (stored && m_hasConflict) {
+        m_stored = stored->document;
+        m_saved = m_stored; // No undo state matches it.
+        setConflict(false);
+    }
+    save();
 }
 
 void ChannelDocument::compareWithStored()
@@ -208,63 +227,61 @@ void ChannelDocument::compareWithStored()
 
     const auto stored = m_channelService.channelConfig(id());
     if (!stored || stored->document == m_stored)
-        return;
+        return setConflict(false);
 
     flush();
-    if (!isModified()) {
-        reload();
-        return;
-    }
+    if (!isModified() || withoutRevision(tree()) == withoutRevision(stored->document))
+        return reload();
 
     const auto both = authoring::combineWithStored(m_saved, tree(), stored->document);
-    Result<ChannelConfig> combined = both ? authoring::readChannel(*both) : Error();
-    m_stored = stored->document;
-    m_saved = m_stored; // No undo state matches the stored version now.
-    if (!combined) {
-        Q_EMIT changedExternally();
-        return;
-    }
+    if (Result<ChannelConfig> combined = both ? authoring::readChannel(*both) : Error())
+        rebase(std::move(*combined), stored->document);
+    else
+        setConflict(true);
+}
 
-    m_channel = std::move(*combined);
-    m_baseRevision = stored->revision;
+void ChannelDocument::reload()
+{
+    flush(); // Otherwise buffered input would become a new edit.
+    Result<ChannelConfig> stored = m_channelService.channelConfig(id());
+    if (!stored)
+        stored = authoring::readChannel(m_stored);
+    if (stored)
+        rebase(*stored, stored->document);
+}
+
+void ChannelDocument::rebase(ChannelConfig content, const PropertyTree &stored)
+{
+    m_channel = std::move(content);
+    m_stored = stored;
+    m_saved = stored;
     m_typeMemory = {};
+    setConflict(false);
     m_undoStack.clear(); // Its steps would take back the other change too.
     Q_EMIT changed();
     updateModified();
 }
 
-void ChannelDocument::reload()
+Result<void> ChannelDocument::recover(Draft draft)
 {
-    auto stored = m_channelService.channelConfig(id());
-    if (!stored)
-        return;
-    m_channel = std::move(*stored);
-    m_stored = m_channel.document;
-    m_saved = m_stored;
-    m_baseRevision = m_channel.revision;
-    m_typeMemory = {};
-    m_undoStack.clear();
-    Q_EMIT changed();
-    updateModified();
-}
+    // A draft has been through a file, which need not give back an equal tree.
+    const bool isCurrent = writeProperties(draft.stored) == writeProperties(m_stored);
+    if (isCurrent)
+        draft.edited.set("revision", tree().value("revision"));
+    ASSIGN_OR_RETURN(ChannelConfig edited, authoring::readChannel(std::move(draft.edited)));
+    std::optional<TreeChange> made = difference(tree(), edited.document);
+    if (!made)
+        return {};
 
-PropertyTree ChannelDocument::recoveryCopy() const
-{
-    PropertyTree copy = tree();
-    copy.set("revision", QByteArray::number(m_baseRevision));
-    return copy;
-}
-
-Result<void> ChannelDocument::recover(PropertyTree document)
-{
-    const int base = int(document.number("revision", 0));
-    document.set("revision", QByteArray::number(m_channel.revision));
-    const Result<void> edited = edit(tr("Recover unsaved edits"), [&document](PropertyTree &tree) {
-        tree = std::move(document);
-    });
-    if (edited && isModified() && std::exchange(m_baseRevision, base) != base)
-        Q_EMIT changedExternally();
-    return edited;
+    if (!isCurrent) {
+        m_stored = std::move(draft.stored);
+        m_saved = std::move(draft.saved);
+    }
+    m_edited = std::move(edited);
+    m_undoStack.push(
+        new EditCommand(*this, tr("Recover unsaved edits"), std::move(*made), m_typeMemory, {}));
+    compareWithStored();
+    return {};
 }
 
 } // namespace millrace::ui

@@ -20,7 +20,8 @@ struct TreeChange;
 /// editors of a channel share one document, obtained from ChannelDocuments, and follow changed().
 ///
 /// The engine sees edits only after save(). If saving fails, saveFailed() is emitted and the edits
-/// are kept. UI thread only.
+/// are kept. They keep the version that they started from until they are saved, merged or dropped,
+/// so that no save overwrites someone else's change unasked. UI thread only.
 class ChannelDocument : public QObject
 {
     Q_OBJECT
@@ -39,6 +40,8 @@ public:
     /// Returns whether the content differs from the saved version.
     bool isModified() const { return m_isModified; }
     bool isSaving() const { return m_saving.isRunning(); }
+    /// Returns whether someone else has saved a change that cannot be merged with the edits.
+    bool hasConflict() const { return m_hasConflict; }
     /// Returns whether the script files that the channel refers to may be shown. They stay hidden
     /// until an imported channel has been reviewed.
     authoring::ScriptFiles scriptFiles() const;
@@ -69,19 +72,27 @@ public:
     /// isModified().
     void flush() { Q_EMIT flushRequested(); }
     /// Saves asynchronously. If a save is in progress, another follows it, so saved() always refers
-    /// to the latest request. Fails with Busy if it would overwrite a change for which
-    /// changedExternally() has not been emitted yet.
+    /// to the latest request. Fails with Conflict while hasConflict(), or if the channel is gone.
     void save();
+    /// Saves the edited channel in place of whatever is stored.
+    void overwrite();
     /// Reloads the stored channel if someone else has changed it. Unsaved edits are merged if the
-    /// two sides have changed different scripts. Otherwise, changedExternally() is emitted.
+    /// two sides have changed different scripts, and are in conflict otherwise.
     void compareWithStored();
     /// Loads the stored channel, discarding unsaved edits.
     void reload();
-    /// Returns the edited channel, with the revision that the edits are based on.
-    PropertyTree recoveryCopy() const;
-    /// Applies a recoveryCopy() as one undo step, and emits changedExternally() if another revision
-    /// has been saved since. Fails like edit().
-    Result<void> recover(PropertyTree document);
+
+    /// Unsaved edits, and the version that they started from.
+    struct Draft
+    {
+        PropertyTree edited;
+        PropertyTree stored; ///< That version. Empty if it is unknown.
+        PropertyTree saved; ///< The same, without what saving has added to it.
+    };
+    Draft draft() const { return {tree(), m_stored, m_saved}; }
+    /// Applies a draft() as one undo step, and then acts like compareWithStored(). Call it before
+    /// any edit. Fails like edit().
+    Result<void> recover(Draft draft);
 
 Q_SIGNALS:
     /// Emitted whenever channel() changes.
@@ -95,26 +106,27 @@ Q_SIGNALS:
     void saveFailed(const millrace::Error &error);
     /// Asks views to commit buffered input now.
     void flushRequested();
-    /// Emitted if the stored channel changed while there are unsaved edits. Saving overwrites that
-    /// change.
-    void changedExternally();
+    /// Emitted when hasConflict() changes.
+    void conflictChanged();
 
 private:
     class EditCommand;
     void apply(const TreeChange &change, const PropertyTree &element);
     void updateModified();
+    void setConflict(bool hasConflict);
+    void rebase(ChannelConfig content, const PropertyTree &stored);
 
     ChannelService &m_channelService;
     ChannelConfig m_channel;
-    PropertyTree m_stored; ///< The last known stored version.
+    PropertyTree m_stored; ///< The stored version that the edits are based on.
     PropertyTree m_saved; ///< The baseline for isModified().
-    int m_baseRevision; ///< The one that was last loaded or saved here.
     /// The settings of previously selected types. Undo restores them together with the tree.
     TypeMemory m_typeMemory;
     QUndoStack m_undoStack;
     std::optional<ChannelConfig> m_edited; ///< Passed from edit() to its undo command.
     int m_mergeRound = 0;
     bool m_isModified = false;
+    bool m_hasConflict = false;
     CoalescedTask m_saving;
 };
 

@@ -4,6 +4,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
 
 #include <QDir>
 #include <QFile>
@@ -15,6 +16,13 @@ namespace millrace::ui {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+// In a recovery copy, this last child of the channel has Draft::stored and Draft::saved.
+constexpr char recoveryBaseName[] = "recoveryBase";
+
+} // namespace
+
 ChannelDocuments::ChannelDocuments(ChannelService &channelService, const QString &dataDir,
                                    SecretKey key, QObject *parent)
     : QObject(parent), m_channelService(channelService), m_dataDir(dataDir), m_key(std::move(key))
@@ -23,8 +31,10 @@ ChannelDocuments::ChannelDocuments(ChannelService &channelService, const QString
     m_recoveryTimer.setInterval(10s);
     connect(&m_recoveryTimer, &QTimer::timeout, this, &ChannelDocuments::writeRecoveryCopies);
     connect(&m_channelService, &ChannelService::channelsChanged, this, &ChannelDocuments::follow);
-    connect(&m_channelService, &ChannelService::channelListChanged, this,
-            [this] { follow(m_channelService.snapshots()); });
+    connect(&m_channelService, &ChannelService::channelListChanged, this, [this] {
+        closeDeleted();
+        follow(m_channelService.snapshots());
+    });
     follow(m_channelService.snapshots());
 }
 
@@ -38,6 +48,10 @@ std::shared_ptr<ChannelDocument> ChannelDocuments::open(const ChannelId &id)
         return nullptr;
     }
     auto document = std::make_shared<ChannelDocument>(m_channelService, std::move(*channel));
+    // A copy that cannot be read stays until the channel is edited.
+    if (auto copy = readCopy(recoveryFile(id));
+        copy && document->recover(std::move(*copy)) && !document->isModified())
+        removeCopy(id); // It had been saved after all.
     m_documents[id] = document;
     watch(document);
     Q_EMIT opened(document.get());
@@ -55,7 +69,7 @@ void ChannelDocuments::watch(const std::shared_ptr<ChannelDocument> &document)
     });
     connect(edited, &ChannelDocument::modifiedChanged, this, [this, id](bool isModified) {
         if (!isModified)
-            discardOwnCopy(id);
+            removeCopy(id);
         Q_EMIT modifiedChanged();
     });
     connect(edited, &QObject::destroyed, this, [this, id] {
@@ -94,13 +108,20 @@ QString ChannelDocuments::recoveryFile(const ChannelId &id) const
     return QDir(m_dataDir).filePath(u"recovery/%1.xml"_s.arg(name));
 }
 
-Result<ChannelConfig> ChannelDocuments::readCopy(const QString &fileName) const
+Result<ChannelDocument::Draft> ChannelDocuments::readCopy(const QString &fileName) const
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
     ASSIGN_OR_RETURN(const QByteArray xml, m_key.decryptText(file.readAll()));
-    return authoring::readChannelFile(xml);
+    ASSIGN_OR_RETURN(PropertyTree edited, authoring::readElement(xml));
+    const PropertyTree *found = edited.child(recoveryBaseName);
+    if (!found || found->children.size() != 2) // Version 1.5 kept no base.
+        return ChannelDocument::Draft{std::move(edited), {}, {}};
+
+    const PropertyTree base = *found;
+    edited.children.pop_back();
+    return ChannelDocument::Draft{std::move(edited), base.children[0], base.children[1]};
 }
 
 void ChannelDocuments::writeRecoveryCopies()
@@ -111,10 +132,13 @@ void ChannelDocuments::writeRecoveryCopies()
         if (!changed || !document->isModified())
             continue;
         const QString fileName = recoveryFile(document->id());
-        if (!m_ownCopies.contains(document->id()) && QFile::exists(fileName))
-            continue; // Keep an earlier run's copy until the user decides.
-        const Result<QByteArray> copy = m_key.encryptText(
-            writeProperties(document->recoveryCopy()));
+        ChannelDocument::Draft draft = document->draft();
+        if (!draft.stored.name.isEmpty()) {
+            PropertyTree &base = draft.edited.children.emplace_back();
+            base.name = recoveryBaseName;
+            base.children = {std::move(draft.stored), std::move(draft.saved)};
+        }
+        const Result<QByteArray> copy = m_key.encryptText(writeProperties(draft.edited));
         Result<void> written = copy
             ? createFolders(QFileInfo(fileName).path(), FileAccess::OwnerOnly)
             : Result<void>(copy.error());
@@ -127,7 +151,6 @@ void ChannelDocuments::writeRecoveryCopies()
             continue;
         }
         changed = false;
-        m_ownCopies.insert(document->id());
     }
 }
 
@@ -136,44 +159,56 @@ std::vector<ChannelDocuments::Recovery> ChannelDocuments::recoveries() const
     std::vector<Recovery> found;
     const QDir folder(QDir(m_dataDir).filePath(u"recovery"_s));
     for (const QFileInfo &info : folder.entryInfoList({u"*.xml"_s}, QDir::Files)) {
-        const auto channel = readCopy(info.filePath());
-        if (!channel)
-            continue;
-        if (!m_ownCopies.contains(channel->id))
-            found.push_back({channel->id, channel->name, info.lastModified()});
+        if (const auto copy = readCopy(info.filePath()))
+            found.push_back({copy->edited.string("id"), copy->edited.string("name")});
     }
     return found;
 }
 
-Result<std::shared_ptr<ChannelDocument>> ChannelDocuments::recover(const ChannelId &id)
-{
-    ASSIGN_OR_RETURN(auto copy, readCopy(recoveryFile(id)));
-    auto document = open(id);
-    if (!document)
-        return Error{ErrorCode::NotFound,
-                     tr("The channel \"%1\" is no longer in this workspace.").arg(copy.name)};
-    RETURN_IF_ERROR(document->recover(std::move(copy.document)));
-    m_ownCopies.insert(id);
-    if (!document->isModified())
-        discardRecovery(id); // it had been saved after all
-    return document;
-}
-
-void ChannelDocuments::discardOwnCopy(const ChannelId &id)
+void ChannelDocuments::removeCopy(const ChannelId &id)
 {
     m_changed[id] = false;
-    if (m_ownCopies.erase(id) > 0)
-        QFile::remove(recoveryFile(id));
+    QFile::remove(recoveryFile(id));
 }
 
-void ChannelDocuments::discardRecovery(const ChannelId &id)
+void ChannelDocuments::discard(const ChannelId &id)
 {
-    m_ownCopies.erase(id);
-    QFile::remove(recoveryFile(id));
-    const auto document = m_documents[id].lock(); // Its edits can be copied now.
-    m_changed[id] = document && document->isModified();
-    if (m_changed[id])
-        m_recoveryTimer.start();
+    if (const auto document = m_documents[id].lock())
+        document->reload();
+    removeCopy(id);
+    if (!m_channelService.channelConfig(id))
+        Q_EMIT deletedEditsChanged();
+}
+
+void ChannelDocuments::closeDeleted()
+{
+    for (const auto &document : all()) {
+        if (m_channelService.channelConfig(document->id()))
+            continue;
+        document->flush();
+        const bool hasEdits = document->isModified();
+        if (hasEdits)
+            writeRecoveryCopies();
+        document->disconnect(this);
+        m_documents.erase(document->id());
+        if (!hasEdits)
+            continue;
+
+        document->reload(); // Whoever still holds it has nothing to save.
+        Q_EMIT modifiedChanged();
+        Q_EMIT deletedEditsChanged();
+    }
+}
+
+QFuture<Result<void>> ChannelDocuments::restoreDeleted(const ChannelId &id)
+{
+    const auto copy = readCopy(recoveryFile(id));
+    if (!copy)
+        return readyFuture(Result<void>(copy.error()));
+    const auto channel = authoring::readChannel(copy->stored.name.isEmpty() ? copy->edited
+                                                                            : copy->stored);
+    return channel ? m_channelService.saveChannel(*channel, Original<ChannelConfig>::absent())
+                   : readyFuture(Result<void>(channel.error()));
 }
 
 } // namespace millrace::ui

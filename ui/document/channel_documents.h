@@ -5,19 +5,18 @@
 #include "engine/base/secret_key.h"
 #include "ui/document/channel_document.h"
 
-#include <QDateTime>
 #include <QTimer>
 
 #include <map>
 #include <memory>
-#include <set>
 
 namespace millrace::ui {
 
 /// Provides one shared ChannelDocument per channel, which lives as long as someone holds it.
 ///
 /// To survive a crash, unsaved edits are copied to the workspace's "recovery" folder within ten
-/// seconds. Write errors are reported through recoveryFailed(). UI thread only.
+/// seconds, and come back when the document is next opened. Write errors are reported through
+/// recoveryFailed(). UI thread only.
 class ChannelDocuments : public QObject
 {
     Q_OBJECT
@@ -37,18 +36,16 @@ public:
     {
         ChannelId channelId;
         QString name;
-        QDateTime written;
     };
-    /// Returns the copies left by an earlier run. They are not overwritten until they are recovered
-    /// or discarded.
+    /// Returns the copies that can be read. Their channels may have been deleted.
     std::vector<Recovery> recoveries() const;
-    /// Opens the document and applies its recovery copy as one undo step. Fails with NotFound,
-    /// Invalid or Io.
-    Result<std::shared_ptr<ChannelDocument>> recover(const ChannelId &id);
-    /// Deletes the channel's recovery copy, whichever run wrote it.
-    void discardRecovery(const ChannelId &id);
-    /// Deletes the channel's recovery copy only if this run wrote it.
-    void discardOwnCopy(const ChannelId &id);
+    /// Discards the channel's unsaved edits, and their recovery copy.
+    void discard(const ChannelId &id);
+    /// Closes the documents of deleted channels. Their unsaved edits stay as recovery copies.
+    void closeDeleted();
+    /// Saves a deleted channel again, as it was before the edits in its recovery copy. Fails like
+    /// ChannelService::saveChannel(), or if the copy cannot be read.
+    QFuture<Result<void>> restoreDeleted(const ChannelId &id);
     /// Writes the pending recovery copies now.
     void writeRecoveryCopies();
 
@@ -56,6 +53,8 @@ Q_SIGNALS:
     void opened(millrace::ui::ChannelDocument *document);
     /// Emitted when the modified state of any document changes.
     void modifiedChanged();
+    /// Emitted when a deleted channel has left unsaved edits, or those are discarded.
+    void deletedEditsChanged();
     /// Reports that a recovery copy could not be written. `reason` names the file.
     void recoveryFailed(const QString &reason);
 
@@ -63,14 +62,14 @@ private:
     void watch(const std::shared_ptr<ChannelDocument> &document);
     void follow(const std::vector<ChannelSnapshot> &channels);
     QString recoveryFile(const ChannelId &id) const;
-    Result<ChannelConfig> readCopy(const QString &fileName) const;
+    Result<ChannelDocument::Draft> readCopy(const QString &fileName) const;
+    void removeCopy(const ChannelId &id);
 
     ChannelService &m_channelService;
     const QString m_dataDir;
     const SecretKey m_key;
     std::map<ChannelId, std::weak_ptr<ChannelDocument>> m_documents;
     std::map<ChannelId, bool> m_changed; ///< Whether changed since the last copy.
-    std::set<ChannelId> m_ownCopies; ///< The copies written by this run.
     /// Revision and enabled flag, to detect saves.
     std::map<ChannelId, std::pair<int, bool>> m_seen;
     QTimer m_recoveryTimer;

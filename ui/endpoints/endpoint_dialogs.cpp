@@ -91,6 +91,16 @@ void EndpointDialogs::editTarget(const EndpointRow &row, const EndpointLabels &l
         dialog->addEnum(label, form.queued, choices)->setObjectName(u"endpointQueued"_s);
     }
 
+    const auto settingsOf = [](const EndpointRule &rule) {
+        return std::tuple(rule.target, rule.user, rule.behavior);
+    };
+    dialog->trackVersion(
+        settingsOf(row.rule), [this] { return m_endpoints.endpoints(); },
+        [settingsOf, endpoint](const EndpointList &list) {
+            const auto stored = std::ranges::find_if(
+                list.rows, [&](const EndpointRow &each) { return each.rule.endpoint == endpoint; });
+            return settingsOf(stored == list.rows.end() ? EndpointRule() : stored->rule);
+        });
     open(dialog, [this, &form, users = row.users] {
         if (form.queued == TargetForm::Queued::TakeOut)
             return takeOutAndSave(form.editedRule(), users);
@@ -120,6 +130,11 @@ void EndpointDialogs::editReply(const DestinationReply &original, const QString 
                      [this, &reply, editor, note] { loadLastReply(reply, editor, note); });
     dialog->addRow({}, last);
     dialog->addRow({}, note);
+    dialog->trackVersion(
+        original.content, [this] { return m_endpoints.endpoints(); },
+        [&reply](const EndpointList &list) {
+            return sampleReplyOf(list.replies, reply.channel, reply.destination);
+        });
     open(dialog, [this, &reply] { return m_endpoints.saveSampleReply(reply); });
 }
 

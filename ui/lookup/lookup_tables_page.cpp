@@ -10,6 +10,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/code_table_editor.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -21,7 +22,6 @@
 #include <QAction>
 #include <QApplication>
 #include <QBoxLayout>
-#include <QCryptographicHash>
 #include <QFileDialog>
 #include <QJsonArray>
 #include <QLabel>
@@ -31,54 +31,6 @@
 #include <QUndoStack>
 
 namespace millrace::ui {
-
-namespace {
-
-// Returns a digest of each table by its name. The order of the rows does not matter.
-template<typename Table>
-QMap<QString, QString> tableVersions(const std::vector<Table> &tables)
-{
-    QMap<QString, QString> versions;
-    for (const Table &table : tables) {
-        QCryptographicHash hash(QCryptographicHash::Sha256);
-        const auto add = [&hash](const QString &text) {
-            hash.addData(text.toUtf8());
-            hash.addData(QByteArrayView("\xFF")); // UTF-8 never has this byte.
-        };
-        add(table.description);
-        authoring::mapping::CodeTable rows = *table.rows;
-        std::sort(rows.begin(), rows.end());
-        for (const auto &row : rows) {
-            add(row.first);
-            add(row.second);
-        }
-        versions[table.name] += QString::fromLatin1(hash.result().toHex()); // A name may repeat.
-    }
-    return versions;
-}
-
-// Applies edits to `tables`. `bases` has the name of each table that was added, changed or deleted,
-// and the version that the edit started from. `edited` has those that were not deleted. Returns
-// whether an edit replaces a change that someone else has made to the same table.
-template<typename Table>
-bool mergeTables(std::vector<Table> &tables, const std::vector<Table> &edited,
-                 const QJsonObject &bases)
-{
-    if (bases.isEmpty())
-        return false;
-    const QMap<QString, QString> theirs = tableVersions(tables);
-    const QMap<QString, QString> ours = tableVersions(edited);
-    std::erase_if(tables, [&bases](const Table &table) { return bases.contains(table.name); });
-    tables.insert(tables.end(), edited.begin(), edited.end());
-    std::ranges::stable_sort(tables, {}, &Table::name);
-    const QStringList names = bases.keys();
-    return std::ranges::any_of(names, [&](const QString &name) {
-        const QString version = theirs.value(name);
-        return version != bases.value(name).toString() && version != ours.value(name);
-    });
-}
-
-} // namespace
 
 // Stores all drafts before and after an edit. They share the rows of the tables that it leaves
 // alone.
@@ -128,9 +80,21 @@ LookupTablesPage::LookupTablesPage(ConfigurationService &service, QWidget *paren
     layout->addWidget(splitter, 1);
     setFocusProxy(m_list);
 
-    connect(m_undo, &QUndoStack::cleanChanged, this, &Page::titleChanged);
+    const auto overwrite = [this] {
+        follow(OnConflict::Overwrite);
+        save();
+    };
+    m_conflict = new ConflictNotice(tr("The lookup tables were changed elsewhere."),
+                                    {[this] { discard(); }, overwrite}, this);
+    // Undo can take back the edit that was in conflict.
+    const auto checkConflict = [this] {
+        if (m_conflict->hasMessage() && !isModified())
+            follow(OnConflict::Ask);
+    };
+    connect(m_undo, &QUndoStack::indexChanged, this, checkConflict, Qt::QueuedConnection);
     connect(&service, &ConfigurationService::workspaceChanged, this, [this] {
-        if (isVisible()) // Otherwise an attached engine would send the tables for nothing.
+        // Otherwise an attached engine would send the tables for nothing.
+        if (isVisible() || isModified())
             reload();
     });
     showCurrent();
@@ -257,6 +221,32 @@ LookupTablesPage::Draft LookupTablesPage::draftOf(const LookupTable &table)
             table.groupSettings};
 }
 
+// The order of the rows does not matter.
+bool LookupTablesPage::Draft::hasSameContent(const Draft &other) const
+{
+    const auto sorted = [](Rows copy) {
+        std::sort(copy.begin(), copy.end());
+        return copy;
+    };
+    return name == other.name && description == other.description
+        && groupSettings == other.groupSettings
+        && (rows == other.rows || sorted(*rows) == sorted(*other.rows));
+}
+
+LookupTablesPage::Draft LookupTablesPage::mergeParts(EditMerge &merge, const Draft &base,
+                                                     const Draft &ours, const Draft &theirs)
+{
+    using Row = Rows::value_type;
+    const auto tableName = [&ours](const Row &) { return ours.name; }; // A key may name a patient.
+    const Draft merged{
+        ours.name, merge.value(ours.name, base.description, ours.description, theirs.description),
+        std::make_shared<Rows>(merge.list<Row>({&Row::first, tableName, std::equal_to()},
+                                               base.rows ? *base.rows : Rows(), *ours.rows,
+                                               *theirs.rows)),
+        merge.value(ours.name, base.groupSettings, ours.groupSettings, theirs.groupSettings)};
+    return merged.hasSameContent(theirs) ? theirs : merged;
+}
+
 Result<LookupTable> LookupTablesPage::tableOf(const Draft &draft)
 {
     LookupTable table{draft.name, draft.description, {}, draft.groupSettings};
@@ -288,82 +278,67 @@ QString LookupTablesPage::statusText() const
 
 bool LookupTablesPage::isModified() const
 {
-    return !m_undo->isClean() || !m_recovered.isEmpty();
+    return m_drafts != m_base || !m_recovered.isEmpty();
 }
 
-// Has only the edits, as mergeTables() takes them. Each table is an array of its name, its
-// description, and its keys and values in turn.
+// Has only the tables that differ. Each is an array of its name, its description, and its keys and
+// values in turn.
 QJsonObject LookupTablesPage::recoveryState() const
 {
-    if (!m_stored.original().isRequired())
+    if (!m_stored)
         return m_recovered;
 
-    Drafts stored;
-    for (const LookupTable &table : *m_stored.original().item())
-        stored.push_back(draftOf(table));
-    const QMap<QString, QString> before = tableVersions(stored);
-    const QMap<QString, QString> after = tableVersions(m_drafts);
-    const QStringList names = before.keys() + after.keys();
-    QJsonObject bases;
-    for (const QString &name : names) {
-        if (before.value(name) != after.value(name))
-            bases.insert(name, before.value(name));
-    }
-
-    QJsonArray tables;
-    for (const Draft &draft : m_drafts) {
-        if (!bases.contains(draft.name))
-            continue;
-        QJsonArray texts{draft.name, draft.description};
-        for (const auto &[key, value] : *draft.rows)
-            texts << key << value;
-        tables.append(texts);
-    }
-    return {{u"tables"_s, tables}, {u"bases"_s, bases}};
+    const auto write = [](const Drafts &drafts, const Drafts &omitted) {
+        QJsonArray tables;
+        for (const Draft &draft : drafts) {
+            if (std::ranges::count(omitted, draft) > 0)
+                continue;
+            QJsonArray texts{draft.name, draft.description};
+            for (const auto &[key, value] : *draft.rows)
+                texts << key << value;
+            tables.append(texts);
+        }
+        return tables;
+    };
+    return {{u"tables"_s, write(m_drafts, m_base)}, {u"base"_s, write(m_base, m_drafts)}};
 }
 
-// Shows the stored tables with the edits in `state`, which may be empty. They become a single undo
-// step, because earlier steps would bring back outdated versions of the other tables.
 void LookupTablesPage::recover(const QJsonObject &state)
 {
-    if (!m_stored.original().isRequired()) {
+    if (!m_stored) {
         m_recovered = state;
+        Q_EMIT titleChanged();
         return;
     }
 
-    Drafts stored;
-    for (const LookupTable &table : *m_stored.original().item())
-        stored.push_back(draftOf(table));
-    Drafts edited;
-    for (const QJsonValue &table : state.value(u"tables"_s).toArray()) {
-        const QJsonArray texts = table.toArray();
-        const auto rows = std::make_shared<Rows>();
-        for (qsizetype i = 2; i + 1 < texts.size(); i += 2)
-            rows->emplace_back(texts[i].toString(), texts[i + 1].toString());
-        edited.push_back({texts.at(0).toString(), texts.at(1).toString(), rows});
-        if (const auto own = std::ranges::find(stored, edited.back().name, &Draft::name);
-            own != stored.end())
-            edited.back().groupSettings = own->groupSettings;
-        if (m_shownRows && *m_shownRows == *rows)
-            edited.back().rows = m_shownRows; // The editor then keeps its current cell.
+    const Drafts stored = storedDrafts();
+    const auto read = [&](QStringView key) {
+        Drafts drafts;
+        for (const QJsonValue &table : state.value(key).toArray()) {
+            const QJsonArray texts = table.toArray();
+            const auto rows = std::make_shared<Rows>();
+            for (qsizetype i = 2; i + 1 < texts.size(); i += 2)
+                rows->emplace_back(texts[i].toString(), texts[i + 1].toString());
+            drafts.push_back({texts.at(0).toString(), texts.at(1).toString(), rows});
+            if (const auto own = findItemBy(stored, &Draft::name, drafts.back().name))
+                drafts.back().groupSettings = own->groupSettings;
+        }
+        return drafts;
+    };
+    Drafts base = read(u"base");
+    Drafts edited = read(u"tables");
+    for (const Draft &table : stored) {
+        if (!findItemBy(base, &Draft::name, table.name)
+            && !findItemBy(edited, &Draft::name, table.name)) {
+            base.push_back(table);
+            edited.push_back(table);
+        }
     }
 
-    const QJsonObject bases = state.value(u"bases"_s).toObject();
-    Drafts merged = stored;
-    const bool hasConflict = mergeTables(merged, edited, bases);
-    const QString name = current() ? current()->name : QString();
-    const auto shown = std::ranges::find(merged, name, &Draft::name);
-    const int row = shown == merged.end() ? 0 : int(shown - merged.begin());
-    m_undo->clear();
-    if (bases.isEmpty())
-        return showDrafts(stored, row);
-
-    m_drafts = stored;
-    change(merged, row, tr("Recover edits"));
-    if (hasConflict) {
-        ConflictNotice::show(m_bar, tr("The lookup tables were changed elsewhere."),
-                             [this] { recover(QJsonObject()); });
-    }
+    for (Drafts *drafts : {&base, &edited})
+        std::ranges::stable_sort(*drafts, {}, &Draft::name);
+    rebase(base, edited);
+    follow(OnConflict::Ask);
 }
 
 // Moving the focus to a view commits its open editor.
@@ -378,8 +353,16 @@ void LookupTablesPage::commitEditors()
 void LookupTablesPage::save()
 {
     commitEditors();
-    if (!m_stored.original().isRequired())
+    if (!m_stored)
+        return reload([this] { save(); });
+    if (m_conflict->hasMessage())
+        follow(OnConflict::Ask); // Later edits may have resolved it.
+    if (m_conflict->hasMessage()) {
+        m_conflict->showRefusal();
+        Q_EMIT saveRefused();
         return;
+    }
+
     const auto fail = [this](const Error &error) {
         m_bar->show(MessageBar::Kind::Error, tr("The lookup tables were not saved."),
                     error.message);
@@ -396,27 +379,40 @@ void LookupTablesPage::save()
 
     std::ranges::sort(tables, {}, &LookupTable::name);
     m_reading.discard();
-    m_stored.beginSave(tables);
-    const auto isSame = [](const Draft &a, const Draft &b) {
-        return a.name == b.name && a.description == b.description && a.rows == b.rows;
-    };
-    whenReady(this, m_service.saveLookupTables(tables, m_stored.original()),
-              [this, fail, isSame, sent = m_drafts](const Result<void> &outcome) {
-                  m_stored.endSave(outcome);
-                  if (!outcome) {
-                      fail(outcome.error());
-                  } else {
-                      m_bar->dismiss();
-                      if (std::ranges::equal(m_drafts, sent, isSame))
-                          m_undo->setClean();
-                      else
-                          m_undo->resetClean(); // No undo state matches the saved version.
+    whenReady(this, m_service.saveLookupTables(tables, *m_stored),
+              [this, fail, tables, sent = m_drafts](const Result<void> &outcome) {
+                  const bool savesAgain = m_saving.finish();
+                  if (!outcome && outcome.error().code == ErrorCode::Conflict) {
+                      return reload([this, fail, outcome, outdated = m_stored] {
+                          if (m_stored == outdated)
+                              fail(outcome.error());
+                          else
+                              save();
+                      });
                   }
-                  if (m_saving.finish() && outcome)
+
+                  if (outcome) {
+                      m_bar->dismiss();
+                      m_stored = tables;
+                      m_base = sent;
+                      Q_EMIT titleChanged();
+                  } else {
+                      fail(outcome.error());
+                  }
+                  if (savesAgain && outcome)
                       save();
                   else
                       reload();
               });
+}
+
+void LookupTablesPage::discard()
+{
+    commitEditors();
+    m_recovered = QJsonObject();
+    m_conflict->setConflicts({});
+    const Drafts stored = storedDrafts();
+    rebase(stored, stored);
 }
 
 void LookupTablesPage::newTable()
@@ -535,6 +531,7 @@ void LookupTablesPage::showDrafts(const Drafts &drafts, int row)
     m_list->setCurrentRow(std::min(row, count - 1));
     quiet.unblock();
     showCurrent();
+    Q_EMIT titleChanged();
 
     // An edit that is undone or redone is shown where it happens.
     if (shown != m_shownRows && before.size() == drafts.size() && row < count) {
@@ -547,7 +544,7 @@ void LookupTablesPage::showCurrent()
 {
     const Draft *draft = current();
     // An edit before the tables have arrived would start from an empty list.
-    const bool isLoaded = m_stored.original().isRequired();
+    const bool isLoaded = m_stored.has_value();
     for (QAction *action : actions())
         action->setEnabled(m_tableActions.contains(action) ? draft != nullptr : isLoaded);
     m_pages->setCurrentIndex(draft ? 1 : 0);
@@ -564,35 +561,74 @@ void LookupTablesPage::showCurrent()
 void LookupTablesPage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
-    if (m_stored.original().isRequired())
+    if (m_stored)
         reload();
 }
 
-void LookupTablesPage::reload()
+// Calls `then` once this or a later request has read the tables.
+void LookupTablesPage::reload(const std::function<void()> &then)
 {
-    if (m_stored.isSaving())
+    if (then)
+        m_afterReading = then;
+    if (m_saving.isRunning())
         return;
-    whenReady(this, m_service.lookupTables(),
-              m_reading.start().guard([this](const Result<LookupTables> &stored) {
-                  if (stored) {
-                      follow(*stored);
-                  } else {
-                      m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
-                                  stored.error().message);
-                  }
-              }));
+
+    const auto take = [this](const Result<LookupTables> &stored) {
+        const std::function<void()> next = std::exchange(m_afterReading, {});
+        if (!stored) {
+            return m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
+                               stored.error().message);
+        }
+        if (std::exchange(m_stored, *stored) != *stored) {
+            if (m_recovered.isEmpty())
+                follow(OnConflict::Ask);
+            else
+                recover(std::exchange(m_recovered, {}));
+        }
+        if (next)
+            next();
+    };
+    whenReady(this, m_service.lookupTables(), m_reading.start().guard(take));
 }
 
-// Shows changes from elsewhere, except in the tables that have unsaved edits.
-void LookupTablesPage::follow(const LookupTables &stored)
+// An unchanged table keeps its rows, so that the editor keeps its current cell.
+LookupTablesPage::Drafts LookupTablesPage::storedDrafts() const
 {
-    if (m_stored.isSaving() || m_stored.original().item() == stored)
-        return;
+    Drafts drafts;
+    for (const LookupTable &table : m_stored.value_or(LookupTables())) {
+        const Draft stored = draftOf(table);
+        const std::optional<Draft> known = findItemBy(m_base, &Draft::name, table.name);
+        drafts.push_back(known && known->hasSameContent(stored) ? *known : stored);
+    }
+    return drafts;
+}
+
+// Merges the edits, key by key, with what someone else has saved.
+void LookupTablesPage::follow(OnConflict choice)
+{
     commitEditors();
-    const QJsonObject edits = isModified() ? recoveryState() : QJsonObject();
-    m_recovered = QJsonObject();
-    m_stored.follow(stored);
-    recover(edits);
+    const Drafts stored = storedDrafts();
+    EditMerge merge;
+    const Drafts merged = merge.list<Draft>({&Draft::name, &Draft::name, &Draft::hasSameContent,
+                                             std::bind_front(mergeParts, std::ref(merge))},
+                                            m_base, m_drafts, stored);
+    m_conflict->setConflicts(merge.succeeds(choice) ? QStringList() : merge.conflicts());
+    if (merge.succeeds(choice))
+        rebase(stored, merged);
+}
+
+// The edits become one undo step, because earlier steps would bring back outdated tables.
+void LookupTablesPage::rebase(const Drafts &stored, const Drafts &edited)
+{
+    const auto shown = std::ranges::find(edited, current() ? current()->name : QString(),
+                                         &Draft::name);
+    const int row = shown == edited.end() ? 0 : int(shown - edited.begin());
+    m_undo->clear();
+    m_base = stored;
+    if (edited == stored)
+        return showDrafts(stored, row);
+    m_drafts = stored;
+    change(edited, row, tr("Change lookup tables"));
 }
 
 } // namespace millrace::ui

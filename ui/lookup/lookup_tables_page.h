@@ -5,8 +5,8 @@
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/coalesced_task.h"
 #include "engine/base/latest_request.h"
+#include "ui/core/edit_merge.h"
 #include "ui/core/page.h"
-#include "ui/widgets/saved_state.h"
 
 class QLineEdit;
 class QListWidget;
@@ -15,6 +15,7 @@ class QStackedWidget;
 namespace millrace::ui {
 
 class CodeTableEditor;
+class ConflictNotice;
 class MessageBar;
 
 /// The page "lookupTables", which edits the tables that scripts read with `LookupHelper`.
@@ -39,6 +40,7 @@ public:
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;
+    void discard() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
     /// Adds the table in a CSV or JSON file as an edit, in place of any that has its name.
@@ -58,11 +60,17 @@ private:
         QString description;
         std::shared_ptr<const Rows> rows; ///< Shared by the steps of the undo stack. Not null.
         QByteArray groupSettings = {};
+
+        /// Compares the rows by identity.
+        bool operator==(const Draft &) const = default;
+        bool hasSameContent(const Draft &other) const;
     };
     using Drafts = std::vector<Draft>;
     class Change;
 
     static Draft draftOf(const LookupTable &table);
+    static Draft mergeParts(EditMerge &merge, const Draft &base, const Draft &ours,
+                            const Draft &theirs);
     static Result<LookupTable> tableOf(const Draft &draft);
 
     QAction *addCommand(const char *name, const QString &text, const char *iconName,
@@ -81,18 +89,23 @@ private:
     void change(const Drafts &drafts, int row, const QString &what);
     void showDrafts(const Drafts &drafts, int row);
     void showCurrent();
-    void reload();
-    void follow(const LookupTables &stored);
+    void reload(const std::function<void()> &then = {});
+    Drafts storedDrafts() const;
+    void follow(OnConflict choice);
+    void rebase(const Drafts &stored, const Drafts &edited);
 
     ConfigurationService &m_service;
-    SavedState<LookupTables> m_stored;
+    std::optional<LookupTables> m_stored; ///< As last read or saved.
+    Drafts m_base; ///< The stored version that the edits are based on.
     Drafts m_drafts;
     std::shared_ptr<const Rows> m_shownRows; ///< What the editor has.
     QJsonObject m_recovered; ///< Edits that wait for the stored tables to arrive.
     LatestRequest m_reading;
+    std::function<void()> m_afterReading;
     CoalescedTask m_saving;
     QUndoStack *m_undo;
     MessageBar *m_bar;
+    ConflictNotice *m_conflict = nullptr;
     QList<QAction *> m_tableActions; ///< Those that need a current table.
     QListWidget *m_list = nullptr;
     QStackedWidget *m_pages = nullptr;

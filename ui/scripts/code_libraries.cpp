@@ -54,6 +54,56 @@ QString firstChangedId(const CodeLibraries::Libraries &before,
     return changed == library->templates.end() ? library->id : changed->id;
 }
 
+// These ignore what saving and a recovery copy change: the revision and the original element.
+bool isSameTemplate(const CodeTemplate &first, const CodeTemplate &second)
+{
+    return first.id == second.id && first.name == second.name && first.code == second.code
+        && first.contexts == second.contexts && first.type == second.type;
+}
+
+bool isSameLibrary(const CodeTemplateLibrary &first, const CodeTemplateLibrary &second)
+{
+    return first.name == second.name && first.description == second.description
+        && first.includeNewChannels == second.includeNewChannels
+        && first.enabledChannels == second.enabledChannels
+        && first.disabledChannels == second.disabledChannels
+        && std::ranges::equal(first.templates, second.templates, isSameTemplate);
+}
+
+CodeTemplateLibrary mergeLibraryParts(EditMerge &merge, const CodeTemplateLibrary &base,
+                                      const CodeTemplateLibrary &ours,
+                                      const CodeTemplateLibrary &theirs)
+{
+    CodeTemplateLibrary merged = theirs;
+    const auto take = [&](auto member) {
+        merged.*member = merge.value(ours.name, base.*member, ours.*member, theirs.*member);
+    };
+    take(&CodeTemplateLibrary::name);
+    take(&CodeTemplateLibrary::description);
+    take(&CodeTemplateLibrary::includeNewChannels);
+
+    std::set<ChannelId> channels;
+    for (const CodeTemplateLibrary *side : {&base, &ours}) {
+        channels.insert(side->enabledChannels.begin(), side->enabledChannels.end());
+        channels.insert(side->disabledChannels.begin(), side->disabledChannels.end());
+    }
+    for (const auto list :
+         {&CodeTemplateLibrary::enabledChannels, &CodeTemplateLibrary::disabledChannels}) {
+        for (const ChannelId &id : channels) {
+            if (merge.value(ours.name, (base.*list).contains(id), (ours.*list).contains(id),
+                            (theirs.*list).contains(id)))
+                (merged.*list).insert(id);
+            else
+                (merged.*list).erase(id);
+        }
+    }
+
+    merged.templates = merge.list<CodeTemplate>(
+        {&CodeTemplate::id, &CodeTemplate::name, isSameTemplate}, base.templates, ours.templates,
+        theirs.templates);
+    return merged;
+}
+
 constexpr char newFunction[] = "/**\n * What it does, in a sentence.\n */\nfunction "
                                "newFunction(value) {\n    return value;\n}\n";
 
@@ -115,16 +165,11 @@ private:
 
 CodeLibraries::CodeLibraries(ConfigurationService &configurationService, QObject *parent)
     : QObject(parent), m_configurationService(configurationService),
-      m_libraries(configurationService.codeTemplateLibraries()), m_stored(m_libraries)
+      m_libraries(configurationService.codeTemplateLibraries()), m_base(m_libraries)
 {
-    m_state.follow(m_stored);
-    connect(&m_undoStack, &QUndoStack::cleanChanged, this, &CodeLibraries::modifiedChanged);
+    // Undo can take back the edit that was in conflict.
+    connect(this, &CodeLibraries::replayed, this, [this] { followStored(); }, Qt::QueuedConnection);
     connect(&m_saving, &QFutureWatcherBase::finished, this, &CodeLibraries::saveFinished);
-}
-
-CodeLibraries::~CodeLibraries()
-{
-    m_undoStack.disconnect(this); // Its destructor emits cleanChanged().
 }
 
 const CodeTemplateLibrary *CodeLibraries::library(const QString &id) const
@@ -147,44 +192,56 @@ const CodeTemplateLibrary *CodeLibraries::libraryOf(const QString &templateId) c
     return nullptr;
 }
 
-bool CodeLibraries::followStored()
+void CodeLibraries::followStored(OnConflict choice)
 {
-    const Libraries now = m_configurationService.codeTemplateLibraries();
-    m_state.follow(now);
-    return now != m_stored && !(isModified() && carryEditsOverTo(now));
+    if (isSaving())
+        return;
+    const Libraries stored = m_configurationService.codeTemplateLibraries();
+    if (isSameVersion(stored, m_base))
+        return setConflicts({});
+
+    EditMerge merge;
+    const Libraries merged = merge.list<CodeTemplateLibrary>(
+        {&CodeTemplateLibrary::id, &CodeTemplateLibrary::name, isSameLibrary,
+         std::bind_front(mergeLibraryParts, std::ref(merge))},
+        m_base, m_libraries, stored);
+    if (merge.succeeds(choice))
+        rebase(stored, merged);
+    else
+        setConflicts(merge.conflicts());
 }
 
-bool CodeLibraries::carryEditsOverTo(const Libraries &stored)
+// The edits become one undo step, because earlier steps would take back the other change too.
+void CodeLibraries::rebase(const Libraries &stored, const Libraries &edited)
 {
-    Libraries base = m_stored;
-    Libraries combined = stored;
-    for (const CodeTemplateLibrary &library : m_libraries) {
-        for (const CodeTemplate &edited : library.templates) {
-            CodeTemplate *old = findTemplate(base, edited.id);
-            if (!old || old->code == edited.code)
-                continue;
-            CodeTemplate *theirs = findTemplate(combined, edited.id);
-            if (!theirs || theirs->code != old->code)
-                return false;
-            old->code = edited.code;
-            theirs->code = edited.code;
-        }
-    }
+    setConflicts({});
+    m_undoStack.clear();
+    m_base = stored;
+    m_libraries = stored;
+    if (edited == stored)
+        apply(stored);
+    else
+        m_undoStack.push(new EditCommand(*this, tr("Change code templates"), edited, {}));
+}
 
-    if (!isSameVersion(base, m_libraries))
-        return false;
-    m_stored = stored;
-    m_undoStack.clear(); // Its steps would take back the other change too.
-    m_undoStack.resetClean();
-    apply(combined);
-    return true;
+void CodeLibraries::setConflicts(const QStringList &names)
+{
+    if (std::exchange(m_conflicts, names) != names)
+        Q_EMIT conflictsChanged();
+}
+
+void CodeLibraries::updateModified()
+{
+    const bool isModified = !isSameVersion(m_libraries, m_base);
+    if (std::exchange(m_isModified, isModified) != isModified)
+        Q_EMIT modifiedChanged();
 }
 
 QString CodeLibraries::outdatedLibraryId() const
 {
     const Libraries now = m_configurationService.codeTemplateLibraries();
-    const auto [loaded, stored] = std::ranges::mismatch(m_stored, now);
-    return loaded != m_stored.end() ? loaded->id : stored != now.end() ? stored->id : QString();
+    const auto [loaded, stored] = std::ranges::mismatch(m_base, now, isSameLibrary);
+    return loaded != m_base.end() ? loaded->id : stored != now.end() ? stored->id : QString();
 }
 
 void CodeLibraries::edit(const QString &text, const Change &change, const QString &mergeKey)
@@ -199,6 +256,7 @@ void CodeLibraries::apply(const Libraries &libraries)
 {
     m_libraries = libraries;
     Q_EMIT changed();
+    updateModified();
 }
 
 QString CodeLibraries::addLibrary()
@@ -301,36 +359,44 @@ void CodeLibraries::save()
     if (isSaving())
         return;
     endMerging();
-    m_state.beginSave(m_libraries);
-    m_saving.setFuture(
-        m_configurationService.saveCodeTemplateLibraries(m_libraries, m_state.original()));
+    followStored();
+    if (!m_conflicts.isEmpty()) {
+        Q_EMIT saveFailed({ErrorCode::Conflict, tr("The code templates were changed elsewhere.")});
+        return;
+    }
+    m_sent = m_libraries;
+    m_saving.setFuture(m_configurationService.saveCodeTemplateLibraries(m_libraries, m_base));
 }
 
 void CodeLibraries::saveFinished()
 {
     const Result<void> outcome = m_saving.result();
-    const Libraries sent = m_state.endSave(outcome);
-    if (!outcome) {
+    const Libraries sent = *std::exchange(m_sent, std::nullopt);
+    const bool isOutdated = !outcome && outcome.error().code == ErrorCode::Conflict
+        && !isSameVersion(m_configurationService.codeTemplateLibraries(), m_base);
+    if (isOutdated)
+        return save();
+
+    if (outcome) {
+        m_base = sent;
+        updateModified(); // Edits made during the save remain unsaved.
+        Q_EMIT saved();
+    } else {
         Q_EMIT saveFailed(outcome.error());
-        return;
     }
-    m_stored = m_configurationService.codeTemplateLibraries(); // Saving updated the revisions.
-    if (!isSameVersion(m_stored, sent))
-        m_stored = sent; // Someone else has already saved again.
-    if (m_libraries == sent) // Edits made during the save remain unsaved.
-        m_undoStack.setClean();
-    else
-        m_undoStack.resetClean(); // No undo state matches the saved state.
-    Q_EMIT saved();
+    followStored();
 }
 
 void CodeLibraries::reload()
 {
-    m_libraries = m_configurationService.codeTemplateLibraries();
-    m_stored = m_libraries;
-    m_state.follow(m_stored);
-    m_undoStack.clear();
-    Q_EMIT changed();
+    const Libraries stored = m_configurationService.codeTemplateLibraries();
+    rebase(stored, stored);
+}
+
+void CodeLibraries::recover(const Libraries &base, const Libraries &edited)
+{
+    rebase(base, edited);
+    followStored();
 }
 
 } // namespace millrace::ui

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
-#include "ui/widgets/saved_state.h"
+#include "ui/core/edit_merge.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -26,19 +26,20 @@ public:
 
     /// `configurationService` must outlive this object.
     explicit CodeLibraries(ConfigurationService &configurationService, QObject *parent = nullptr);
-    ~CodeLibraries() override;
 
     const Libraries &all() const { return m_libraries; }
     const CodeTemplateLibrary *library(const QString &id) const;
     const CodeTemplate *codeTemplate(const QString &id) const;
     const CodeTemplateLibrary *libraryOf(const QString &templateId) const;
     QUndoStack *undoStack() { return &m_undoStack; }
-    bool isModified() const { return !m_undoStack.isClean(); }
-    bool isSaving() const { return m_state.isSaving(); }
-    /// Returns whether the stored libraries differ from those last loaded or saved. The next save
-    /// overwrites them, so the caller must then reload or warn. Edits that change only the code of
-    /// templates that nobody else has changed are carried over instead.
-    bool followStored();
+    bool isModified() const { return m_isModified; }
+    bool isSaving() const { return m_sent.has_value(); }
+    /// Returns the stored version that the edits are based on.
+    const Libraries &base() const { return m_base; }
+    /// Merges the edits with what someone else has saved, or reports conflictsChanged().
+    void followStored(OnConflict choice = OnConflict::Ask);
+    /// Returns the names of the libraries and templates that both sides have changed.
+    const QStringList &conflicts() const { return m_conflicts; }
     /// Returns the ID of the first library whose stored version has changed, or an empty string.
     QString outdatedLibraryId() const;
 
@@ -64,9 +65,12 @@ public:
                             Known known);
 
     /// Saves asynchronously, then emits saved() or saveFailed(). Ignored while a save is running.
+    /// Fails with Conflict while there are conflicts().
     void save();
     /// Discards the edits and loads the stored libraries.
     void reload();
+    /// Applies the edits of an earlier run, and then acts like followStored().
+    void recover(const Libraries &base, const Libraries &edited);
 
 Q_SIGNALS:
     void changed();
@@ -74,19 +78,24 @@ Q_SIGNALS:
     /// still exists.
     void replayed(const QString &id);
     void modifiedChanged();
+    void conflictsChanged();
     void saved();
     void saveFailed(const millrace::Error &error);
 
 private:
     class EditCommand;
     void apply(const Libraries &libraries);
-    bool carryEditsOverTo(const Libraries &stored);
+    void rebase(const Libraries &stored, const Libraries &edited);
+    void updateModified();
+    void setConflicts(const QStringList &names);
     void saveFinished();
 
     ConfigurationService &m_configurationService;
     Libraries m_libraries;
-    Libraries m_stored; ///< As last loaded or saved.
-    SavedState<Libraries> m_state;
+    Libraries m_base;
+    std::optional<Libraries> m_sent; ///< What is being saved.
+    QStringList m_conflicts;
+    bool m_isModified = false;
     QUndoStack m_undoStack;
     int m_round = 0;
     QFutureWatcher<Result<void>> m_saving;

@@ -23,6 +23,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
@@ -112,12 +113,12 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     });
     connect(&m_libraries, &CodeLibraries::saveFailed, this, [this](const Error &error) {
         m_afterSave = {};
-        failed(tr("The code templates were not saved."), error.message);
-        if (error.code == ErrorCode::Conflict)
-            followWorkspace();
+        if (m_libraries.conflicts().isEmpty())
+            failed(tr("The code templates were not saved."), error.message);
     });
+    addConflictNotice();
     connect(&m_configurationService, &ConfigurationService::workspaceChanged, this,
-            &CodeTemplatesPage::followWorkspace);
+            [this] { m_libraries.followStored(); });
     connect(m_templateForm->editor(), &ScriptEditor::cursorMoved, this, &Page::statusTextChanged);
     showLibraries();
     choose(m_libraries.all().empty() ? QString() : m_libraries.all().front().id);
@@ -333,21 +334,28 @@ void CodeTemplatesPage::resizeEvent(QResizeEvent *event)
     fitTree();
 }
 
-void CodeTemplatesPage::followWorkspace()
+void CodeTemplatesPage::addConflictNotice()
 {
-    if (m_libraries.isSaving() || !m_libraries.followStored())
-        return;
+    const auto overwrite = [this] {
+        m_libraries.followStored(OnConflict::Overwrite);
+        save();
+    };
     const auto compare = [this] {
         Q_EMIT navigationRequested(
             targetForHistory({HistorySubject::Kind::Library, m_libraries.outdatedLibraryId()},
                              HistoryComparison::Editor));
     };
-    if (!m_libraries.isModified())
-        m_libraries.reload();
-    else
-        ConflictNotice::show(
-            m_bar, tr("The code templates were changed elsewhere."),
-            [this] { m_libraries.reload(); }, compare);
+    auto *notice = new ConflictNotice(tr("The code templates were changed elsewhere."),
+                                      {[this] { discard(); }, overwrite, compare}, this);
+
+    connect(&m_libraries, &CodeLibraries::conflictsChanged, this,
+            [this, notice] { notice->setConflicts(m_libraries.conflicts()); });
+    connect(&m_libraries, &CodeLibraries::saveFailed, this, [this, notice] {
+        if (!notice->hasMessage())
+            return;
+        notice->showRefusal();
+        Q_EMIT saveRefused();
+    });
 }
 
 NavigationTarget CodeTemplatesPage::location() const
@@ -377,15 +385,16 @@ bool CodeTemplatesPage::hasEditsUsedBy(const QString &channelId) const
 
 QJsonObject CodeTemplatesPage::recoveryState() const
 {
-    return {{u"libraries"_s, QString::fromUtf8(authoring::writeLibraries(m_libraries.all()))}};
+    return {{u"libraries"_s, QString::fromUtf8(authoring::writeLibraries(m_libraries.all()))},
+            {u"base"_s, QString::fromUtf8(authoring::writeLibraries(m_libraries.base()))}};
 }
 
 void CodeTemplatesPage::recover(const QJsonObject &state)
 {
-    const QByteArray xml = state.value(u"libraries"_s).toString().toUtf8();
-    m_libraries.edit(tr("Recover edits"), [xml](CodeLibraries::Libraries &libraries) {
-        libraries = authoring::readLibraries(xml);
-    });
+    const auto read = [&state](QStringView key) {
+        return authoring::readLibraries(state.value(key).toString().toUtf8());
+    };
+    m_libraries.recover(read(u"base"), read(u"libraries"));
 }
 
 void CodeTemplatesPage::goTo(const NavigationTarget &location)
@@ -482,7 +491,7 @@ void CodeTemplatesPage::importLibraries(const QString &fileName, const QByteArra
                         tr("There is no code template library in the file."));
         else if (!outcome->warnings.isEmpty())
             m_bar->show(MessageBar::Kind::Warning, tr("Imported."), outcome->warnings.join(u'\n'));
-        followWorkspace();
+        m_libraries.followStored();
     };
     whenSaved(tr("There are unsaved changes."), tr("Save and import"),
               [this, fileName, xml, imported] {

@@ -57,6 +57,7 @@ public:
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override { m_libraries.save(); }
+    void discard() override { m_libraries.reload(); }
     QUndoStack *undoStack() const override { return m_libraries.undoStack(); }
 
     /// Returns the libraries as they are being edited.
@@ -83,7 +84,7 @@ private:
     void updateWorkbench();
     void showLibraries();
     void fitTree();
-    void followWorkspace();
+    void addConflictNotice();
 
     void newLibrary();
     void newTemplate();

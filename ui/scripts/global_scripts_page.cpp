@@ -2,12 +2,14 @@
 #include "ui/scripts/global_scripts_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/code/channel_names.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/history_target.h"
 #include "ui/core/save_bar.h"
 #include "ui/preview/previews.h"
 #include "ui/scripts/script_set.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/message_bar.h"
 
 #include <QBoxLayout>
@@ -44,6 +46,22 @@ std::vector<ScriptPart> globalParts()
     };
 }
 
+QJsonObject globalScriptsToJson(const ChannelScripts &scripts)
+{
+    QJsonObject json;
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i)
+        json.insert(globalParts()[i].id, scripts.*globalScriptMembers[i]);
+    return json;
+}
+
+ChannelScripts globalScriptsFromJson(const QJsonObject &json)
+{
+    ChannelScripts scripts;
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i)
+        scripts.*globalScriptMembers[i] = json.value(globalParts()[i].id).toString();
+    return scripts;
+}
+
 } // namespace
 
 GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService, QWidget *parent)
@@ -60,19 +78,30 @@ GlobalScriptsPage::GlobalScriptsPage(ConfigurationService &configurationService,
     layout->addWidget(saveBar);
     layout->addWidget(m_scripts, 1);
     setFocusProxy(m_scripts);
-    m_saved = m_configurationService.globalScripts();
-    m_stored.follow(m_saved);
-    showScripts(m_saved);
+    const auto overwrite = [this] {
+        follow(OnConflict::Overwrite);
+        save();
+    };
+    const auto compare = [this] {
+        Q_EMIT navigationRequested(
+            targetForHistory({HistorySubject::Kind::GlobalScripts}, HistoryComparison::Editor));
+    };
+    m_conflict = new ConflictNotice(tr("The global scripts were changed elsewhere."),
+                                    {[this] { discard(); }, overwrite, compare}, this);
+    m_base = m_configurationService.globalScripts();
+    showScripts(m_base);
     updateCompletions();
     connect(&m_configurationService, &ConfigurationService::workspaceChanged, this, [this] {
         updateCompletions();
-        followWorkspace();
+        follow(OnConflict::Ask);
     });
 
     connect(m_scripts, &ScriptSet::scriptEdited, this, &GlobalScriptsPage::edited);
     connect(m_scripts, &ScriptSet::currentChanged, this, &GlobalScriptsPage::moved);
     connect(m_scripts, &ScriptSet::statusTextChanged, this, &GlobalScriptsPage::statusTextChanged);
-    connect(&m_saving, &QFutureWatcherBase::finished, this, &GlobalScriptsPage::saved);
+    // Undo can take back the edit that was in conflict.
+    connect(
+        this, &Page::titleChanged, this, [this] { follow(OnConflict::Ask); }, Qt::QueuedConnection);
 }
 
 void GlobalScriptsPage::enablePreview(Previews &previews)
@@ -96,17 +125,17 @@ NavigationTarget GlobalScriptsPage::location() const
 
 QJsonObject GlobalScriptsPage::recoveryState() const
 {
-    QJsonObject state;
-    for (int i = 0; i < m_scripts->count(); ++i)
-        state.insert(globalParts()[size_t(i)].id, m_scripts->script(i));
+    QJsonObject state = globalScriptsToJson(texts());
+    state.insert(u"base"_s, globalScriptsToJson(m_base));
     return state;
 }
 
 void GlobalScriptsPage::recover(const QJsonObject &state)
 {
-    for (int i = 0; i < m_scripts->count(); ++i)
-        m_scripts->setScript(i, state.value(globalParts()[size_t(i)].id).toString());
+    m_base = globalScriptsFromJson(state.value(u"base"_s).toObject());
+    showScripts(globalScriptsFromJson(state));
     edited();
+    follow(OnConflict::Ask);
 }
 
 void GlobalScriptsPage::goTo(const NavigationTarget &location)
@@ -144,54 +173,52 @@ void GlobalScriptsPage::updateCompletions()
             functionsOf(templates, globalParts()[size_t(i)].context));
 }
 
-// The stored scripts may have changed, for example by an import. Do not overwrite them unnoticed.
-void GlobalScriptsPage::followWorkspace()
+// Merges the edits, script by script, with what someone else has saved.
+void GlobalScriptsPage::follow(OnConflict choice)
 {
-    if (m_stored.isSaving())
+    if (m_saving.isRunning())
         return;
-
-    const ChannelScripts now = m_configurationService.globalScripts();
-    m_stored.follow(now);
-    if (isSameVersion(now, m_saved))
-        return;
-
-    const auto take = [this, now] {
-        m_saved = now;
-        showScripts(now);
-        edited();
-        m_bar->dismiss();
-    };
-
-    const auto compare = [this] {
-        Q_EMIT navigationRequested(
-            targetForHistory({HistorySubject::Kind::GlobalScripts}, HistoryComparison::Editor));
-    };
-    if (!m_isModified)
-        return take();
+    const ChannelScripts stored = m_configurationService.globalScripts();
+    if (isSameVersion(stored, m_base))
+        return m_conflict->setConflicts({});
 
     const ChannelScripts own = texts();
-    if (std::ranges::any_of(globalScriptMembers, [&](auto script) {
-            return own.*script != m_saved.*script && now.*script != m_saved.*script;
-        }))
-        return ConflictNotice::show(m_bar, tr("The global scripts were changed elsewhere."), take,
-                                    compare);
-    const ChannelScripts before = std::exchange(m_saved, now);
+    ChannelScripts merged;
+    EditMerge merge;
     for (size_t i = 0; i < globalScriptMembers.size(); ++i) {
-        if (now.*globalScriptMembers[i] != before.*globalScriptMembers[i])
-            m_scripts->setScript(int(i), now.*globalScriptMembers[i]);
+        const auto script = globalScriptMembers[i];
+        merged.*script = merge.value(globalParts()[i].name, m_base.*script, own.*script,
+                                     stored.*script);
     }
+    m_conflict->setConflicts(merge.succeeds(choice) ? QStringList() : merge.conflicts());
+    if (!merge.succeeds(choice))
+        return;
+
+    m_base = stored;
+    for (size_t i = 0; i < globalScriptMembers.size(); ++i) {
+        if (merged.*globalScriptMembers[i] != own.*globalScriptMembers[i])
+            m_scripts->setScript(int(i), merged.*globalScriptMembers[i]);
+    }
+    edited();
+}
+
+void GlobalScriptsPage::discard()
+{
+    m_conflict->setConflicts({});
+    m_base = m_configurationService.globalScripts();
+    showScripts(m_base);
     edited();
 }
 
 void GlobalScriptsPage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
-    followWorkspace();
+    follow(OnConflict::Ask);
 }
 
 void GlobalScriptsPage::edited()
 {
-    const bool isModified = !isSameVersion(texts(), m_saved);
+    const bool isModified = !isSameVersion(texts(), m_base);
     if (m_previews)
         m_previews->setUnsavedGlobalScripts(isModified ? std::optional(texts()) : std::nullopt);
     if (isModified == std::exchange(m_isModified, isModified))
@@ -203,26 +230,33 @@ void GlobalScriptsPage::edited()
 
 void GlobalScriptsPage::save()
 {
-    if (m_stored.isSaving())
-        return;
-    m_stored.beginSave(texts());
-    m_saving.setFuture(m_configurationService.saveGlobalScripts(texts(), m_stored.original()));
-}
-
-void GlobalScriptsPage::saved()
-{
-    const Result<QStringList> outcome = m_saving.result();
-    const ChannelScripts sent = m_stored.endSave(outcome);
-    if (!outcome) {
-        m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."),
-                    outcome.error().message);
-        if (outcome.error().code == ErrorCode::Conflict)
-            followWorkspace();
+    follow(OnConflict::Ask);
+    if (m_conflict->hasMessage()) {
+        m_conflict->showRefusal();
+        Q_EMIT saveRefused();
         return;
     }
-    m_saved = sent;
+    if (m_saving.tryStart()) {
+        whenReady(this, m_configurationService.saveGlobalScripts(texts(), m_base),
+                  std::bind_front(&GlobalScriptsPage::saved, this, texts()));
+    }
+}
+
+void GlobalScriptsPage::saved(const ChannelScripts &sent, const Result<QStringList> &outcome)
+{
+    const bool isOutdated = !outcome && outcome.error().code == ErrorCode::Conflict
+        && !isSameVersion(m_configurationService.globalScripts(), m_base);
+    if (outcome)
+        m_base = sent;
+    if (m_saving.finish() || isOutdated)
+        return save();
+
     edited(); // Edits made during the save remain unsaved.
-    if (outcome->isEmpty())
+    follow(OnConflict::Ask);
+    if (!outcome)
+        m_bar->show(MessageBar::Kind::Error, tr("The global scripts were not saved."),
+                    outcome.error().message);
+    else if (outcome->isEmpty())
         m_bar->dismiss();
     else
         m_bar->show(MessageBar::Kind::Warning,

@@ -2,14 +2,14 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
+#include "engine/base/coalesced_task.h"
 #include "engine/base/literals.h"
+#include "ui/core/edit_merge.h"
 #include "ui/core/page.h"
-#include "ui/widgets/saved_state.h"
-
-#include <QFutureWatcher>
 
 namespace millrace::ui {
 
+class ConflictNotice;
 class MessageBar;
 class Previews;
 class ScriptSet;
@@ -42,6 +42,7 @@ public:
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;
+    void discard() override;
 
     /// Returns the scripts with their unsaved edits.
     ChannelScripts texts() const;
@@ -55,17 +56,17 @@ private:
     void showScripts(const ChannelScripts &scripts);
     void edited();
     void updateCompletions();
-    void saved();
-    void followWorkspace();
+    void saved(const ChannelScripts &sent, const Result<QStringList> &outcome);
+    void follow(OnConflict choice);
 
     ConfigurationService &m_configurationService;
     ScriptSet *m_scripts;
     MessageBar *m_bar;
+    ConflictNotice *m_conflict = nullptr;
     Previews *m_previews = nullptr;
-    ChannelScripts m_saved; ///< As last loaded or saved.
-    SavedState<ChannelScripts> m_stored;
+    ChannelScripts m_base; ///< The stored version that the edits are based on.
     bool m_isModified = false;
-    QFutureWatcher<Result<QStringList>> m_saving;
+    CoalescedTask m_saving;
 };
 
 } // namespace millrace::ui

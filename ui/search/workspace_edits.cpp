@@ -149,18 +149,19 @@ void WorkspaceEdits::releaseSaved()
 
 void WorkspaceEdits::save()
 {
-    for (const auto &[id, document] : m_held)
+    const auto held = m_held; // A document that is merged on the way may be released.
+    for (const auto &[id, document] : held)
         document->save();
 }
 
 void WorkspaceEdits::discard()
 {
     m_pending.clear();
-    for (const auto &[id, document] : m_held) {
+    for (const auto &[id, document] : std::exchange(m_held, {})) {
         if (document.use_count() == 1)
-            m_documents.discardOwnCopy(id);
+            m_documents.discard(id);
     }
-    m_held.clear();
+    Q_EMIT modifiedChanged();
 }
 
 void WorkspaceEdits::release(const QUndoStack *stack)

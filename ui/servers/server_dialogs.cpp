@@ -108,6 +108,16 @@ void openServerDialog(ServerService &service, const ServerProfile &original, QWi
                                                       : result.name.trimmed();
         return result;
     };
+    if (!isNew) {
+        const auto settingsOf = [](const ServerProfile &each) {
+            return std::tuple(each.url, each.user, each.access, each.certificate);
+        };
+        dialog->trackVersion(
+            settingsOf(original), [&service] { return service.servers(); },
+            [settingsOf, original](const std::vector<ServerProfile> &all) {
+                return settingsOf(findNamed(all, original.name).value_or(original));
+            });
+    }
     dialog->openFor(
         isNew ? ServerDialogs::tr("Add") : ServerDialogs::tr("Save"),
         [&service, completed, isNew] {

@@ -9,6 +9,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
 #include "ui/widgets/compact_row.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
@@ -51,6 +52,24 @@ private:
     const std::function<void(const ConfigurationMap &)> m_show;
 };
 
+QJsonArray entriesToJson(const ConfigurationMap &map)
+{
+    QJsonArray entries;
+    for (const ConfigurationEntry &entry : map)
+        entries.append(QJsonArray{entry.key, entry.value, entry.comment});
+    return entries;
+}
+
+ConfigurationMap entriesFromJson(const QJsonValue &entries)
+{
+    ConfigurationMap map;
+    for (const QJsonValue &entry : entries.toArray()) {
+        const QJsonArray cells = entry.toArray();
+        map.push_back({cells.at(0).toString(), cells.at(1).toString(), cells.at(2).toString()});
+    }
+    return map;
+}
+
 } // namespace
 
 ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService, QWidget *parent)
@@ -76,13 +95,21 @@ ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService,
 
     connect(m_model, &ConfigurationModel::edited, this,
             [this](const ConfigurationMap &map) { change(map, tr("Change configuration map")); });
-    connect(m_undo, &QUndoStack::cleanChanged, this, &ConfigurationPage::titleChanged);
-    connect(m_undo, &QUndoStack::cleanChanged, m_save, &QToolButton::setDisabled);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConfigurationPage::refresh);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
-            &ConfigurationPage::reload);
-    reload();
+            [this] { follow(OnConflict::Ask); });
+    const auto overwrite = [this] {
+        follow(OnConflict::Overwrite);
+        save();
+    };
+    m_conflict = new ConflictNotice(tr("The configuration map was changed elsewhere."),
+                                    {[this] { discard(); }, overwrite}, this);
+    // Undo can take back the edit that was in conflict.
+    connect(
+        m_undo, &QUndoStack::indexChanged, this, [this] { follow(OnConflict::Ask); },
+        Qt::QueuedConnection);
+    discard();
 }
 
 ConfigurationPage::~ConfigurationPage()
@@ -102,6 +129,14 @@ QWidget *ConfigurationPage::makeHeader()
     text->setText(tr("Scripts in any channel can read these values with $cfg('key')."));
     text->setForegroundRole(QPalette::PlaceholderText);
     layout->addWidget(text, 1);
+    auto *discard = new LinkButton(tr("Discard…"), header);
+    discard->setObjectName(u"pageDiscard"_s);
+    connect(discard, &LinkButton::clicked, this, &Page::discardRequested);
+    connect(this, &Page::titleChanged, discard, [this, discard] {
+        discard->setVisible(isModified());
+        m_save->setEnabled(isModified());
+    });
+    layout->addWidget(discard);
     for (QAction *action : {m_add, m_remove, m_import, m_export}) {
         auto *button = new QToolButton(header);
         button->setObjectName(u"tool."_s + action->objectName());
@@ -194,20 +229,13 @@ NavigationTarget ConfigurationPage::location() const
 
 QJsonObject ConfigurationPage::recoveryState() const
 {
-    QJsonArray entries;
-    for (const ConfigurationEntry &entry : m_model->map())
-        entries.append(QJsonArray{entry.key, entry.value, entry.comment});
-    return {{u"entries"_s, entries}};
+    return {{u"entries"_s, entriesToJson(m_model->map())}, {u"base"_s, entriesToJson(m_base)}};
 }
 
 void ConfigurationPage::recover(const QJsonObject &state)
 {
-    ConfigurationMap map;
-    for (const QJsonValue &entry : state.value(u"entries"_s).toArray()) {
-        const QJsonArray cells = entry.toArray();
-        map.push_back({cells.at(0).toString(), cells.at(1).toString(), cells.at(2).toString()});
-    }
-    change(map, tr("Recover edits"));
+    rebase(entriesFromJson(state.value(u"base"_s)), entriesFromJson(state.value(u"entries"_s)));
+    follow(OnConflict::Ask);
 }
 
 // An ItemPlace names a key whose value the user wants to enter. A missing key is added as an edit.
@@ -240,39 +268,53 @@ QString ConfigurationPage::iconName() const
 
 bool ConfigurationPage::isModified() const
 {
-    return !m_undo->isClean();
+    return m_model->map() != m_base;
+}
+
+void ConfigurationPage::commitEditor()
+{
+    if (m_view->viewport()->isAncestorOf(QApplication::focusWidget()))
+        m_view->setFocus(Qt::OtherFocusReason);
 }
 
 void ConfigurationPage::save()
 {
-    if (m_view->viewport()->isAncestorOf(QApplication::focusWidget()))
-        m_view->setFocus(Qt::OtherFocusReason); // Commits an open cell editor.
+    commitEditor();
+    follow(OnConflict::Ask);
+    if (m_conflict->hasMessage()) {
+        m_conflict->showRefusal();
+        Q_EMIT saveRefused();
+        return;
+    }
     if (!m_saving.tryStart())
         return;
 
-    m_stored.beginSave(m_model->map());
-    whenReady(
-        this, m_configurationService.saveConfigurationMap(m_model->map(), m_stored.original()),
-        [this](const Result<void> &outcome) {
-            const ConfigurationMap saved = m_stored.endSave(outcome);
-            if (!outcome && outcome.error().code == ErrorCode::Conflict)
-                m_saving.dropRequest(); // The user has to see the notice first.
-            if (m_saving.finish()) {
-                save();
-                return;
-            }
-            if (!outcome) {
-                m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not saved."),
-                            outcome.error().message);
-                reload();
-                return;
-            }
-            m_bar->dismiss();
-            if (m_model->map() == saved)
-                m_undo->setClean();
-            else
-                m_undo->resetClean(); // No undo state matches the saved version.
-        });
+    whenReady(this, m_configurationService.saveConfigurationMap(m_model->map(), m_base),
+              [this, sent = m_model->map()](const Result<void> &outcome) {
+                  const bool isOutdated = !outcome && outcome.error().code == ErrorCode::Conflict
+                      && m_configurationService.configurationMap() != m_base;
+                  if (outcome)
+                      m_base = sent;
+                  if (m_saving.finish() || isOutdated)
+                      return save();
+
+                  if (outcome)
+                      m_bar->dismiss();
+                  else
+                      m_bar->show(MessageBar::Kind::Error,
+                                  tr("The configuration map was not saved."),
+                                  outcome.error().message);
+                  follow(OnConflict::Ask);
+                  Q_EMIT titleChanged();
+              });
+}
+
+void ConfigurationPage::discard()
+{
+    commitEditor();
+    m_conflict->setConflicts({});
+    const ConfigurationMap stored = m_configurationService.configurationMap();
+    rebase(stored, stored);
 }
 
 void ConfigurationPage::addEntry()
@@ -357,24 +399,39 @@ void ConfigurationPage::showMap(const ConfigurationMap &map)
 {
     m_model->setMap(map);
     refresh();
+    Q_EMIT titleChanged();
 }
 
-// Shows external changes unless there are unsaved edits.
-void ConfigurationPage::reload()
+// Merges the edits, key by key, with what someone else has saved.
+void ConfigurationPage::follow(OnConflict choice)
 {
-    const auto take = [this] {
-        m_undo->clear();
-        showMap(m_configurationService.configurationMap());
-    };
-    if (!m_stored.isSaving()) {
-        const ConfigurationMap stored = m_configurationService.configurationMap();
-        const bool isChanged = m_stored.follow(stored);
-        if (m_model->map() != stored && !isModified())
-            return take();
-        if (m_model->map() != stored && isChanged)
-            ConflictNotice::show(m_bar, tr("The configuration map was changed elsewhere."), take);
+    if (m_saving.isRunning())
+        return;
+    const ConfigurationMap stored = m_configurationService.configurationMap();
+    if (stored == m_base)
+        return m_conflict->setConflicts({});
+
+    commitEditor(); // Its row may move.
+    EditMerge merge;
+    const ConfigurationMap merged = merge.list<ConfigurationEntry>(
+        {&ConfigurationEntry::key, &ConfigurationEntry::key, std::equal_to()}, m_base,
+        m_model->map(), stored);
+    m_conflict->setConflicts(merge.succeeds(choice) ? QStringList() : merge.conflicts());
+    if (merge.succeeds(choice))
+        rebase(stored, merged);
+}
+
+// The edits become one undo step, because earlier steps would bring back outdated values.
+void ConfigurationPage::rebase(const ConfigurationMap &stored, const ConfigurationMap &edited)
+{
+    m_base = stored;
+    showMap(edited);
+    m_undo->clear();
+    if (edited != stored) {
+        m_undo->push(new MapChange(stored, edited,
+                                   std::bind_front(&ConfigurationPage::showMap, this),
+                                   tr("Change configuration map")));
     }
-    refresh();
 }
 
 void ConfigurationPage::refresh()

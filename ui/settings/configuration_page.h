@@ -3,8 +3,8 @@
 
 #include "engine/api/configuration_service.h"
 #include "engine/base/coalesced_task.h"
+#include "ui/core/edit_merge.h"
 #include "ui/core/page.h"
-#include "ui/widgets/saved_state.h"
 
 #include <QUndoStack>
 
@@ -14,6 +14,7 @@ class QToolButton;
 namespace millrace::ui {
 
 class ConfigurationModel;
+class ConflictNotice;
 class MessageBar;
 
 /// The page "configurationMap", which edits the values that scripts read with `$cfg('key')`.
@@ -39,6 +40,7 @@ public:
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;
+    void discard() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
     /// Merges an OIE configuration map file into the table. Returns an error message, or an empty
@@ -59,17 +61,20 @@ private:
     void chooseExport();
     void change(const ConfigurationMap &map, const QString &what);
     void showMap(const ConfigurationMap &map);
-    void reload();
+    void commitEditor();
+    void follow(OnConflict choice);
+    void rebase(const ConfigurationMap &stored, const ConfigurationMap &edited);
     void refresh();
 
     ConfigurationService &m_configurationService;
     QUndoStack *m_undo;
     ConfigurationModel *m_model;
     QTableView *m_view;
-    SavedState<ConfigurationMap> m_stored;
+    ConfigurationMap m_base; ///< The stored version that the edits are based on.
     CoalescedTask m_saving;
     QWidget *m_empty;
     MessageBar *m_bar;
+    ConflictNotice *m_conflict = nullptr;
     QToolButton *m_save = nullptr;
     QAction *m_add;
     QAction *m_remove;

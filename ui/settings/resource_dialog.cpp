@@ -13,6 +13,7 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPushButton>
 
 namespace millrace::ui {
 
@@ -80,7 +81,9 @@ void ResourceDialog::accept()
     const std::vector<LibraryResource> original = m_service.resources();
     if (const auto now = findItemBy(original, &LibraryResource::id, m_id);
         std::exchange(m_seen, now) != now) {
-        m_error->setText(tr("This was changed elsewhere. Saving again overwrites those changes."));
+        m_buttons->button(QDialogButtonBox::Save)->setText(tr("Overwrite"));
+        m_error->setText(
+            tr("This was changed elsewhere. Overwrite that change, or cancel to keep it."));
         m_error->show();
         return;
     }

@@ -3,6 +3,7 @@
 
 #include "engine/base/cron_schedule.h"
 #include "engine/base/literals.h"
+#include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/warning_levels.h"
 #include "ui/core/diagnostic_menu.h"
@@ -16,6 +17,7 @@
 #include "ui/settings/warning_levels_list.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/color_label.h"
+#include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/filter_edit.h"
 #include "ui/widgets/focus_target.h"
@@ -87,51 +89,100 @@ QLabel *fieldLabel(const QString &text, QWidget *field)
     return label;
 }
 
-// Each warning level counts as a setting of its own, so that one that was set elsewhere stays.
-QString withEditedLevels(QString stored, const QString &base, const QString &edited)
+// Each warning level counts as a setting of its own.
+QString mergeWarningLevels(EditMerge &merge, const QString &base, const QString &ours,
+                           const QString &theirs)
 {
-    const auto lacks = [](const QString &setting, const ChosenLevel &wanted) {
-        return std::ranges::none_of(chosenLevels(setting), [&wanted](const ChosenLevel &each) {
-            return each.channelId == wanted.channelId && each.code == wanted.code
-                && each.level == wanted.level;
-        });
-    };
+    if (theirs == base)
+        return ours;
 
-    for (const ChosenLevel &each : chosenLevels(base)) {
-        if (lacks(edited, each))
-            stored = withLevel(stored, each.channelId, each.code, std::nullopt);
+    QString merged = theirs;
+    for (const QString &side : {base, ours}) {
+        for (const ChosenLevel &wanted : chosenLevels(side)) {
+            const auto levelIn = [&wanted](const QString &setting) {
+                std::optional<decltype(wanted.level)> level;
+                for (const ChosenLevel &each : chosenLevels(setting)) {
+                    if (each.channelId == wanted.channelId && each.code == wanted.code)
+                        level = each.level;
+                }
+                return level;
+            };
+            const auto level = merge.value(SettingsPage::tr("Warning levels"), levelIn(base),
+                                           levelIn(ours), levelIn(theirs));
+            if (level != levelIn(merged))
+                merged = withLevel(merged, wanted.channelId, wanted.code, level);
+        }
     }
-    for (const ChosenLevel &each : chosenLevels(edited)) {
-        if (lacks(base, each))
-            stored = withLevel(stored, each.channelId, each.code, each.level);
-    }
-    return stored;
+    return merged;
 }
 
-// Returns `stored` with the settings in which `edited` differs from `base`.
-SettingsPage::State withEditedSettings(SettingsPage::State stored, const SettingsPage::State &base,
-                                       const SettingsPage::State &edited)
+// A conflict has the name of its setting.
+SettingsPage::State mergeSettings(EditMerge &merge, const SettingsPage::State &base,
+                                  const SettingsPage::State &ours,
+                                  const SettingsPage::State &theirs)
 {
-    const QString levels = withEditedLevels(stored.workspace.warningLevels,
-                                            base.workspace.warningLevels,
-                                            edited.workspace.warningLevels);
-    const auto take = [&](auto part, auto member) {
-        if ((edited.*part).*member != (base.*part).*member)
-            (stored.*part).*member = (edited.*part).*member;
+    SettingsPage::State merged = theirs;
+    const auto take = [&](const QString &name, auto part, auto member) {
+        (merged.*part).*member = merge.value(name, (base.*part).*member, (ours.*part).*member,
+                                             (theirs.*part).*member);
     };
-    for (const WorkspaceSetting &setting : workspaceSettingList())
-        std::visit([&](auto member) { take(&SettingsPage::State::workspace, member); },
-                   setting.value);
-    stored.workspace.warningLevels = levels;
+    for (const WorkspaceSetting &setting : workspaceSettingList()) {
+        const auto *text = std::get_if<WorkspaceSetting::Text>(&setting.value);
+        if (text && *text == &WorkspaceSettings::warningLevels)
+            continue;
+        std::visit(
+            [&](auto member) { take(setting.name, &SettingsPage::State::workspace, member); },
+            setting.value);
+    }
+    merged.workspace.warningLevels = mergeWarningLevels(merge, base.workspace.warningLevels,
+                                                        ours.workspace.warningLevels,
+                                                        theirs.workspace.warningLevels);
 
-    constexpr auto pruner = &SettingsPage::State::pruner;
-    take(pruner, &PrunerSettings::enabled);
-    take(pruner, &PrunerSettings::schedule);
-    take(pruner, &PrunerSettings::blockSize);
-    take(pruner, &PrunerSettings::archives);
-    take(pruner, &PrunerSettings::archiveFolder);
-    take(pruner, &PrunerSettings::eventDays);
-    return stored;
+    const auto takePruner = [&take](auto member) {
+        take(SettingsPage::tr("Data Pruner"), &SettingsPage::State::pruner, member);
+    };
+    takePruner(&PrunerSettings::enabled);
+    takePruner(&PrunerSettings::schedule);
+    takePruner(&PrunerSettings::blockSize);
+    takePruner(&PrunerSettings::archives);
+    takePruner(&PrunerSettings::archiveFolder);
+    takePruner(&PrunerSettings::eventDays);
+    return merged;
+}
+
+QJsonObject settingsToJson(const SettingsPage::State &state)
+{
+    const PrunerSettings &pruner = state.pruner;
+    QJsonObject json{{u"prunes"_s, pruner.enabled},
+                     {u"schedule"_s, pruner.schedule},
+                     {u"blockSize"_s, pruner.blockSize},
+                     {u"archives"_s, pruner.archives},
+                     {u"archiveFolder"_s, pruner.archiveFolder}};
+    if (pruner.eventDays)
+        json.insert(u"eventDays"_s, *pruner.eventDays);
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        json.insert(setting.name, setting.text(state.workspace));
+    return json;
+}
+
+// What is missing has its default.
+SettingsPage::State settingsFromJson(const QJsonObject &json)
+{
+    SettingsPage::State state;
+    if (json.isEmpty())
+        return state;
+
+    state.pruner = {.enabled = json.value(u"prunes"_s).toBool(),
+                    .schedule = json.value(u"schedule"_s).toString(),
+                    .blockSize = json.value(u"blockSize"_s).toInt(),
+                    .archives = json.value(u"archives"_s).toBool(),
+                    .archiveFolder = json.value(u"archiveFolder"_s).toString()};
+    if (json.contains(u"eventDays"_s))
+        state.pruner.eventDays = json.value(u"eventDays"_s).toInt();
+    for (const WorkspaceSetting &setting : workspaceSettingList())
+        setting.set(state.workspace,
+                    json.value(setting.name).toString(setting.text(state.workspace)));
+    return state;
 }
 
 } // namespace
@@ -187,12 +238,21 @@ SettingsPage::SettingsPage(MessageService &messageService,
     layout->addWidget(saveBar);
     layout->addWidget(m_scroll, 1);
 
-    connect(m_undo, &QUndoStack::cleanChanged, this, &SettingsPage::titleChanged);
+    const auto overwrite = [this] {
+        follow(OnConflict::Overwrite);
+        save();
+    };
+    m_conflict = new ConflictNotice(tr("The settings were changed elsewhere."),
+                                    {[this] { discard(); }, overwrite}, this);
+    // Undo can take back the edit that was in conflict.
+    const auto checkConflict = [this] {
+        if (m_conflict->hasMessage() && !isModified())
+            follow(OnConflict::Ask);
+    };
+    connect(m_undo, &QUndoStack::indexChanged, this, checkConflict, Qt::QueuedConnection);
     connect(&configurationService, &ConfigurationService::workspaceChanged, this,
-            &SettingsPage::reload);
-    const WorkspaceSettings stored = configurationService.workspaceSettings();
-    m_stored.follow(stored);
-    m_base = {stored, {}};
+            [this] { reload(); });
+    m_base = {configurationService.workspaceSettings(), {}};
     showState(m_base);
     reload();
 }
@@ -216,36 +276,15 @@ NavigationTarget SettingsPage::location() const
 
 QJsonObject SettingsPage::recoveryState() const
 {
-    const PrunerSettings &pruner = m_state.pruner;
-    QJsonObject state{{u"prunes"_s, pruner.enabled},
-                      {u"schedule"_s, pruner.schedule},
-                      {u"blockSize"_s, pruner.blockSize},
-                      {u"archives"_s, pruner.archives},
-                      {u"archiveFolder"_s, pruner.archiveFolder}};
-    if (pruner.eventDays)
-        state.insert(u"eventDays"_s, *pruner.eventDays);
-    for (const WorkspaceSetting &setting : workspaceSettingList())
-        state.insert(setting.name, setting.text(m_state.workspace));
+    QJsonObject state = settingsToJson(m_state);
+    state.insert(u"base"_s, settingsToJson(m_base));
     return state;
 }
 
 void SettingsPage::recover(const QJsonObject &state)
 {
-    State recovered = m_state;
-    recovered.pruner = {.enabled = state.value(u"prunes"_s).toBool(),
-                        .schedule = state.value(u"schedule"_s).toString(),
-                        .blockSize = state.value(u"blockSize"_s).toInt(),
-                        .archives = state.value(u"archives"_s).toBool(),
-                        .archiveFolder = state.value(u"archiveFolder"_s).toString()};
-    if (state.contains(u"eventDays"_s))
-        recovered.pruner.eventDays = state.value(u"eventDays"_s).toInt();
-    for (const WorkspaceSetting &setting : workspaceSettingList())
-        setting.set(recovered.workspace,
-                    state.value(setting.name).toString(setting.text(m_state.workspace)));
-    // Not an undo step, because the saved pruner settings may not have been loaded yet.
-    m_undo->clear();
-    showState(recovered);
-    m_undo->resetClean();
+    rebase(settingsFromJson(state.value(u"base"_s).toObject()), settingsFromJson(state));
+    reload();
 }
 
 void SettingsPage::goTo(const NavigationTarget &location)
@@ -309,7 +348,7 @@ QString SettingsPage::iconName() const
 
 bool SettingsPage::isModified() const
 {
-    return !m_undo->isClean();
+    return m_state != m_base;
 }
 
 std::vector<SettingsPage::Section> SettingsPage::sections()
@@ -718,6 +757,7 @@ void SettingsPage::showState(const State &state)
     if (m_archiveFolder->text().trimmed() != state.pruner.archiveFolder)
         m_archiveFolder->setText(state.pruner.archiveFolder);
     refresh();
+    Q_EMIT titleChanged();
 }
 
 void SettingsPage::edited()
@@ -741,69 +781,68 @@ void SettingsPage::edited()
     m_undo->push(new SettingsChange(m_state, wanted, field, show));
 }
 
-// Shows external changes unless there are unsaved edits.
-void SettingsPage::reload()
+// Reads the stored settings, follows them, and calls `then`.
+void SettingsPage::reload(const std::function<void()> &then)
 {
-    const WorkspaceSettings stored = m_configurationService.workspaceSettings();
-    if (m_savesLeft == 0 && m_stored.follow(stored) && isModified() && stored != m_state.workspace)
-        showConflict();
     whenReady(this, m_messageService.prunerSettings(),
-              [this](const Result<PrunerSettings> &pruner) {
+              [this, then](const Result<PrunerSettings> &pruner) {
                   if (m_savesLeft > 0)
                       return;
-                  if (pruner && m_storedPruner.follow(*pruner) && isModified()
-                      && *pruner != m_state.pruner)
-                      showConflict();
-                  if (isModified())
-                      return;
-                  if (!pruner)
+                  if (pruner)
+                      m_storedPruner = *pruner;
+                  else
                       m_bar->show(MessageBar::Kind::Error,
                                   tr("The Data Pruner's settings can't be read."),
                                   pruner.error().message);
-                  const State now{m_configurationService.workspaceSettings(),
-                                  pruner ? *pruner : m_state.pruner};
-                  m_stored.follow(now.workspace);
-                  m_base = now;
-                  if (now == m_state)
-                      return;
-                  m_undo->clear();
-                  showState(now);
+                  follow(OnConflict::Ask);
+                  if (then)
+                      then();
               });
 }
 
-SettingsPage::State SettingsPage::storedState() const
+// Merges the edits, setting by setting, with what someone else has saved.
+void SettingsPage::follow(OnConflict choice)
 {
-    return {m_stored.original().item().value_or(m_base.workspace),
-            m_storedPruner.original().item().value_or(m_base.pruner)};
+    if (m_savesLeft > 0)
+        return;
+    const State stored{m_configurationService.workspaceSettings(),
+                       m_storedPruner.value_or(m_base.pruner)};
+    if (stored == m_base)
+        return m_conflict->setConflicts({});
+
+    EditMerge merge;
+    const State merged = mergeSettings(merge, m_base, m_state, stored);
+    if (merge.succeeds(choice))
+        return rebase(stored, merged);
+
+    const std::vector<Field> all = fields();
+    QStringList labels;
+    for (const QString &name : merge.conflicts()) {
+        const std::optional<Field> field = findItemBy(all, &Field::name, name);
+        labels << (field ? field->label : name);
+    }
+    m_conflict->setConflicts(labels);
 }
 
-void SettingsPage::showConflict()
+// The edits become one undo step, because earlier steps would bring back outdated values.
+void SettingsPage::rebase(const State &stored, const State &edited)
 {
-    const State stored = storedState();
-    const std::vector<Field> all = fields();
-    QStringList changed;
-    for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        if (setting.text(stored.workspace) == setting.text(m_base.workspace))
-            continue;
-        const std::optional<Field> field = findItemBy(all, &Field::name, setting.name);
-        changed << (field ? field->label : setting.name);
+    m_conflict->setConflicts({});
+    m_base = stored;
+    showState(edited);
+    m_undo->clear();
+    if (edited != stored) {
+        m_undo->push(new SettingsChange(stored, edited, -1,
+                                        std::bind_front(&SettingsPage::showState, this)));
     }
+}
 
-    if (stored.pruner != m_base.pruner)
-        changed << tr("Data Pruner");
-    if (changed.isEmpty())
-        return;
-
-    const auto discardEdits = [this] {
-        m_bar->dismiss();
-        m_undo->clear();
-        reload();
-    };
-
-    m_bar->showState(MessageBar::Kind::Warning, tr("The settings were changed elsewhere."),
-                     tr("Changed: %1. Saving overwrites only the settings that you have edited.")
-                         .arg(changed.join(u", "_s)),
-                     {{tr("Reload"), discardEdits}});
+void SettingsPage::discard()
+{
+    const State stored{m_configurationService.workspaceSettings(),
+                       m_storedPruner.value_or(m_base.pruner)};
+    showScheduleProblem({});
+    rebase(stored, stored);
 }
 
 void SettingsPage::refresh()
@@ -814,9 +853,13 @@ void SettingsPage::refresh()
 
 void SettingsPage::save()
 {
-    const State stored = storedState();
-    const State merged = withEditedSettings(stored, m_base, m_state);
-    whenFailLevelsConfirmed(stored.workspace, merged.workspace.warningLevels, this,
+    follow(OnConflict::Ask);
+    if (m_conflict->hasMessage()) {
+        m_conflict->showRefusal();
+        Q_EMIT saveRefused();
+        return;
+    }
+    whenFailLevelsConfirmed(m_base.workspace, m_state.workspace.warningLevels, this,
                             [this] { saveConfirmed(); });
 }
 
@@ -826,31 +869,29 @@ void SettingsPage::saveConfirmed()
         return;
     m_savesLeft = 2;
     m_saving = m_state;
-    const State merged = withEditedSettings(storedState(), m_base, m_state);
-    m_stored.beginSave(merged.workspace);
-    m_storedPruner.beginSave(merged.pruner);
-    m_saveFailed = false;
     m_bar->dismiss();
+    const bool changesPruner = m_saving.pruner != m_base.pruner;
     whenReady(this,
-              m_configurationService.saveWorkspaceSettings(merged.workspace, m_stored.original()),
+              m_configurationService.saveWorkspaceSettings(m_saving.workspace, m_base.workspace),
               [this](const Result<void> &outcome) { saved(outcome, false); });
-    whenReady(this, m_messageService.setPrunerSettings(merged.pruner, m_storedPruner.original()),
+    whenReady(this,
+              changesPruner ? m_messageService.setPrunerSettings(m_saving.pruner, m_base.pruner)
+                            : readyFuture(Result<void>()),
               [this](const Result<void> &outcome) { saved(outcome, true); });
 }
 
 void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
 {
     --m_savesLeft;
-    if (isPruner)
-        m_storedPruner.endSave(outcome);
-    else
-        m_stored.endSave(outcome);
-    if (!outcome && outcome.error().code == ErrorCode::Conflict)
-        m_saveTask.dropRequest(); // That would overwrite someone else's change.
-    m_saveFailed = m_saveFailed || !outcome;
-    if (!outcome && isPruner && !CronSchedule::parse(m_saving.pruner.schedule))
+    if (outcome && isPruner)
+        m_storedPruner = m_base.pruner = m_saving.pruner;
+    else if (outcome)
+        m_base.workspace = m_saving.workspace;
+    else if (outcome.error().code == ErrorCode::Conflict)
+        m_saveConflict = outcome.error();
+    else if (isPruner && !CronSchedule::parse(m_saving.pruner.schedule))
         showScheduleProblem(outcome.error().message);
-    else if (!outcome)
+    else
         m_bar->show(MessageBar::Kind::Error,
                     isPruner ? tr("The Data Pruner's settings were not saved.")
                              : tr("The settings were not saved."),
@@ -858,16 +899,17 @@ void SettingsPage::saved(const Result<void> &outcome, bool isPruner)
     if (m_savesLeft > 0)
         return;
 
-    if (!m_saveFailed)
-        m_base = m_saving;
-    if (m_saveTask.finish())
-        return save();
-
-    if (!m_saveFailed && m_state == m_saving)
-        m_undo->setClean();
-    else if (!m_saveFailed)
-        m_undo->resetClean(); // No undo state matches the saved version.
-    reload(); // The form lacks what others have changed.
+    const bool savesAgain = m_saveTask.finish();
+    const std::optional<Error> conflict = std::exchange(m_saveConflict, std::nullopt);
+    Q_EMIT titleChanged();
+    reload([this, savesAgain, conflict, outdated = m_base] {
+        const bool hasMetChange = m_base != outdated || m_conflict->hasMessage();
+        if (conflict && !hasMetChange)
+            m_bar->show(MessageBar::Kind::Error, tr("The settings were not saved."),
+                        conflict->message);
+        else if ((conflict || savesAgain) && isModified())
+            save();
+    });
 }
 
 // An empty `problem` hides the error.

@@ -5,8 +5,8 @@
 #include "engine/api/message_service.h"
 #include "engine/api/storage_service.h"
 #include "engine/base/coalesced_task.h"
+#include "ui/core/edit_merge.h"
 #include "ui/core/page.h"
-#include "ui/widgets/saved_state.h"
 
 #include <QUndoStack>
 
@@ -27,6 +27,7 @@ class FolderService;
 namespace millrace::ui {
 
 class ChannelList;
+class ConflictNotice;
 class ErrorLine;
 class LinkButton;
 class MessageBar;
@@ -61,6 +62,7 @@ public:
     QJsonObject recoveryState() const override;
     void recover(const QJsonObject &state) override;
     void save() override;
+    void discard() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
     /// An entry of the page's contents.
@@ -112,9 +114,9 @@ private:
     State formState() const;
     void showState(const State &state);
     void edited();
-    void reload();
-    State storedState() const;
-    void showConflict();
+    void reload(const std::function<void()> &then = {});
+    void follow(OnConflict choice);
+    void rebase(const State &stored, const State &edited);
     void saveConfirmed();
     void saved(const Result<void> &outcome, bool isPruner);
     void showScheduleProblem(const QString &problem);
@@ -130,13 +132,12 @@ private:
     FolderService *m_folder = nullptr;
     QUndoStack *m_undo;
     State m_state; ///< The values currently shown.
-    State m_base; ///< What the form had when it was last loaded or saved.
+    State m_base; ///< The stored version that the edits are based on.
     bool m_showing = false;
     State m_saving;
     int m_savesLeft = 0;
-    SavedState<WorkspaceSettings> m_stored;
-    SavedState<PrunerSettings> m_storedPruner;
-    bool m_saveFailed = false;
+    std::optional<PrunerSettings> m_storedPruner; ///< As last read or saved.
+    std::optional<Error> m_saveConflict; ///< Of the running save.
     CoalescedTask m_saveTask;
 
     QLineEdit *m_search = nullptr;
@@ -176,6 +177,7 @@ private:
     LinkButton *m_stopPruning = nullptr;
     QLabel *m_report = nullptr;
     MessageBar *m_bar;
+    ConflictNotice *m_conflict = nullptr;
 };
 
 } // namespace millrace::ui

@@ -66,6 +66,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         path_feed.cpp
         phrase_match.cpp
         rail_groups.cpp
+        recovery_notices.cpp
         remove_examples_dialog.cpp
         stall_watchdog.cpp
         status_line.cpp

@@ -738,10 +738,15 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     if (!channel)
         return;
     const qint64 messages = channel->statistics.lifetime.received;
-    const QString lost = messages == 0
+    QString lost = messages == 0
         ? tr("The channel will be deleted from this workspace.")
         : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.")
               .arg(grouped(messages));
+    const auto hasEdits = [&id](const auto &document) {
+        return document->id() == id && document->isModified();
+    };
+    if (std::ranges::any_of(m_documents.all(), hasEdits))
+        lost += u' ' + tr("Its unsaved edits are discarded.");
     m_question->ask(tr("Delete %1?").arg(channel->name), lost,
                     {{tr("Export first"), [this, id] { chooseExport({id}); }},
                      {tr("Delete channel and messages"),

@@ -34,6 +34,7 @@
 #include "ui/shell/page_panes.h"
 #include "ui/shell/page_rail.h"
 #include "ui/shell/page_recovery.h"
+#include "ui/shell/recovery_notices.h"
 #include "ui/shell/remove_examples_dialog.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
@@ -180,6 +181,7 @@ MainWindow::MainWindow(const EngineServices &services,
     addIsolationQuestions();
     connectNavigation();
     restoreLayout();
+    auto *recovery = new RecoveryNotices(*m_pages, *m_pageRecovery, m_columns->widget(1));
     if (start == Start::Safe
         || !m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
         showFirstPage();
@@ -190,7 +192,10 @@ MainWindow::MainWindow(const EngineServices &services,
             ->showState(MessageBar::Kind::Warning,
                         tr("The channels have not been deployed or checked."),
                         tr("Restart Millrace to open the workspace normally."));
-    offerRecovery();
+    if (start == Start::Safe)
+        recovery->nameEditors();
+    else
+        recovery->openEditors();
     if (!attached && services.isolation == Isolation::Ordinary)
         new MovedWorkspace(services, m_commands, centralWidget());
 #ifndef QT_NO_DEBUG
@@ -254,8 +259,6 @@ void MainWindow::makeCentralWidget()
     m_connection = new MessageBar(right);
     m_connection->setObjectName(u"connection"_s);
     m_connection->setDismissable(false);
-    m_recovery = new MessageBar(right);
-    m_recovery->setObjectName(u"recovery"_s);
     m_importQuestion = new MessageBar(right);
     m_importQuestion->setObjectName(u"importQuestion"_s);
     m_question = new MessageBar(right);
@@ -521,6 +524,10 @@ void MainWindow::makePageCommands()
     m_registry->add(u"file.saveAll"_s,
                     {tr("Save &all"), {}, u"Ctrl+Shift+S"_s, tr("Save all open pages")},
                     [this] { m_unsaved->saveAll(); });
+    m_registry->add(
+        u"file.discard"_s,
+        {tr("Discard &edits…"), {}, {}, tr("Discard the unsaved edits of the current page")},
+        [this] { m_pages->askToDiscard(m_pages->current()->location()); });
     m_registry->add(u"window.closeTab"_s, {tr("&Close tab"), {}, u"Ctrl+W"_s, tr("Close the tab")},
                     [this] {
                         if (Page *page = m_pages->current())
@@ -724,6 +731,9 @@ void MainWindow::layOutColumns()
 
 void MainWindow::connectParts()
 {
+    m_commands.setSaveQuestion(std::bind_front(&UnsavedEdits::askToSaveChannels, m_unsaved));
+    connect(&m_commands, &ChannelCommands::discardRequested, this,
+            [this](const QString &id) { m_pages->askToDiscard({PageId::Channel, id}); });
     m_commands.setDeployGuard(std::bind_front(&UnsavedEdits::whenUsedEditsAreSaved, m_unsaved));
     connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::layOutColumns);
     connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
@@ -787,7 +797,11 @@ void MainWindow::connectParts()
                                                       &Page::undoStack);
                 page = editor == modified.end() ? nullptr : *editor;
             }
-            if (page)
+            if (!page && document->hasConflict()) // A replacement needs no editor.
+                page = m_pages->open({PageId::Channel, document->id()});
+            if (page && document->hasConflict())
+                m_pages->showRefusedSave(page);
+            else if (page)
                 m_pages->panes()->bringToFront(page);
         });
     });
@@ -921,6 +935,7 @@ void MainWindow::currentTextChanged()
     m_status->setPageText(page ? page->statusText() : QString());
     m_registry->find(u"file.save"_s)
         ->setEnabled(m_pages->modifiedInCurrentTab() || isCellBeingTyped(this));
+    m_registry->find(u"file.discard"_s)->setEnabled(page && m_pages->hasEditsOf(page->location()));
     QList<NavigationTarget> modified;
     for (const Page *each : m_pages->modifiedPages())
         modified << each->location();
@@ -934,50 +949,6 @@ void MainWindow::writeRecoveryCopies()
 {
     m_documents.writeRecoveryCopies();
     m_pageRecovery->writeCopies();
-}
-
-// Asks about one channel or page at a time.
-void MainWindow::offerRecovery()
-{
-    if (const auto channels = m_documents.recoveries(); !channels.empty()) {
-        const ChannelId id = channels.front().channelId;
-        const auto recover = [this, id]() -> Result<void> {
-            // The page holds the document, and reports a conflict with the saved version.
-            if (m_channels.find(id))
-                navigateTo({PageId::Channel, id});
-            const auto document = m_documents.recover(id);
-            return document ? Result<void>() : document.error();
-        };
-        askToRecover(channels.front().name, channels.front().written, recover,
-                     [this, id] { m_documents.discardRecovery(id); });
-    } else if (const auto copy = m_pageRecovery->nextCopy()) {
-        askToRecover(
-            copy->title, copy->written,
-            [this, copy] { return m_pageRecovery->recover(copy->page); },
-            [this, copy] { m_pageRecovery->discard(copy->page); });
-    } else {
-        m_recovery->dismiss();
-    }
-}
-
-void MainWindow::askToRecover(const QString &name, const QDateTime &written,
-                              const std::function<Result<void>()> &recover,
-                              const std::function<void()> &discard)
-{
-    const auto onRecover = [this, recover] {
-        if (const Result<void> recovered = recover(); !recovered)
-            m_dialogs->showFailure(tr("The edits can't be recovered."), recovered.error().message);
-        offerRecovery();
-    };
-    const auto onDiscard = [this, discard] {
-        discard();
-        offerRecovery();
-    };
-    const QString time = QLocale().toString(written, QLocale::ShortFormat);
-    m_recovery->ask(tr("Unsaved edits of %1 from %2 can be recovered.").arg(name, time),
-                    m_attached ? tr("Saving them overwrites whatever others have saved since.")
-                               : QString(),
-                    {{tr("Recover"), onRecover}, {tr("Discard"), onDiscard}});
 }
 
 void MainWindow::chooseWorkspace()
@@ -1079,7 +1050,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
             then();
         };
         m_question->ask(tr("The edits can't be saved now."),
-                        tr("You can recover them when you attach to this engine again."),
+                        tr("They come back when you attach to this engine again."),
                         {{tr("Keep the edits and %1").arg(actionText), keep}});
         m_question->focusCloseButton();
         return;

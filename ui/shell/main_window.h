@@ -77,7 +77,7 @@ public:
     void setFolderReader(FolderReader reader);
     /// Carries out what another window has passed to isolatedWorkspaceRequested().
     void continueImport(const PendingImport &import);
-    /// Copies all unsaved edits now, so that the next start offers to recover them.
+    /// Copies all unsaved edits now, so that the next start brings them back.
     void writeRecoveryCopies();
     /// Shows why the attached engine can't be reached. An empty text says that it can. With
     /// `retry`, says that nothing is tried until the user asks for it.
@@ -128,10 +128,6 @@ private:
     void currentTextChanged();
     void showFirstPage();
     void warnOfExpiringCertificates();
-    void offerRecovery();
-    void askToRecover(const QString &name, const QDateTime &written,
-                      const std::function<Result<void>()> &recover,
-                      const std::function<void()> &discard);
     void chooseWorkspace();
     void chooseRemoteEngine();
     QString shutdownConsequence();
@@ -171,7 +167,6 @@ private:
     MessageBar *m_notice = nullptr;
     MessageBar *m_question = nullptr;
     MessageBar *m_importQuestion = nullptr;
-    MessageBar *m_recovery = nullptr;
     MessageBar *m_connection = nullptr;
     PageArea *m_pages = nullptr;
     PageRecovery *m_pageRecovery = nullptr;

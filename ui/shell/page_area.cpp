@@ -89,6 +89,7 @@ Page *PageArea::make(const NavigationTarget &location, PagePane *pane)
     if (page) {
         watch(page);
         m_panes->add(page, pane);
+        Q_EMIT pageAdded(page);
     }
     return page;
 }
@@ -135,9 +136,12 @@ void PageArea::watch(Page *page)
         Q_EMIT locationChanged();
     });
 
+    connect(page, &Page::saveRefused, this, [this, page] { showRefusedSave(page); });
+    connect(page, &Page::discardRequested, this, [this, page] { askToDiscard(page->location()); });
     connect(page, &Page::subjectRemoved, this, [this, page] {
         m_history.forget(page->location());
         closeNow(page);
+        m_context.documents.closeDeleted(); // The page holds its document until it is deleted.
     });
 
     connect(page, &Page::statusTextChanged, this, [this, page] {
@@ -302,8 +306,74 @@ void PageArea::discardEdits(Page *page)
     Q_EMIT editsDiscarded(page);
     for (const auto &document : m_context.documents.all()) {
         if (document->undoStack() == page->undoStack())
-            m_context.documents.discardOwnCopy(document->id());
+            m_context.documents.discard(document->id());
     }
+}
+
+PageArea::Edits PageArea::editsOf(const NavigationTarget &place) const
+{
+    const bool isReview = place.page == PageId::Review;
+    const bool isOfAllChannels = isReview && place.subject.isEmpty();
+    Edits edits;
+    for (const auto &document : m_context.documents.all()) {
+        if (document->isModified() && (isOfAllChannels || document->id() == place.subject)) {
+            edits.channels.push_back(document->id());
+            edits.names << document->channel().name;
+        }
+    }
+
+    for (Page *page : modifiedPages()) {
+        const NavigationTarget own = page->location();
+        const bool isSharedCode = own.page == PageId::CodeTemplates
+            || own.page == PageId::GlobalScripts;
+        const bool isReviewed = isReview && isSharedCode
+            && (isOfAllChannels || page->hasEditsUsedBy(place.subject));
+        if (isReviewed || (own.subject.isEmpty() && own.isSamePage(place))) {
+            edits.pages << page;
+            edits.names << page->title();
+        }
+    }
+    return edits;
+}
+
+bool PageArea::hasEditsOf(const NavigationTarget &place) const
+{
+    return !editsOf(place).names.isEmpty();
+}
+
+void PageArea::askToDiscard(const NavigationTarget &place)
+{
+    if (!commitEditedCell())
+        return;
+    const Edits edits = editsOf(place);
+    if (edits.names.isEmpty())
+        return;
+
+    m_closesWhenSaved.clear();
+    m_closing.clear();
+    MessageBar *bar = m_panes->active()->question();
+    const auto discard = [this, bar, edits] {
+        bar->dismiss();
+        for (Page *page : pages()) {
+            const bool editsChannel = page->isModified()
+                && std::ranges::count(edits.channels, page->location().subject) > 0;
+            if (editsChannel || edits.pages.contains(page))
+                discardEdits(page);
+        }
+        for (const ChannelId &id : edits.channels) // A replacement needs no page.
+            m_context.documents.discard(id);
+    };
+    bar->ask(tr("Discard the unsaved edits of %1?").arg(edits.names.join(tr(", "))),
+             tr("This can't be undone."), {{tr("Discard"), discard}});
+    bar->focusCloseButton();
+}
+
+void PageArea::showRefusedSave(Page *page)
+{
+    m_closesWhenSaved.clear();
+    m_closing.clear();
+    Q_EMIT saveRefused();
+    m_panes->bringToFront(page);
 }
 
 void PageArea::closeNow(Page *page)

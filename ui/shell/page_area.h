@@ -56,6 +56,13 @@ public:
     void stepTab(int step);
     /// Discards the page's unsaved edits, including their recovery copy.
     void discardEdits(Page *page);
+    /// Returns whether askToDiscard() would find edits.
+    bool hasEditsOf(const NavigationTarget &place) const;
+    /// Discards unsaved edits after a question: those of a channel, of a page, or of all that a
+    /// page Review shows.
+    void askToDiscard(const NavigationTarget &place);
+    /// Shows a page whose edits were not saved because of a conflict, and stops closing pages.
+    void showRefusedSave(Page *page);
     void goBack();
     void goForward();
 
@@ -77,6 +84,10 @@ Q_SIGNALS:
     void actionsChanged();
     /// Emitted when the last page has closed.
     void emptied();
+    /// Emitted when a page has been created, before it is shown.
+    void pageAdded(millrace::ui::Page *page);
+    /// Emitted by showRefusedSave().
+    void saveRefused();
     /// Emitted by discardEdits().
     void editsDiscarded(millrace::ui::Page *page);
     /// Forwards Page::ongoingChanged().
@@ -88,6 +99,14 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
+    struct Edits
+    {
+        std::vector<ChannelId> channels;
+        QList<QPointer<Page>> pages;
+        QStringList names;
+    };
+
+    Edits editsOf(const NavigationTarget &place) const;
     Page *make(const NavigationTarget &location, PagePane *pane);
     void watch(Page *page);
     void takeFocus(Page *page);

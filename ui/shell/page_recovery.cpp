@@ -6,7 +6,6 @@
 #include "ui/shell/page_area.h"
 
 #include <QFile>
-#include <QFileInfo>
 #include <QJsonDocument>
 #include <QTimer>
 
@@ -22,10 +21,9 @@ PageRecovery::PageRecovery(PageArea *pages, const QString &dataDir, const Secret
     timer->start(std::chrono::seconds(10));
     connect(pages, &PageArea::currentTextChanged, this, &PageRecovery::discardSavedCopies);
     connect(pages, &PageArea::currentChanged, this, &PageRecovery::discardSavedCopies);
-    connect(pages, &PageArea::editsDiscarded, this, [this](const Page *page) {
-        if (const PageId id = page->location().page; m_ownCopies.contains(id))
-            discard(id);
-    });
+    connect(pages, &PageArea::pageAdded, this, &PageRecovery::recover);
+    connect(pages, &PageArea::editsDiscarded, this,
+            [this](const Page *page) { discard(page->location().page); });
 }
 
 QString PageRecovery::fileOf(PageId page) const
@@ -33,42 +31,54 @@ QString PageRecovery::fileOf(PageId page) const
     return u"%1/%2.page"_s.arg(m_folder, pageName(page));
 }
 
-std::optional<PageRecovery::Copy> PageRecovery::nextCopy() const
+std::vector<PageId> PageRecovery::pagesWithCopy() const
 {
+    std::vector<PageId> found;
     for (const PageType &type : pageTypes()) {
-        const QFileInfo file(fileOf(type.id));
-        if (type.title && !m_ownCopies.contains(type.id) && file.exists())
-            return Copy{type.id, type.title(), file.lastModified()};
+        if (type.title && QFile::exists(fileOf(type.id)))
+            found.push_back(type.id);
     }
-    return std::nullopt;
+    return found;
 }
 
-Result<void> PageRecovery::recover(PageId page)
+Result<QJsonObject> PageRecovery::read(PageId page) const
 {
     QFile file(fileOf(page));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
     ASSIGN_OR_RETURN(const QByteArray json, m_key.decryptText(file.readAll()));
     const QJsonObject state = QJsonDocument::fromJson(json).object();
-    Page *opened = state.isEmpty() ? nullptr : m_pages->open({page});
-    if (!opened)
+    if (state.isEmpty())
         return Error{ErrorCode::Corrupt, tr("%1 is damaged.").arg(file.fileName())};
-    opened->recover(state);
-    m_ownCopies[page] = state;
+    return state;
+}
+
+void PageRecovery::recover(Page *page)
+{
+    const PageId id = page->location().page;
+    if (!QFile::exists(fileOf(id)))
+        return;
+    const Result<QJsonObject> state = read(id);
+    if (!state) {
+        discard(id);
+        Q_EMIT unreadable(state.error().message);
+        return;
+    }
+    page->recover(*state);
+    m_copies[id] = *state;
     discardSavedCopies();
-    return {};
 }
 
 void PageRecovery::discard(PageId page)
 {
     QFile::remove(fileOf(page));
-    m_ownCopies.erase(page);
+    m_copies.erase(page);
 }
 
 void PageRecovery::discardSavedCopies()
 {
     for (const PageType &type : pageTypes()) {
-        if (!m_ownCopies.contains(type.id))
+        if (!m_copies.contains(type.id))
             continue;
         if (const Page *page = m_pages->find({type.id}); !page || !page->isModified())
             discard(type.id);
@@ -80,13 +90,11 @@ void PageRecovery::writeCopies()
     for (const Page *page : m_pages->modifiedPages()) {
         const PageId id = page->location().page;
         const QJsonObject state = page->recoveryState();
-        const auto own = m_ownCopies.find(id);
-        const bool keepsFile = own == m_ownCopies.end() ? QFile::exists(fileOf(id))
-                                                        : own->second == state;
-        if (state.isEmpty() || keepsFile)
+        const auto copy = m_copies.find(id);
+        if (state.isEmpty() || (copy != m_copies.end() && copy->second == state))
             continue;
         if (const Result<void> written = write(id, state))
-            m_ownCopies[id] = state;
+            m_copies[id] = state;
         else
             Q_EMIT failed(written.error().message);
     }

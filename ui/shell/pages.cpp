@@ -199,7 +199,14 @@ Page *makeReview(const NavigationTarget &location, const PageContext &context, Q
 {
     if (!location.subject.isEmpty() && !context.channels.find(location.subject))
         return nullptr;
-    return new ReviewPage(context.previews, context.channels, location.subject, parent);
+    auto *page = new ReviewPage(context.previews, context.channels, location.subject, parent);
+    const auto *area = qobject_cast<PageArea *>(parent);
+    const auto followEdits = [page, area] {
+        page->discardAction()->setEnabled(area->hasEditsOf(page->location()));
+    };
+    QObject::connect(area, &PageArea::currentTextChanged, page, followEdits);
+    followEdits();
+    return page;
 }
 
 Page *makeKeys(const NavigationTarget &, const PageContext &context, QWidget *parent)

@@ -2,6 +2,7 @@
 #include "ui/shell/tags_dialog.h"
 
 #include "engine/base/literals.h"
+#include "ui/core/edit_merge.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/style.h"
 #include "ui/theme/tokens.h"
@@ -118,6 +119,9 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     links->addWidget(m_remove);
     links->addStretch();
     m_form = buildForm();
+    m_conflict = new ErrorLine(this);
+    m_conflict->setWordWrap(true);
+    m_conflict->hide();
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName(u"tagsSave"_s);
@@ -129,6 +133,7 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     layout->addWidget(m_list, 1);
     layout->addLayout(links);
     layout->addWidget(m_form);
+    layout->addWidget(m_conflict);
     layout->addWidget(buttons);
     connect(m_list, &QListWidget::currentRowChanged, this, &TagsDialog::showCurrent);
     connect(add, &LinkButton::clicked, this, &TagsDialog::addTag);
@@ -197,22 +202,21 @@ void TagsDialog::follow(const std::vector<ChannelTag> &stored)
     if (stored == m_stored)
         return;
 
-    std::vector<ChannelTag> tags;
-    for (const ChannelTag &edited : m_tags) {
-        const ChannelTag *before = findTag(m_stored, edited.id);
-        const ChannelTag *now = findTag(stored, edited.id);
-        if (before && !now)
-            continue;
-        tags.push_back(now ? *now : edited);
-        if (before && edited.name != before->name)
-            tags.back().name = edited.name;
-        if (before && edited.color != before->color)
-            tags.back().color = edited.color;
-    }
-
-    for (const ChannelTag &now : stored) {
-        if (!findTag(m_stored, now.id) && !findTag(tags, now.id))
-            tags.push_back(now);
+    EditMerge merge;
+    const auto mergeParts = [&merge](const ChannelTag &base, const ChannelTag &ours,
+                                     ChannelTag theirs) {
+        theirs.name = merge.value(ours.name, base.name, ours.name, theirs.name);
+        theirs.color = merge.value(ours.name, base.color, ours.color, theirs.color);
+        return theirs;
+    };
+    std::vector<ChannelTag> tags = merge.list<ChannelTag>(
+        {&ChannelTag::id, &ChannelTag::name, std::equal_to(), mergeParts}, m_stored, m_tags,
+        stored);
+    if (!merge.conflicts().isEmpty()) {
+        m_save->setText(tr("Overwrite"));
+        m_conflict->setText(
+            tr("This was changed elsewhere. Overwrite that change, or cancel to keep it."));
+        m_conflict->show();
     }
 
     const int row = m_list->currentRow();

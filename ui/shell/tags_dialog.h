@@ -32,8 +32,8 @@ public:
     const std::vector<ChannelTag> &tags() const { return m_tags; }
     /// Sets the color of the selected tag.
     void setTagColor(const TagColor &color);
-    /// Reapplies the user's edits to `stored` after the workspace's tags changed. Tags deleted from
-    /// the workspace disappear from the dialog.
+    /// Reapplies the user's edits to `stored` after the workspace's tags changed. If both sides
+    /// have changed the same thing, the user's edit stays and Save becomes Overwrite.
     void follow(const std::vector<ChannelTag> &stored);
 
 private:
@@ -59,6 +59,7 @@ private:
     QButtonGroup *m_swatches = nullptr;
     ColorLabel *m_channels = nullptr;
     ErrorLine *m_problem = nullptr;
+    ErrorLine *m_conflict = nullptr;
     QPushButton *m_save = nullptr;
 };
 

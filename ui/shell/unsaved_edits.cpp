@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/unsaved_edits.h"
 
+#include "ui/document/channel_documents.h"
 #include "ui/shell/deploy_check.h"
 #include "ui/shell/page_area.h"
 #include "ui/widgets/focus_target.h"
@@ -34,6 +35,8 @@ UnsavedEdits::UnsavedEdits(PageArea *pages, DeploymentService &deployment, Previ
         if (m_notice->text() == m_questionText && m_pages->modifiedPages().isEmpty())
             m_notice->dismiss();
     });
+    // Reload and Overwrite settle a conflict, and must not also quit or deploy.
+    connect(pages, &PageArea::saveRefused, this, [this] { delete m_pendingAction; });
 }
 
 void UnsavedEdits::save()
@@ -86,6 +89,47 @@ void UnsavedEdits::whenAllIsSaved(const QString &actionText, std::function<void(
     m_notice->focusCloseButton();
 }
 
+void UnsavedEdits::askToSaveChannels(const std::vector<QString> &channelIds,
+                                     const std::function<void(ChannelCommands::Edits)> &proceed)
+{
+    const Page *current = m_pages->current();
+    QStringList names;
+    bool hasHiddenEdits = false;
+    for (const auto &document : m_pages->context().documents.all()) {
+        if (std::ranges::count(channelIds, document->id()) == 0)
+            continue;
+        document->flush();
+        if (!document->isModified())
+            continue;
+        names << document->channel().name;
+        hasHiddenEdits |= !current || current->undoStack() != document->undoStack();
+    }
+
+    using enum ChannelCommands::Edits;
+    if (hasHiddenEdits)
+        askBeforeDeploying(names.join(tr(", ")), std::bind_front(proceed, Save),
+                           std::bind_front(proceed, Leave));
+    else
+        proceed(Save);
+}
+
+void UnsavedEdits::askBeforeDeploying(const QString &names, const std::function<void()> &save,
+                                      const std::function<void()> &leave)
+{
+    const auto answer = [this](const std::function<void()> &then) {
+        return [this, then] {
+            m_notice->dismiss();
+            then();
+        };
+    };
+    delete m_pendingAction;
+    m_notice->ask(
+        tr("Not saved: %1.").arg(names), tr("A deployment uses only what is saved."),
+        {{tr("Save and deploy"), answer(save)}, {tr("Deploy without saving"), answer(leave)}});
+    m_questionText = m_notice->text();
+    m_notice->setFocus(Qt::OtherFocusReason);
+}
+
 void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
                                          const ReviewedDeployment &deploy)
 {
@@ -115,20 +159,8 @@ void UnsavedEdits::whenUsedEditsAreSaved(const std::vector<QString> &channelIds,
         return;
     }
 
-    delete m_pendingAction;
-    m_notice->ask(tr("Not saved: %1.").arg(titlesOf(used())),
-                  tr("A deployment uses only what is saved."),
-                  {{tr("Save and deploy"),
-                    [this, used, check] {
-                        m_notice->dismiss();
-                        saveAndDeploy(used, check);
-                    }},
-                   {tr("Deploy without saving"), [this, check] {
-                        m_notice->dismiss();
-                        check();
-                    }}});
-    m_questionText = m_notice->text();
-    m_notice->setFocus(Qt::OtherFocusReason);
+    askBeforeDeploying(
+        titlesOf(used()), [this, used, check] { saveAndDeploy(used, check); }, check);
 }
 
 bool UnsavedEdits::affect(const QString &channelId) const
@@ -164,9 +196,12 @@ void UnsavedEdits::saveAndDeploy(const UnsavedPages &unsaved, const std::functio
 void UnsavedEdits::saveThen(const UnsavedPages &unsaved, const std::function<void()> &then)
 {
     delete m_pendingAction;
+    m_pendingAction = new QObject(this);
     for (Page *page : unsaved())
         page->save();
-    m_pendingAction = new QObject(this);
+    if (!m_pendingAction) // A page has refused at once.
+        return;
+
     const QList<Page *> saving = unsaved();
     for (const Page *page : saving) {
         if (page->undoStack())

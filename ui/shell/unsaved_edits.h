@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/commands/channel_commands.h"
 #include "ui/review/deploy_review.h"
 
 #include <QObject>
@@ -17,7 +18,7 @@ class PageArea;
 class Previews;
 
 /// Saves modified pages, and asks whether to save or discard them before the window is closed or
-/// recreated, and whether to save shared code before a deployment.
+/// recreated, and whether to save them before a deployment.
 ///
 /// If a save fails, the page shows the error and the window stays open. UI thread only.
 class UnsavedEdits : public QObject
@@ -43,6 +44,10 @@ public:
     /// `consequence` is added to the question.
     void whenAllIsSaved(const QString &actionText, std::function<void()> then,
                         const QString &consequence = {});
+    /// Implements ChannelCommands::SaveQuestion. It asks unless the only edits are those of the
+    /// current page.
+    void askToSaveChannels(const std::vector<QString> &channelIds,
+                           const std::function<void(ChannelCommands::Edits)> &proceed);
     /// Continues with whenReviewed() and whenSamplesPass() immediately if the channels use nothing
     /// that has unsaved edits, such as a code template, and otherwise once the user has saved those
     /// or chosen to go without them.
@@ -56,6 +61,8 @@ public:
 private:
     /// Returns the pages that remain to be saved.
     using UnsavedPages = std::function<QList<Page *>()>;
+    void askBeforeDeploying(const QString &names, const std::function<void()> &save,
+                            const std::function<void()> &leave);
     void saveThen(const UnsavedPages &unsaved, const std::function<void()> &then);
     void saveAndDeploy(const UnsavedPages &unsaved, const std::function<void()> &deploy);
 

@@ -19,8 +19,8 @@ WindowMenus::WindowMenus(QMainWindow *window, const CommandRegistry &registry,
     QMenu *file = addMenu(tr("&File"),
                           {"file.newChannel", "file.import", "file.importFolder", "-",
                            "file.openWorkspace", "file.openDefault", "file.attach", "-",
-                           "file.save", "file.saveAll", "tools.review", "-", "window.closeTab",
-                           "file.quit"});
+                           "file.save", "file.saveAll", "file.discard", "tools.review", "-",
+                           "window.closeTab", "file.quit"});
     file->insertMenu(m_registry.find(u"file.import"_s), newChannelMenu);
     QMenu *edit = addMenu(tr("&Edit"),
                           {"edit.undo",

@@ -6,7 +6,6 @@
 #include "engine/base/when_ready.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/channel_list.h"
-#include "ui/core/history_target.h"
 #include "ui/preview/script_workbench.h"
 #include "ui/problems/problem_list.h"
 #include "ui/steps/message_trees.h"
@@ -22,7 +21,6 @@
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/pane_header.h"
-#include "ui/widgets/saved_state.h"
 #include "ui/widgets/text.h"
 
 #include <QApplication>
@@ -181,18 +179,9 @@ void StepsPage::connectPanes()
     });
 
     connect(m_document.get(), &ChannelDocument::saved, m_notice, &MessageBar::dismiss);
-    connect(m_document.get(), &ChannelDocument::changedExternally, this, [this] {
-        const auto compare = [this] {
-            Q_EMIT navigationRequested(targetForHistory(
-                {HistorySubject::Kind::Channel, m_document->id()}, HistoryComparison::Editor));
-        };
-        ConflictNotice::show(
-            m_notice, tr("The channel was changed elsewhere."), [this] { m_document->reload(); },
-            compare);
-    });
-
     connect(m_document.get(), &ChannelDocument::saveFailed, this, [this](const Error &error) {
-        m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
+        if (!m_document->hasConflict()) // The header shows that.
+            m_notice->show(MessageBar::Kind::Error, tr("Not saved."), error.message);
     });
 
     connect(m_steps, &StepListPane::currentChanged, this, [this] {

@@ -51,6 +51,7 @@ RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &
         }
         if (!saved)
             return;
+        m_stored = *saved;
         // Without new calls the text stays as it was written.
         Result<CallRecording> all = CallRecording::read(unsaved);
         const bool merges = older && all && !unsaved.isEmpty();
@@ -71,6 +72,19 @@ void RecordedCallsDialog::accept()
     if (!m_save->isEnabled())
         return;
     m_save->setEnabled(false);
+    whenReady(this, m_service.recordedCalls(m_channel), [this](const Result<QByteArray> &stored) {
+        if (!stored || std::exchange(m_stored, *stored) == *stored)
+            return save();
+        m_save->setEnabled(true);
+        m_save->setText(tr("Overwrite"));
+        m_problem->show(
+            MessageBar::Kind::Error, tr("The calls were not saved."),
+            tr("This was changed elsewhere. Overwrite that change, or cancel to keep it."));
+    });
+}
+
+void RecordedCallsDialog::save()
+{
     whenReady(this, m_service.saveRecordedCalls(m_channel, m_text->content()),
               [this](const Result<void> &saved) {
                   if (saved)

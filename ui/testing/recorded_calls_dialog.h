@@ -26,17 +26,21 @@ public:
     RecordedCallsDialog(TestService &service, const ChannelId &channel, const QByteArray &unsaved,
                         PatientText shown, QWidget *parent);
 
-    /// Saves the text, and closes the dialog if that succeeds.
+    /// Saves the text, and closes the dialog if that succeeds. If someone else has saved other
+    /// calls meanwhile, it first offers to overwrite those.
     void accept() override;
 
     /// Returns the text of an empty editor.
     static QString placeholderText();
 
 private:
+    void save();
+
     TestService &m_service;
     const ChannelId m_channel;
     MessageBar *m_problem;
     ContentEdit *m_text;
+    QByteArray m_stored; ///< What the text is based on, or what the user has been warned of.
     QPushButton *m_save = nullptr;
 };
 

@@ -128,7 +128,10 @@ QWidget *ReviewPage::buildHeader()
     m_subject = header->addText();
     m_subject->setObjectName(u"reviewSubject"_s);
     addCommands();
-    for (QAction *action : {m_accept, m_openEditor, m_openMessage}) {
+    m_discard = new QAction(tr("Discard edits…"), this);
+    m_discard->setObjectName(u"review.discard"_s);
+    connect(m_discard, &QAction::triggered, this, &Page::discardRequested);
+    for (QAction *action : {m_accept, m_openEditor, m_openMessage, m_discard}) {
         auto *link = new LinkButton(action->text());
         link->setObjectName(action->objectName() + u".button"_s);
         header->addButton(link);

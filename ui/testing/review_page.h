@@ -52,6 +52,8 @@ public:
     void ask(Question question);
     /// Removes the question without deploying. Does nothing if there is none.
     void withdrawQuestion();
+    /// Returns the command that emits discardRequested(), for the owner to enable.
+    QAction *discardAction() const { return m_discard; }
 
 Q_SIGNALS:
     /// Emitted when the question is gone, whatever the answer.
@@ -108,6 +110,7 @@ private:
     QAction *m_openMessage = nullptr;
     QAction *m_openEditor = nullptr;
     QAction *m_accept = nullptr;
+    QAction *m_discard = nullptr;
     QAction *m_ignore = nullptr;
 };
 

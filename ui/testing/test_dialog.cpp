@@ -405,8 +405,10 @@ void TestDialog::accept()
                       Q_EMIT saved(*folder);
                       return QDialog::accept();
                   }
-                  if (folder.error().code == ErrorCode::Conflict)
+                  if (folder.error().code == ErrorCode::Conflict) {
                       m_original = {}; // The user has been told, and may overwrite the change.
+                      m_save->setText(tr("Overwrite"));
+                  }
                   if (!ticket.isStale())
                       m_save->setEnabled(true);
                   m_problem->show(MessageBar::Kind::Error, tr("The test was not saved."),

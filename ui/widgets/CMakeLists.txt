@@ -12,6 +12,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         code_table_editor.cpp
         color_label.cpp
         compact_row.cpp
+        conflict_notice.cpp
         drop_down_button.cpp
         elided_label.cpp
         engine_path.cpp
@@ -29,7 +30,6 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         popups.cpp
         revision_text.cpp
         row_menu.cpp
-        saved_state.cpp
         segmented_switch.cpp
         selection_highlight.cpp
         tag_chips.cpp

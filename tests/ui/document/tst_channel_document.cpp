@@ -173,60 +173,41 @@ private Q_SLOTS:
         const auto recoveries = m_documents->recoveries();
         QCOMPARE(recoveries.size(), size_t(1));
         QCOMPARE(recoveries.front().channelId, m_id);
-        const auto document = m_documents->recover(m_id);
-        QVERIFY2(document.ok(), document.ok() ? "" : qPrintable(document.error().message));
-        QCOMPARE((*document)->channel().name, u"Half done"_s);
-        QVERIFY((*document)->isModified());
-        (*document)->undoStack()->undo();
-        QVERIFY(!(*document)->isModified());
-        QVERIFY(m_documents->recoveries().empty());
-    }
-
-    // The session may open the channel before anybody was asked.
-    void anEarlierRunsEditsWaitForADecision()
-    {
-        {
-            const auto document = open();
-            QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
-            m_documents->writeRecoveryCopies();
-        }
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir(),
-                                                         m_workspace->engine().recoveryKey());
         const auto document = open();
-        QCOMPARE(m_documents->recoveries().size(), size_t(1));
-        QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
-        m_documents->writeRecoveryCopies();
-        QCOMPARE(m_documents->recoveries().front().name, u"Half done"_s);
+        QCOMPARE(document->channel().name, u"Half done"_s);
+        QVERIFY(document->isModified() && !document->hasConflict());
         document->undoStack()->undo();
         QVERIFY(!document->isModified());
-        m_documents->discardOwnCopy(m_id);
-        QCOMPARE(m_documents->recoveries().size(), size_t(1));
-        QVERIFY(m_documents->recover(m_id).ok());
-        QCOMPARE(document->channel().name, u"Half done"_s);
         QVERIFY(m_documents->recoveries().empty());
     }
 
-    void throwingAnEarlierRunsEditsAwayKeepsTheseOnes()
+    void editsOfRecoveredEditsOutliveTheNextCrash()
     {
-        {
-            const auto document = open();
-            QVERIFY(document->edit(u"Rename"_s, rename("Half done")).ok());
-            m_documents->writeRecoveryCopies();
+        for (const char *name : {"Half done", "Other"}) {
+            {
+                const auto document = open();
+                QVERIFY(document->edit(u"Rename"_s, rename(name)).ok());
+                m_documents->writeRecoveryCopies();
+            }
+            m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
+                                                             m_workspace->engine().dataDir(),
+                                                             m_workspace->engine().recoveryKey());
         }
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir(),
-                                                         m_workspace->engine().recoveryKey());
+        QCOMPARE(open()->channel().name, u"Other"_s);
+    }
+
+    // Version 1.5 wrote only the edited channel.
+    void aCopyWithoutABaseOverwritesNothing()
+    {
+        Engine &engine = m_workspace->engine();
+        PropertyTree edited = engine.channels().channelConfig(m_id)->document;
+        edited.set("name", "Half done");
+        QVERIFY(QDir(engine.dataDir()).mkpath(u"recovery"_s));
+        m_workspace->file(u"data/recovery/%1.xml"_s.arg(m_id),
+                          *engine.recoveryKey().encryptText(writeProperties(edited)));
         const auto document = open();
-        QVERIFY(document->edit(u"Rename"_s, rename("Other")).ok());
-        m_documents->writeRecoveryCopies(); // which waits for the decision
-        m_documents->discardRecovery(m_id);
-        m_documents->writeRecoveryCopies();
-        m_documents = std::make_unique<ChannelDocuments>(m_workspace->engine().channels(),
-                                                         m_workspace->engine().dataDir(),
-                                                         m_workspace->engine().recoveryKey());
-        QCOMPARE(m_documents->recoveries().size(), size_t(1));
-        QCOMPARE(m_documents->recoveries().front().name, u"Other"_s);
+        QCOMPARE(document->channel().name, u"Half done"_s);
+        QVERIFY(document->hasConflict());
     }
 
     void adoptsExternalSave()
@@ -243,7 +224,7 @@ private Q_SLOTS:
     {
         const auto document = open();
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
-        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedExternally);
+        QSignalSpy elsewhere(document.get(), &ChannelDocument::conflictChanged);
         QVERIFY(
             ui::test::await(m_workspace->engine().channels().setChannelEnabled(m_id, false)).ok());
         QVERIFY(waitForIdle());
@@ -258,7 +239,7 @@ private Q_SLOTS:
     void ignoresOwnSaves()
     {
         const auto document = open();
-        QSignalSpy elsewhere(document.get(), &ChannelDocument::changedExternally);
+        QSignalSpy elsewhere(document.get(), &ChannelDocument::conflictChanged);
         QSignalSpy told(&m_workspace->engine().channels(), &ChannelService::channelsChanged);
         QVERIFY(document->edit(u"Rename"_s, rename("Edited")).ok());
         document->save();

@@ -36,6 +36,10 @@ class tst_LookupTablesPage : public QObject
     QTableWidget *rows() { return m_page->findChild<QTableWidget *>(); }
     QListWidget *names() { return m_page->findChild<QListWidget *>(); }
     QString notice() { return m_page->findChild<MessageBar *>()->text(); }
+    bool hasConflict()
+    {
+        return m_page->findChild<MessageBar *>(u"conflictNotice"_s)->hasMessage();
+    }
     void trigger(const QString &name)
     {
         m_page->findChild<QAction *>(u"lookupTables."_s + name)->trigger();
@@ -105,7 +109,7 @@ private Q_SLOTS:
         rows()->item(0, 1)->setText(u"f"_s);
         QVERIFY(await(service().saveLookupTables({{u"Sex"_s}}, Unconditional())).ok()
                 && waitForIdle());
-        QVERIFY(notice().contains(u"changed elsewhere"));
+        QVERIFY(hasConflict());
         QCOMPARE(rows()->item(0, 1)->text(), u"f"_s);
     }
 
@@ -118,7 +122,7 @@ private Q_SLOTS:
         rows()->item(0, 1)->setText(u"f"_s);
         QVERIFY(await(service().saveLookupTables({race, m_sex, ward}, Unconditional())).ok()
                 && waitForIdle());
-        QVERIFY(!notice().contains(u"changed elsewhere"));
+        QVERIFY(!hasConflict());
         m_page->undoStack()->undo();
         QCOMPARE(names()->count(), 3);
         m_page->undoStack()->redo();
@@ -139,8 +143,9 @@ private Q_SLOTS:
             m_page = std::make_unique<LookupTablesPage>(service());
             m_page->recover(state);
             QVERIFY(waitForIdle());
-            QCOMPARE(notice().contains(u"changed elsewhere"), isSexChanged);
-            QVERIFY(save() && stored() == LookupTables{ward});
+            QCOMPARE(hasConflict(), isSexChanged);
+            QCOMPARE(save(), !isSexChanged);
+            QCOMPARE(stored(), isSexChanged ? (LookupTables{sex, ward}) : LookupTables{ward});
         }
     }
 

@@ -453,11 +453,11 @@ private Q_SLOTS:
         QVERIFY(ui::test::await(
                     engine().configuration().saveCodeTemplateLibraries({library}, Unconditional()))
                     .ok());
-        auto *bar = m_page->findChild<MessageBar *>();
+        auto *bar = m_page->findChild<MessageBar *>(u"conflictNotice"_s);
         QVERIFY(waitForIdle());
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Times!"_s);
-        LinkButton *reload = bar->findChildren<LinkButton *>().constLast();
+        LinkButton *reload = bar->findChildren<LinkButton *>().at(1);
         QCOMPARE(reload->text(), u"Reload"_s);
         QTest::mouseClick(reload, Qt::LeftButton);
         QCOMPARE(tree()->model()->index(0, 0).data().toString(), u"Days"_s);

@@ -314,7 +314,7 @@ private Q_SLOTS:
         page.hide();
         page.show();
         QVERIFY(page.isModified());
-        auto *bar = page.findChild<MessageBar *>();
+        auto *bar = page.findChild<MessageBar *>(u"conflictNotice"_s);
         QCOMPARE(bar->kind(), MessageBar::Kind::Warning);
         QVERIFY(page.findChild<ScriptSet *>()->script(2).contains(u"imported"_s));
     }

@@ -482,8 +482,6 @@ void tst_SettingsPages::editsWhileSettingsAreSavedStay()
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptSeconds, 45);
     QCOMPARE(m_workspace->engine().configuration().workspaceSettings().scriptsMayRunPrograms,
              before);
-    QVERIFY(waitForIdle());
-    QCOMPARE(page.undoStack()->cleanIndex(), -1); // the page has heard of it
     QVERIFY(page.isModified());
     QCOMPARE(programs->isChecked(), !before);
     page.undoStack()->undo(); // what undo leads to was not saved either

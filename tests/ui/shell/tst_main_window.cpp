@@ -107,8 +107,7 @@ private Q_SLOTS:
     void failedSaveDoesNotQuitLater();
     void discardedEditsOutliveAFailedOpening();
     void hiddenStepsPageClosesWithWindow();
-    void unsavedEditsAreOffered_data();
-    void unsavedEditsAreOffered();
+    void unsavedEditsComeBack();
     void everyEditorSurvivesACrash();
 
 private:
@@ -1246,7 +1245,6 @@ void tst_MainWindow::discardedEditsOutliveAFailedOpening()
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-    clickLink(find<MessageBar>("recovery"), u"Recover"_s);
     const auto copies = [this] {
         return ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
                                 m_workspace->engine().recoveryKey())
@@ -1288,16 +1286,8 @@ void tst_MainWindow::hiddenStepsPageClosesWithWindow()
     QVERIFY(!steps);
 }
 
-void tst_MainWindow::unsavedEditsAreOffered_data()
+void tst_MainWindow::unsavedEditsComeBack()
 {
-    QTest::addColumn<QString>("answer");
-    QTest::newRow("recover") << u"Recover"_s;
-    QTest::newRow("discard") << u"Discard"_s;
-}
-
-void tst_MainWindow::unsavedEditsAreOffered()
-{
-    QFETCH(QString, answer);
     const ChannelId id = deployed(u"Kept"_s);
     {
         ChannelDocuments crashed(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
@@ -1314,18 +1304,13 @@ void tst_MainWindow::unsavedEditsAreOffered()
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
     auto *bar = find<MessageBar>("recovery");
-    QVERIFY2(bar->text().startsWith(u"Unsaved edits of Kept from "_s), qPrintable(bar->text()));
-    clickLink(bar, answer);
-    QVERIFY(!bar->isVisible());
-    const Page *page = m_window->pages()->current();
-    const bool isRecovered = answer == QLatin1String("Recover");
-    QCOMPARE(page->location().page == PageId::Channel, isRecovered);
-    QCOMPARE(m_window->pages()->modifiedPages().size(), isRecovered ? 1 : 0);
-    if (isRecovered) {
-        // Closed without saving they are not offered again.
-        QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
-        clickLink(m_window->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
-    }
+    QVERIFY2(bar->text().startsWith(u"Unsaved edits were recovered: Kept"_s),
+             qPrintable(bar->text()));
+    QCOMPARE(m_window->pages()->current()->location().page, PageId::Channel);
+    QCOMPARE(m_window->pages()->modifiedPages().size(), 1);
+    // Closed without saving, they do not come back again.
+    QTest::keyClick(m_window.get(), Qt::Key_W, Qt::ControlModifier);
+    clickLink(m_window->findChild<MessageBar *>(u"pageQuestion"_s), u"Discard"_s);
     QVERIFY(ChannelDocuments(m_workspace->engine().channels(), m_workspace->engine().dataDir(),
                              m_workspace->engine().recoveryKey())
                 .recoveries()
@@ -1351,13 +1336,8 @@ void tst_MainWindow::everyEditorSurvivesACrash()
 
     m_window = std::make_unique<MainWindow>(m_workspace->engine().services());
     m_window->show();
-    auto *bar = find<MessageBar>("recovery");
-    for (int i = 0; i < 4; ++i) {
-        QVERIFY(waitForIdle());
-        QVERIFY(bar->isVisible());
-        clickLink(bar, u"Recover"_s);
-    }
-    QVERIFY(!bar->isVisible());
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_window->pages()->modifiedPages().size(), 4);
     m_window->registry()->run(u"file.saveAll"_s);
     QVERIFY(waitForIdle());
     const ConfigurationService &saved = m_workspace->engine().configuration();

@@ -117,8 +117,7 @@ private Q_SLOTS:
         QVERIFY(f.click(u"Keep the edits and quit"_s));
         QTRY_VERIFY_WITH_TIMEOUT(!f.window->isVisible(), pollTimeoutMs);
         f.openWindow();
-        QVERIFY(f.shows(u"overwrites whatever others have saved"_s));
-        QVERIFY(f.click(u"Recover"_s));
+        QVERIFY(f.shows(u"Unsaved edits were recovered"_s));
         QTRY_COMPARE_WITH_TIMEOUT(f.window->documents().open(u"a"_s)->channel().description,
                                   u"Mine"_s, pollTimeoutMs);
     }
@@ -142,7 +141,7 @@ private Q_SLOTS:
             f.workspace.change(u"a"_s, "description", "Theirs");
         f.remote->flushNotifications();
         f.openWindow();
-        QVERIFY(f.click(u"Recover"_s) && waitForIdle());
+        QVERIFY(waitForIdle());
         QCOMPARE(f.window->documents().open(u"a"_s)->channel().description, u"Unsaved"_s);
         QCOMPARE(f.shows(u"changed elsewhere"_s), isSavedByOthers);
     }
@@ -152,7 +151,7 @@ private Q_SLOTS:
         Fixture f;
         const auto document = f.edit("Mine");
         const QSignalSpy failed(document.get(), &ChannelDocument::saveFailed);
-        QSignalSpy changed(document.get(), &ChannelDocument::changedExternally);
+        QSignalSpy changed(document.get(), &ChannelDocument::conflictChanged);
         f.workspace.change(u"a"_s, "description", "Theirs");
         document->save();
         QVERIFY(!changed.isEmpty() || changed.wait(pollTimeoutMs));
