@@ -341,4 +341,13 @@ QJsonObject statusJson(const std::vector<ChannelSnapshot> &channels, const Atten
     return {{u"channels"_s, rows}};
 }
 
+QString formerOutputText(const FormerOutput &output)
+{
+    QString command = u"millrace endpoints"_s;
+    for (const QString &folder : output.folders)
+        command += u" --map '%1=%2'"_s.arg(folder, output.present);
+    return u"These channels use the folder out at a former place of this workspace: %1. To use "
+           "the present one: %2"_s.arg(output.channelNames.join(u", "_s), command);
+}
+
 } // namespace millrace

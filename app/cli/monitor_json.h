@@ -5,6 +5,7 @@
 /// Converts queues, traces and waits to the output of their commands. The functions cannot fail and
 /// are thread-safe.
 
+#include "engine/api/endpoint_service.h"
 #include "engine/model/attention.h"
 #include "engine/model/channel_state.h"
 #include "engine/model/engine_state.h"
@@ -35,5 +36,8 @@ QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelS
 QJsonObject traceJson(const MessageTrace &trace);
 /// Returns a phrase for each item of ChannelSnapshot::waitingFor.
 QJsonArray waitingForJson(const ChannelSnapshot &channel);
+
+/// Names the channels that use a former folder `out`, and the command that maps it.
+QString formerOutputText(const FormerOutput &output);
 
 } // namespace millrace

@@ -88,7 +88,9 @@ public:
     /// database.
     virtual QFuture<Result<bool>> isHeld() = 0;
     /// Ends that state for good, and starts what it has kept back, including a deployAtStartup().
-    /// Returns the channels that failed. Does nothing if the workspace is not held.
+    /// A channel that was saved since the restore, or whose shared code was, is not restored, and
+    /// fails with Conflict. Returns the channels that failed. Does nothing if the workspace is not
+    /// held.
     virtual QFuture<Result<std::vector<ChannelFailure>>> release() = 0;
 };
 

@@ -8,6 +8,16 @@
 
 namespace millrace {
 
+/// The channels that still use a place where the workspace's folder `out` was before the workspace
+/// was moved or restored. A rule from each of `folders` to `present` corrects that.
+struct FormerOutput
+{
+    QString present; ///< Where the folder is now.
+    QStringList folders = {}; ///< As the channels name them. Empty if there is no such channel.
+    std::vector<ChannelId> channels = {};
+    QStringList channelNames = {}; ///< Sorted.
+};
+
 /// Lists and redirects the endpoints of a workspace. See docs/reference/endpoints.md.
 ///
 /// Methods are thread-safe and do not block; see EngineServices. The list changes as messages run,
@@ -20,6 +30,8 @@ public:
     /// Returns what the connectors of the saved channels name, what has been used since the engine
     /// started, and what has a rule.
     virtual QFuture<Result<EndpointList>> endpoints() = 0;
+    /// Looks at the saved and the deployed version of each channel. Fails with the store's error.
+    virtual QFuture<Result<FormerOutput>> formerOutput() = 0;
     /// Replaces the rule of an endpoint, which need not be in use. A new behavior applies at once.
     /// For a new target, the running sources that use the endpoint are restarted.
     ///

@@ -753,6 +753,7 @@ public:
     explicit RemoteEndpointService(const Backend &backend) : Proxy(backend, "endpoints") {}
 
     QFuture<Result<EndpointList>> endpoints() override { return call(__func__); }
+    QFuture<Result<FormerOutput>> formerOutput() override { return call(__func__); }
     QFuture<Result<void>> saveRule(const EndpointRule &rule, WaitingMessages waiting) override
     {
         return call(__func__, rule, waiting);

@@ -344,6 +344,7 @@ Methods serviceMethods(const EngineServices &services)
 
     const Table endpoints{methods, services.endpoints, u"endpoints."_s};
     endpoints.add("endpoints", &EndpointService::endpoints);
+    endpoints.add("formerOutput", &EndpointService::formerOutput);
     endpoints.add("saveRule", &EndpointService::saveRule, Everything);
     endpoints.add("saveSampleReply", &EndpointService::saveSampleReply);
     endpoints.add("saveVariable", &EndpointService::saveVariable);

@@ -693,6 +693,7 @@ STRUCT(EndpointRow, rule, handling, here, users, waiting, unanswered, replayed, 
 STRUCT(EnvironmentVariable, name, origin, isSaved, users);
 STRUCT(DestinationReply, channel, destination, content);
 STRUCT(EndpointList, rows, filesFolder, variables, replies);
+STRUCT(FormerOutput, present, folders, channels, channelNames);
 STRUCT(UnisolatedCode, channel, name, usesJvm, directUses, hasConsent);
 STRUCT(EngineInfo, dataDir, recoveryKey, isolation);
 STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configurationMap, resources,

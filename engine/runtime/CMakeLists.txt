@@ -46,5 +46,6 @@ millrace_add_module(millrace_runtime
         portability_check.cpp
         preview_runner.cpp
         recorded_answers.cpp
+        restored_channels.cpp
         script_channels.cpp
 )

@@ -31,6 +31,7 @@ millrace_add_module(millrace_services COLD
         local_storage_service.cpp
         local_test_peer_service.cpp
         local_test_service.cpp
+        output_locations.cpp
         reader_thread.cpp
         standby.cpp
 )

@@ -44,6 +44,7 @@
 #include "engine/runtime/pending_changes.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/runtime/recorded_answers.h"
+#include "engine/runtime/restored_channels.h"
 #include "engine/runtime/script_channels.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "engine/services/change_notifier.h"
@@ -64,6 +65,7 @@
 #include "engine/services/local_storage_service.h"
 #include "engine/services/local_test_peer_service.h"
 #include "engine/services/local_test_service.h"
+#include "engine/services/output_locations.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
 #include "engine/services/workspace_damage.h"
@@ -480,6 +482,10 @@ struct Engine::Components
     AttemptCounts attempts;
     DeploymentRegistry deployments;
     DeploymentRecord deploymentRecord{store->configuration()};
+    RestoredChannels restoredChannels{store->configuration(), repository, workspace, globalScripts,
+                                      deploymentRecord};
+    OutputLocations outputLocations{options.dataDir, store->configuration(), repository,
+                                    deploymentRecord.versions(), workspace};
     ChannelTransitions transitions;
     const std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
     ConnectionLog connections{events};
@@ -549,10 +555,19 @@ struct Engine::Components
                                        folderService,
                                        store->configuration(),
                                        options.lowestSuggestedPort};
-    LocalDeploymentService deploymentService{
-        deployer,       operations,       workspace,     compiler,
-        pendingChanges, deploymentChecks, folderService, runner,
-        repository,     status,           hold,          [this] { startReleasedWork(); }};
+    LocalDeploymentService deploymentService{deployer,
+                                             operations,
+                                             workspace,
+                                             compiler,
+                                             pendingChanges,
+                                             deploymentChecks,
+                                             folderService,
+                                             runner,
+                                             repository,
+                                             status,
+                                             hold,
+                                             restoredChannels,
+                                             [this] { startReleasedWork(); }};
     LocalMessageService messageService{runner, reader,       audit,        repository, router,
                                        jobs,   reprocessing, messageFiles, pruner,     *store};
     LocalConfigurationService configurationService{runner, workspace,    globalScripts,  alerts,
@@ -606,7 +621,7 @@ struct Engine::Components
                                       std::bind_front(&PreviewRunner::open, &previews)}};
     LocalEndpointService endpointService{runner,
                                          {endpoints, workspace, repository, connectors, compiler,
-                                          deployments, status, deploymentService}};
+                                          deployments, status, deploymentService, outputLocations}};
     const EngineServices services{
         channelService,       deploymentService, messageService,
         configurationService, historyService,    folderService,
@@ -676,6 +691,11 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
     if (runs) {
         if (options.restoring == EngineOptions::Restoring::Always)
             components->deploymentService.alwaysRestore();
+        (void)components->outputLocations.record(); // A full disk must not prevent the start.
+        if (components->hold.isHeld())
+            RETURN_IF_ERROR(components->restoredChannels.noteSavedVersions());
+        else
+            (void)components->restoredChannels.forget();
         RETURN_IF_ERROR(components->attempts.open(options.dataDir + u"/millrace.attempts"_s));
         PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
         components->eventLog.emplace(components->events, components->store->eventStore());

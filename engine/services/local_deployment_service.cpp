@@ -8,6 +8,7 @@
 #include "engine/runtime/deployment_checks.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/runtime/pending_changes.h"
+#include "engine/runtime/restored_channels.h"
 #include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
 #include "engine/store/backup/restore_hold.h"
@@ -42,10 +43,12 @@ LocalDeploymentService::LocalDeploymentService(
     ChannelDeployer &deployer, ChannelOperations &operations, const WorkspaceRepository &workspace,
     const ChannelCompiler &compiler, const PendingChanges &changes, const DeploymentChecks &checks,
     LocalFolderService &folder, RequestRunner &runner, const ChannelRepository &repository,
-    const StatusReporter &status, RestoreHold &hold, std::function<void()> onReleased)
+    const StatusReporter &status, RestoreHold &hold, RestoredChannels &restored,
+    std::function<void()> onReleased)
     : m_deployer(deployer), m_operations(operations), m_workspace(workspace), m_compiler(compiler),
       m_changes(changes), m_checks(checks), m_folder(folder), m_runner(runner),
-      m_repository(repository), m_status(status), m_hold(hold), m_onReleased(std::move(onReleased))
+      m_repository(repository), m_status(status), m_hold(hold), m_restored(restored),
+      m_onReleased(std::move(onReleased))
 {}
 
 QFuture<Result<DeploymentReview>> LocalDeploymentService::review(const std::vector<ChannelId> &ids)
@@ -200,11 +203,23 @@ QFuture<Result<std::vector<ChannelFailure>>> LocalDeploymentService::release()
         std::unique_lock lock(m_releaseMutex);
         if (!m_hold.isHeld())
             return Failures();
+        ASSIGN_OR_RETURN(Failures failures, m_restored.undeployEdited());
         RETURN_IF_ERROR(m_hold.release());
+        (void)m_restored.forget(); // The next start tries again.
         m_onReleased();
         const auto groups = std::exchange(m_postponed, std::nullopt);
         lock.unlock();
-        return groups ? deployAtStartup(*groups).result() : Failures();
+        if (!groups)
+            return failures;
+
+        // The saved versions of these have been asked for.
+        for (const std::vector<ChannelId> &group : *groups) {
+            std::erase_if(failures, [&group](const ChannelFailure &edited) {
+                return std::ranges::count(group, edited.id) > 0;
+            });
+        }
+        std::ranges::move(deployAtStartup(*groups).result(), std::back_inserter(failures));
+        return failures;
     });
 }
 

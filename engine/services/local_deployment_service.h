@@ -17,6 +17,7 @@ class DeploymentChecks;
 class LocalFolderService;
 class PendingChanges;
 class RequestRunner;
+class RestoredChannels;
 class RestoreHold;
 class StatusReporter;
 class WorkspaceRepository;
@@ -33,7 +34,8 @@ public:
                            const PendingChanges &changes, const DeploymentChecks &checks,
                            LocalFolderService &folder, RequestRunner &runner,
                            const ChannelRepository &repository, const StatusReporter &status,
-                           RestoreHold &hold, std::function<void()> onReleased);
+                           RestoreHold &hold, RestoredChannels &restored,
+                           std::function<void()> onReleased);
 
     QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override;
     QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override;
@@ -75,6 +77,7 @@ private:
     const ChannelRepository &m_repository;
     const StatusReporter &m_status;
     RestoreHold &m_hold;
+    RestoredChannels &m_restored;
     const std::function<void()> m_onReleased;
     std::atomic<bool> m_alwaysRestores = false;
     std::mutex m_releaseMutex; ///< Held during a release, except for its deployments.

@@ -14,6 +14,7 @@
 #include "engine/runtime/endpoint_list.h"
 #include "engine/runtime/monitoring/status_reporter.h"
 #include "engine/script_database/sql_script_databases.h"
+#include "engine/services/output_locations.h"
 #include "engine/services/request_runner.h"
 
 #include <QDir>
@@ -111,6 +112,11 @@ UnisolatedCode unisolatedGlobalCode(const ChannelScripts &scripts,
 QFuture<Result<EndpointList>> LocalEndpointService::endpoints()
 {
     return m_runner.run([this]() -> Result<EndpointList> { return list(); });
+}
+
+QFuture<Result<FormerOutput>> LocalEndpointService::formerOutput()
+{
+    return m_runner.run([this] { return m_parts.outputLocations.findFormer(); });
 }
 
 EndpointList LocalEndpointService::list() const

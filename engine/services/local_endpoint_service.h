@@ -11,6 +11,7 @@ class ConnectorRegistry;
 class DeploymentRegistry;
 class DeploymentService;
 class EndpointRepository;
+class OutputLocations;
 class RequestRunner;
 class StatusReporter;
 class WorkspaceRepository;
@@ -32,6 +33,7 @@ public:
         const DeploymentRegistry &deployments;
         const StatusReporter &status;
         DeploymentService &deployment;
+        const OutputLocations &outputLocations;
     };
 
     LocalEndpointService(RequestRunner &runner, const Parts &parts)
@@ -39,6 +41,7 @@ public:
     {}
 
     QFuture<Result<EndpointList>> endpoints() override;
+    QFuture<Result<FormerOutput>> formerOutput() override;
     QFuture<Result<void>> saveRule(const EndpointRule &rule, WaitingMessages waiting) override;
     QFuture<Result<void>> saveSampleReply(const DestinationReply &reply) override;
     QFuture<Result<void>> saveVariable(const QString &name,

@@ -82,6 +82,17 @@ public:
         return waitForFinished(started) && started.result().empty();
     }
 
+    bool restoreFromBackup()
+    {
+        const QTemporaryDir backup;
+        const QString folder = engine().dataDir();
+        if (!await(engine().services().storage.backUp(backup.path())))
+            return false;
+        m_workspace.close();
+        return QDir(folder).removeRecursively()
+            && Engine::restore(backup.path(), {.dataDir = folder}) && restartEngine();
+    }
+
     Page *open(PageId page)
     {
         window->navigateTo({page, page == PageId::Channel ? id : QString()});
@@ -712,6 +723,29 @@ private Q_SLOTS:
         QVERIFY(desk.says(u"unsaved edits are discarded")
                 && desk.clickLink(u"Delete channel and messages"_s));
         QVERIFY(!desk.says(u"was deleted") && desk.window->documents().recoveries().empty());
+    }
+
+    void aReleaseLeavesOutWhatWasSavedSinceTheRestore_data()
+    {
+        recoveredEditsCanBeDiscarded_data();
+    }
+
+    void aReleaseLeavesOutWhatWasSavedSinceTheRestore()
+    {
+        QFETCH(int, itemIndex);
+        const Item &item = items()[itemIndex];
+        Desk desk;
+        QVERIFY(item.store(desk, 0, u"old0"_s) && item.store(desk, 1, u"old1"_s));
+        QVERIFY(await(desk.engine().deployment().apply(ChannelAction::Deploy, desk.id)));
+        QVERIFY(desk.restoreFromBackup() && desk.openWindow());
+        QVERIFY(item.edit(desk, desk.open(item.editor)) && waitForIdle() && desk.run("file.save"));
+
+        QTRY_VERIFY_WITH_TIMEOUT(desk.clickLink(u"Release…"_s), pollTimeoutMs);
+        QVERIFY(desk.clickLink(u"Release and start"_s));
+        const bool isEdited = item.use == Item::Use::Channel || item.use == Item::Use::SharedCode;
+        QCOMPARE(desk.says(u"\"%1\" stays undeployed"_s.arg(desk.channel().name)), isEdited);
+        QCOMPARE(desk.engine().channels().snapshots().front().state,
+                 isEdited ? ChannelState::Undeployed : ChannelState::Started);
     }
 };
 

@@ -2,15 +2,17 @@
 #include "ui/shell/hold_banner.h"
 
 #include "engine/api/deployment_service.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "ui/core/undelivered_feed.h"
 
 namespace millrace::ui {
 
-HoldBanner::HoldBanner(DeploymentService &deployment, const UndeliveredFeed &feed,
+HoldBanner::HoldBanner(const EngineServices &services, const UndeliveredFeed &feed,
                        MessageBar &question, QWidget *parent)
-    : MessageBar(parent), m_deployment(deployment), m_question(question)
+    : MessageBar(parent), m_deployment(services.deployment), m_endpoints(services.endpoints),
+      m_question(question)
 {
     setObjectName(u"holdBanner"_s);
     setRole(Role::Content);
@@ -35,25 +37,46 @@ void HoldBanner::showHold(const QString &text)
 
 void HoldBanner::askToRelease()
 {
-    m_question.ask(tr("Release the workspace?"),
-                   tr("Its channels start, and send the messages that were queued at the time of "
-                      "the backup, even if those have been delivered since. Make sure that the "
-                      "original workspace is not running."),
-                   {{tr("Release and start"), [this] { release(); }}});
-    m_question.setFocus(Qt::OtherFocusReason);
+    whenReady(this, m_endpoints.formerOutput(), [this](const Result<FormerOutput> &output) {
+        QString text =
+            tr("Its channels start, and send the messages that were queued at the time of "
+               "the backup, even if those have been delivered since. Make sure that the "
+               "original workspace is not running.")
+            + u' '
+            + tr(
+                "A channel stays undeployed if it or its shared code was saved after the restore.");
+        if (output && !output->channels.empty()) {
+            text += u'\n'
+                + tr("These channels still use the folder %1 of the original workspace: %2.")
+                      .arg(output->folders.join(u", "_s), output->channelNames.join(u", "_s));
+        }
+        m_question.ask(tr("Release the workspace?"), text,
+                       {{tr("Release and start"), [this] { release(); }}});
+        m_question.setFocus(Qt::OtherFocusReason);
+    });
 }
 
-// A channel that fails to start is listed in Needs attention.
 void HoldBanner::release()
 {
     m_question.dismiss();
-    whenReady(this, m_deployment.release(),
-              [this](const Result<std::vector<ChannelFailure>> &released) {
-                  if (released)
-                      dismiss();
-                  else if (m_isHeld)
-                      showHold(tr("It could not be released. %1").arg(released.error().message));
-              });
+    whenReady(
+        this, m_deployment.release(), [this](const Result<std::vector<ChannelFailure>> &released) {
+            if (!released) {
+                if (m_isHeld)
+                    showHold(tr("It could not be released. %1").arg(released.error().message));
+                return;
+            }
+            dismiss();
+            QStringList reasons;
+            for (const ChannelFailure &failure : *released)
+                reasons << failure.error.message;
+            if (!reasons.isEmpty()) {
+                m_question.showState(
+                    Kind::Warning,
+                    tr("The workspace was released, but not all channels have started."),
+                    reasons.join(u'\n'));
+            }
+        });
 }
 
 } // namespace millrace::ui

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/engine_services.h"
 #include "ui/widgets/message_bar.h"
-
-namespace millrace {
-class DeploymentService;
-}
 
 namespace millrace::ui {
 
@@ -18,8 +15,9 @@ class HoldBanner : public MessageBar
     Q_OBJECT
 
 public:
-    /// The references must outlive this object. `question` asks before the release.
-    HoldBanner(DeploymentService &deployment, const UndeliveredFeed &feed, MessageBar &question,
+    /// The services, `feed` and `question` must outlive this object. `question` asks before the
+    /// release.
+    HoldBanner(const EngineServices &services, const UndeliveredFeed &feed, MessageBar &question,
                QWidget *parent);
 
 private:
@@ -28,6 +26,7 @@ private:
     void release();
 
     DeploymentService &m_deployment;
+    EndpointService &m_endpoints;
     MessageBar &m_question;
     bool m_isHeld = false; ///< As last reported by the feed.
 };

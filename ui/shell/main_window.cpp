@@ -196,7 +196,7 @@ MainWindow::MainWindow(const EngineServices &services,
         recovery->nameEditors();
     else
         recovery->openEditors();
-    if (!attached && services.isolation == Isolation::Ordinary)
+    if (services.isolation == Isolation::Ordinary)
         new MovedWorkspace(services, m_commands, centralWidget());
 #ifndef QT_NO_DEBUG
     m_watchdog = new StallWatchdog(this);
@@ -281,7 +281,7 @@ void MainWindow::makeCentralWidget()
     auto *layout = new QVBoxLayout(right);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(new HoldBanner(m_services.deployment, m_undelivered, *m_question, right));
+    layout->addWidget(new HoldBanner(m_services, m_undelivered, *m_question, right));
     layout->addWidget(m_rows, 1);
     layout->addWidget(NoticeArea::of(*this).createBanners());
 

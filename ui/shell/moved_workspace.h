@@ -4,6 +4,10 @@
 #include "engine/api/engine_services.h"
 #include "ui/widgets/message_bar.h"
 
+namespace millrace {
+struct FormerOutput;
+}
+
 namespace millrace::ui {
 
 class ChannelCommands;
@@ -11,26 +15,22 @@ class ChannelCommands;
 /// Examples and templates write into the workspace's folder `out`, by its absolute path. After the
 /// workspace has moved, this bar offers to map the former paths to the present one.
 ///
-/// The file `out.locations` in the workspace lists those paths, the latest last. The bar shows its
-/// own errors. UI thread only.
+/// The bar shows its own errors. UI thread only.
 class MovedWorkspace : public MessageBar
 {
     Q_OBJECT
 
 public:
-    /// The workspace must be on this machine. The services and `commands` must outlive this object.
+    /// The services and `commands` must outlive this object.
     MovedWorkspace(const EngineServices &services, ChannelCommands &commands, QWidget *owner);
 
 private:
-    void check(const EndpointList &endpoints);
-    void remember();
-    void map(QStringList folders, const std::vector<ChannelId> &users);
+    void offerMapping(const FormerOutput &output);
+    void map(FormerOutput output);
 
     ChannelService &m_channels;
     EndpointService &m_endpoints;
     ChannelCommands &m_commands;
-    const QString m_output;
-    QStringList m_locations;
 };
 
 } // namespace millrace::ui

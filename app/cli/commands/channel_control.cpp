@@ -10,6 +10,7 @@
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/authoring/connector_forms.h"
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
@@ -133,6 +134,15 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
             if (printsText(line))
                 printOut("This workspace was restored from a backup. Nothing runs until: millrace "
                          "release\n");
+        }
+        const Result<FormerOutput> output = awaitResult(services.endpoints.formerOutput());
+        if (output && !output->channels.empty()) {
+            json.insert(
+                u"formerOutput"_s,
+                QJsonObject{{u"folders"_s, QJsonArray::fromStringList(output->folders)},
+                            {u"channels"_s, QJsonArray::fromStringList(output->channelNames)}});
+            if (printsText(line))
+                printOut(formerOutputText(*output).toUtf8() + '\n');
         }
     }
 

@@ -3,6 +3,8 @@
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/progress_line.h"
+#include "app/cli/monitor_json.h"
+#include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 #include "engine/services/workspace_damage.h"
 
@@ -50,6 +52,13 @@ Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
     return printBackupReport(line, report);
 }
 
+void warnOfFormerOutput(const EngineServices &services)
+{
+    const Result<FormerOutput> output = awaitResult(services.endpoints.formerOutput());
+    if (output && !output->channels.empty())
+        printError(u"warning: "_s + formerOutputText(*output), LogLevel::Warning);
+}
+
 Result<ExitCode> releaseWorkspace(const CommandLine &, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services,
@@ -57,6 +66,8 @@ Result<ExitCode> releaseWorkspace(const CommandLine &, EngineAccess &engine)
     ASSIGN_OR_RETURN(const bool wasHeld, awaitResult(services.deployment.isHeld()));
     ASSIGN_OR_RETURN(const auto failures,
                      resultWithProgress("Releasing", services.deployment.release()));
+    if (wasHeld)
+        warnOfFormerOutput(services);
     for (const ChannelFailure &failure : failures)
         printError(failure.error.message);
     if (!failures.empty())
@@ -74,6 +85,15 @@ Result<void> releaseRestored(const CommandLine &line)
     return {};
 }
 
+Result<void> reportRestored(const CommandLine &line)
+{
+    EngineAccess engine(line);
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    printError(u"created a workspace in %1"_s.arg(line.dataDir), LogLevel::Info);
+    warnOfFormerOutput(services);
+    return {};
+}
+
 ExitCode restore(const CommandLine &line)
 {
     const Result<BackupReport> report = [&line] {
@@ -83,11 +103,10 @@ ExitCode restore(const CommandLine &line)
     }();
     if (!report)
         return failed(report.error());
-    if (const auto engine = EngineAccess(line).open(Need::Read); !engine) {
+    if (const Result<void> opened = reportRestored(line); !opened) {
         printError(u"the backup was restored, but the workspace can't be opened"_s);
-        return failed(engine.error());
+        return failed(opened.error());
     }
-    printError(u"created a workspace in %1"_s.arg(line.dataDir), LogLevel::Info);
     const bool releases = line.has(u"--release"_s);
     if (const Result<void> released = releases ? releaseRestored(line) : Result<void>();
         !released) {

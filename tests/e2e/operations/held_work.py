@@ -162,6 +162,83 @@ def a_restore_can_release(box):
     until(lambda: peer.received == [b"a"], "the message")
 
 
+def states(box):
+    return {each["name"]: each["state"] for each in box.json("status")[0]["channels"]}
+
+
+def check_that_an_edit_stays_undeployed(box, release):
+    production, test = Peer(box, Http, reply(503)), Peer(box, Http, reply(200))
+    back_up_with_work(box, production)
+    box.run("restore", box.folder / "backup")
+    box.serve()
+    box.run("import", "--replace", sender(box, test, **QUEUED))
+    errors = release().stderr
+    assert b'"out" stays undeployed' in errors and b'"in"' not in errors, errors
+    expect(states(box), {"in": "STARTED", "out": "UNDEPLOYED"})
+    box.serve()
+    expect(states(box), {"in": "STARTED", "out": "UNDEPLOYED"})
+    expect(production.received, [])
+
+
+@check
+def a_release_leaves_out_a_channel_that_was_saved_since_the_restore(box):
+    check_that_an_edit_stays_undeployed(box, lambda: box.run("release", code=1))
+
+
+@check
+def so_does_a_release_while_no_engine_runs(box):
+    def release():
+        box.engine.stop()
+        done = box.run("release", code=1)
+        box.serve()
+        return done
+
+    check_that_an_edit_stays_undeployed(box, release)
+
+
+@check
+def a_release_starts_the_deployed_version_of_what_was_saved_before_the_backup(box):
+    peer = Peer(box, Http, reply(200))
+    box.serve(sender(box, peer, content="deployed"))
+    box.run("import", "--replace", sender(box, peer, content="draft"))
+    box.run("backup", box.folder / "backup")
+    box.engine.stop()
+    box.data = box.folder / "restored"
+    box.run("restore", box.folder / "backup")
+    box.serve()
+    box.run("release")
+    box.send_all("out", "a")
+    expect(peer.received, [b"deployed"])
+
+
+@check
+def a_restored_workspace_names_the_channels_that_write_into_the_original(box):
+    original = box.data / "out"
+    writing = {"host": original / "lab", "outputPattern": "file", "template": "x"}
+    box.serve(
+        box.channel("writer", destination=("File Writer", "FileDispatcher", writing)),
+        box.channel("other"),
+    )
+    assert "formerOutput" not in box.json("status")[0]
+    box.run("backup", box.folder / "backup")
+    box.engine.stop()
+
+    box.data = box.folder / "restored"
+    mapping = f"{original}={box.data / 'out'}"
+    advice = f": writer. To use the present one: millrace endpoints --map '{mapping}'".encode()
+    assert advice in box.run("restore", box.folder / "backup").stderr
+    box.serve()
+    assert advice in box.run("release").stderr
+    expect(
+        box.json("status")[0]["formerOutput"], {"folders": [str(original)], "channels": ["writer"]}
+    )
+
+    box.run("endpoints", "--map", mapping)
+    assert "formerOutput" not in box.json("status")[0]
+    box.send_all("writer", "a")
+    expect(((box.data / "out/lab/file").exists(), original.exists()), (True, False))
+
+
 @check
 def commands_name_the_channels_that_they_leave_behind(box):
     hub = box.channel("hub")
