@@ -808,7 +808,14 @@ Result<QStringList> setAsideDamagedItems(EngineOptions options)
 
 Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)
 {
-    return restoreBackup(backup, options.dataDir, options.database, [] { return Result<void>(); });
+    const auto findKey = [&](const QString &id) -> Result<void> {
+        const auto key = KeyLocation{backup, options.keyFile, options.keyring.get()}.find(id);
+        if (!key)
+            return Error{key.error().code, u"Nothing was restored. "_s + key.error().message};
+        return {};
+    };
+    return restoreBackup(
+        backup, options.dataDir, options.database, [] { return Result<void>(); }, findKey);
 }
 
 Result<qint64> Engine::compact(EngineOptions options)

@@ -370,16 +370,24 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
 }
 
 Result<BackupReport> restoreBackup(const QString &backup, const QString &workspace,
-                                   const QString &database, const CancellationCheck &proceed)
+                                   const QString &database, const CancellationCheck &proceed,
+                                   const std::function<Result<void>(const QString &id)> &checkKey)
 {
     const QDir folder(backup);
     RETURN_IF_ERROR(verifyBackup(folder));
+    const QString source = folder.filePath(backupFileName);
+    if (checkKey) {
+        ASSIGN_OR_RETURN(const auto saved, SqlConnection::open(source, DatabaseAccess::ReadOnly));
+        // The earliest versions had no key.
+        if (const Result<QString> id = Schema::storedKeyId(*saved); id && !id->isEmpty())
+            RETURN_IF_ERROR(checkKey(*id));
+    }
+
     return fillEmptyFolder(folder, QDir(workspace), [&]() -> Result<qint64> {
         ASSIGN_OR_RETURN(const QString target, workspaceDatabase(workspace, database));
         // Recorded first, so that an interrupted restore is reported as a missing database.
         RETURN_IF_ERROR(saveWorkspaceDatabase(workspace, target));
         RETURN_IF_ERROR(copySpool(folder, QDir(workspace), proceed));
-        const QString source = folder.filePath(backupFileName);
         return database.isEmpty() ? copyDatabaseToFile(copyDatabase, source, target, proceed)
                                   : copyDatabase(source, target, proceed);
     });

@@ -20,8 +20,11 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
                                  const QString &backup, const CancellationCheck &proceed);
 
 /// Verifies the folder `backup` and creates a workspace from it. `database` is the URI of an empty
-/// PostgreSQL database, or empty for SQLite. The workspace is held; see RestoreHold.
-Result<BackupReport> restoreBackup(const QString &backup, const QString &workspace,
-                                   const QString &database, const CancellationCheck &proceed);
+/// PostgreSQL database, or empty for SQLite. The workspace is held; see RestoreHold. If `checkKey`
+/// fails for the fingerprint of the backup's key, nothing is written.
+Result<BackupReport> restoreBackup(
+    const QString &backup, const QString &workspace, const QString &database,
+    const CancellationCheck &proceed,
+    const std::function<Result<void>(const QString &id)> &checkKey = {});
 
 } // namespace millrace

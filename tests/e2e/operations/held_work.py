@@ -240,6 +240,24 @@ def a_restored_workspace_names_the_channels_that_write_into_the_original(box):
 
 
 @check
+def a_restore_without_its_key_writes_nothing(box):
+    box.serve(box.channel("out"))
+    backup, key = box.folder / "backup", box.folder / "safe.key"
+    box.run("backup", backup)
+    box.engine.stop()
+    (backup / "millrace.key").rename(key)
+    box.data = box.folder / "other"
+    box.run("import", box.channel("out"))
+    wrong = box.data / "millrace.key"
+
+    box.data = box.folder / "restored"
+    for options, reason in ((), b"is missing"), (("--key-file", wrong), b"wrong key"):
+        assert reason in box.run("restore", backup, *options, code=1).stderr
+        assert not box.data.exists()
+    box.run("restore", backup, "--key-file", key)
+
+
+@check
 def commands_name_the_channels_that_they_leave_behind(box):
     hub = box.channel("hub")
     needs = b"<exportData><dependencyIds><string>lab</string></dependencyIds></exportData>"
