@@ -326,6 +326,7 @@ private Q_SLOTS:
         dialog->accept();
         QCOMPARE(outcome(0), u"Would accept"_s);
         QCOMPARE(outcome(1), u"Would reject"_s);
+        VERIFY_CONTAINS(m_person->see<QLabel>("previewNotice")->text(), u"Would be filtered by"_s);
         m_person->keepScreen("preview-filter");
     }
 

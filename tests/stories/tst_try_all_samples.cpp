@@ -346,6 +346,18 @@ private Q_SLOTS:
         QVERIFY(m_user->find("jobMeaning"));
     }
 
+    void aCheckOfNoMessageIsNotGreen()
+    {
+        const QByteArray asking = "router.routeMessage('Other', 'x').getMessage();";
+        start(channelWith({scriptStep("Visit", asking)}));
+        receive(admission("One"));
+        setScript(asking + "var unused;");
+        QCOMPARE(deploy(), QString());
+        const auto *notice = m_user->see<MessageBar>("statusSuccess");
+        VERIFY_CONTAINS(notice->text(), u"is deployed. 1 message not checked."_s);
+        QCOMPARE(notice->kind(), MessageBar::Kind::Warning);
+    }
+
     void theSenderCountsToo()
     {
         const auto setResponse = [](PropertyTree &tree, const char *response) {

@@ -265,7 +265,7 @@ void SentPreview::showResult()
         const ConnectorMessage *last = own ? own : findConnector(message, sourceMetaDataId);
         if (last && !last->processingError.isEmpty())
             return showNotice(mask.sentence(errorReason(last->processingError)).left(1000));
-        return showNotice(stageContent(message, run->channel, {m_destination, ContentType::Sent})
+        return showNotice(run->stage(message, {m_destination, ContentType::Sent})
                               .maskedReason(mask.known().get()));
     }
 

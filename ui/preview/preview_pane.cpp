@@ -582,10 +582,9 @@ void PreviewPane::showResult()
 
 void PreviewPane::showStage(Tab tab, const Message &message)
 {
-    const ChannelConfig &channel = m_session->lastRun()->channel;
     auto [before, after] = stagesAround(m_script.location.context);
     const auto stage = [&](ContentType type) {
-        return stageContent(message, channel, {connector(), type});
+        return m_session->lastRun()->stage(message, {connector(), type});
     };
 
     // Without a preprocessor or a response transformer, these stages do not exist.

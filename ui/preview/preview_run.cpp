@@ -5,6 +5,7 @@
 #include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_request.h"
 #include "engine/model/event.h"
+#include "ui/core/message_text.h"
 #include "ui/viewer/stack_frames.h"
 
 #include <QCoreApplication>
@@ -12,6 +13,11 @@
 namespace millrace::ui {
 
 namespace {
+
+struct PreviewRunTr
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::PreviewPane)
+};
 
 // A response transformer that had no reply has not failed; it has not been tried.
 void excuseGaps(PreviewRun &run)
@@ -96,6 +102,25 @@ std::vector<ScriptPosition> PreviewRun::scriptsNotRun() const
 {
     return result.outputs.empty() ? std::vector<ScriptPosition>()
                                   : result.outputs.front().scriptsNotRun;
+}
+
+StageContent PreviewRun::stage(const Message &message, StageKey key) const
+{
+    StageContent stage = stageContent(message, channel, key);
+    if (stage.content || !stage.quotedError.isEmpty())
+        return stage;
+
+    const ConnectorMessage *own = findConnector(message, key.connector);
+    if (!stage.filteredBy.empty())
+        stage.reason =
+            PreviewRunTr::tr("Would be filtered by %1.").arg(rulesText(stage.filteredBy));
+    else if (!own)
+        stage.reason = PreviewRunTr::tr("The message would not reach this destination.");
+    else if (own->status == MessageStatus::Filtered)
+        stage.reason = PreviewRunTr::tr("The message would be filtered.");
+    else if (own->status == MessageStatus::Queued)
+        stage.reason = PreviewRunTr::tr("The message would wait in the queue.");
+    return stage;
 }
 
 std::vector<PreviewScriptError> errorFramesOf(const Message &message)

@@ -5,6 +5,7 @@
 #include "engine/model/preview.h"
 #include "ui/preview/content_changes.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/viewer/stage_content.h"
 
 namespace millrace::ui {
 
@@ -31,6 +32,8 @@ struct PreviewRun
     const std::vector<Message> &messages() const;
     /// See PreviewOutput::scriptsNotRun.
     std::vector<ScriptPosition> scriptsNotRun() const;
+    /// Like stageContent() for one of messages(), with a reason that says what would happen.
+    StageContent stage(const Message &message, StageKey key) const;
 };
 
 /// Returns an entry for each line of the user's code that is involved in an error of `message`.
