@@ -43,8 +43,8 @@ void HoldBanner::askToRelease()
                "the backup, even if those have been delivered since. Make sure that the "
                "original workspace is not running.")
             + u' '
-            + tr(
-                "A channel stays undeployed if it or its shared code was saved after the restore.");
+            + tr("They run the versions that were deployed, without unsaved edits. A channel stays "
+                 "undeployed if it or its shared code was saved after the restore.");
         if (output && !output->channels.empty()) {
             text += u'\n'
                 + tr("These channels still use the folder %1 of the original workspace: %2.")
