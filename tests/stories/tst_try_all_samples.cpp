@@ -99,7 +99,11 @@ class tst_TryAllSamples : public QObject
     // Returns the question that deploying raises, if any.
     QString deploy()
     {
+        const bool asksToSave = m_user->page()->location().page == PageId::Review
+            && m_user->window()->documents().open(m_channel)->isModified();
         m_user->window()->registry()->run(u"channel.deploy"_s);
+        if (asksToSave && !m_user->clickLink(u"Save and deploy"_s))
+            return u"No question about the edits"_s;
         return m_user->label("reviewQuestion");
     }
     bool deployAnyway() { return m_user->click("reviewDeployAnyway") && isDeployed(); }
