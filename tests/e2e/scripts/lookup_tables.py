@@ -232,4 +232,4 @@ def files_in_the_layout_of_mirthsync(w):
 
 
 if __name__ == "__main__":
-    main(__doc__, GitSandbox)
+    sys.exit(main(__doc__, GitSandbox))

@@ -120,4 +120,4 @@ def records_again_for_existing_tests_and_into_a_file(w):
 
 
 if __name__ == "__main__":
-    main(__doc__, GitSandbox)
+    sys.exit(main(__doc__, GitSandbox))

@@ -23,7 +23,12 @@ WHOLE = "${message.encodedData}"
 
 # The step, the destination's template, the variation that shows the mistake, and part of the text.
 MISTAKES = [
-    ("$c('v', pid['PID.3']['PID.3.1'].toString());", "${v}", "PID-3 repeats", "component of PID.3"),
+    (
+        "$c('v', pid['PID.3']['PID.3.1'].toString());",
+        "id=${v}",
+        "PID-3 repeats",
+        "component of PID.3",
+    ),
     ("pid['PID.5']['PID.5.1'] = 'X';", WHOLE, "PID-5 repeats", ""),
     (
         "DateUtil.getDate('yyyyMMdd', pid['PID.7']['PID.7.1'].toString());",
@@ -37,11 +42,11 @@ MISTAKES = [
         "for each (var x in msg.OBX) x['OBX.5']['OBX.5.1'] = parseFloat(x['OBX.5']['OBX.5.1']) * 18;",
         WHOLE,
         "OBX-5 is empty",
-        "not a number",
+        "“NaN”",
     ),
     (
         "$c('v', msg['OBR']['OBR.3']['OBR.3.1'].toString());",
-        "${v}",
+        "id=${v}",
         "OBR…OBX repeats",
         "component of OBR.3",
     ),
@@ -159,4 +164,4 @@ def side_effects_and_other_formats_are_refused(w):
 
 
 if __name__ == "__main__":
-    main(__doc__)
+    sys.exit(main(__doc__))
