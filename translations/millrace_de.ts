@@ -328,56 +328,12 @@
         <translation>es würde zu lange dauern</translation>
     </message>
     <message>
-        <source>now failing</source>
-        <translation>jetzt fehlerhaft</translation>
-    </message>
-    <message>
-        <source>without a reply</source>
-        <translation>ohne Antwort</translation>
-    </message>
-    <message>
-        <source>no longer sent</source>
-        <translation>nicht mehr gesendet</translation>
-    </message>
-    <message>
-        <source>no longer filtered</source>
-        <translation>nicht mehr gefiltert</translation>
-    </message>
-    <message>
-        <source>repaired</source>
-        <translation>repariert</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <translation>geändert</translation>
-    </message>
-    <message>
         <source>not reproduced</source>
         <translation>nicht reproduziert</translation>
     </message>
     <message>
-        <source>same</source>
-        <translation>gleich</translation>
-    </message>
-    <message>
         <source>not checked</source>
         <translation>nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Now failing at %1</source>
-        <translation>Jetzt fehlerhaft bei %1</translation>
-    </message>
-    <message>
-        <source>No reply to the sender</source>
-        <translation>Keine Antwort an den Absender</translation>
-    </message>
-    <message>
-        <source>No longer sent to %1</source>
-        <translation>Nicht mehr an %1 gesendet</translation>
-    </message>
-    <message>
-        <source>No longer filtered for %1</source>
-        <translation>Für %1 nicht mehr gefiltert</translation>
     </message>
     <message>
         <source>A test expects another %2</source>
@@ -388,40 +344,8 @@
         <translation>Ein Test erwartet ein anderes Ergebnis</translation>
     </message>
     <message>
-        <source>No longer sent to %1, which is off or removed</source>
-        <translation>Nicht mehr an %1 gesendet, da ausgeschaltet oder entfernt</translation>
-    </message>
-    <message>
-        <source>Repaired at %1</source>
-        <translation>Repariert bei %1</translation>
-    </message>
-    <message>
-        <source>%1: %2 changes</source>
-        <translation>%1: %2 ändert sich</translation>
-    </message>
-    <message>
-        <source>%1: the content changes</source>
-        <translation>%1: Der Inhalt ändert sich</translation>
-    </message>
-    <message>
-        <source>Reply to the sender: %2 changes</source>
-        <translation>Antwort an den Absender: %2 ändert sich</translation>
-    </message>
-    <message>
-        <source>The reply to the sender changes</source>
-        <translation>Die Antwort an den Absender ändert sich</translation>
-    </message>
-    <message>
-        <source>%2 changes</source>
-        <translation>%2 ändert sich</translation>
-    </message>
-    <message>
         <source>Not reproduced: %2</source>
         <translation>Nicht reproduziert: %2</translation>
-    </message>
-    <message>
-        <source>Same</source>
-        <translation>Gleich</translation>
     </message>
     <message>
         <source>would go to a new destination</source>
@@ -430,6 +354,90 @@
     <message>
         <source>Would now go to %1</source>
         <translation>Ginge jetzt an %1</translation>
+    </message>
+    <message>
+        <source>would now fail</source>
+        <translation>würde jetzt fehlschlagen</translation>
+    </message>
+    <message>
+        <source>would get no reply</source>
+        <translation>bekäme keine Antwort</translation>
+    </message>
+    <message>
+        <source>would no longer be sent</source>
+        <translation>würde nicht mehr gesendet</translation>
+    </message>
+    <message>
+        <source>would no longer be filtered</source>
+        <translation>würde nicht mehr gefiltert</translation>
+    </message>
+    <message>
+        <source>would now pass</source>
+        <translation>würde jetzt durchlaufen</translation>
+    </message>
+    <message>
+        <source>would change</source>
+        <translation>würde sich ändern</translation>
+    </message>
+    <message>
+        <source>partly checked</source>
+        <translation>teilweise geprüft</translation>
+    </message>
+    <message>
+        <source>would not change</source>
+        <translation>bliebe gleich</translation>
+    </message>
+    <message>
+        <source>Would now fail at %1</source>
+        <translation>Würde jetzt bei %1 fehlschlagen</translation>
+    </message>
+    <message>
+        <source>The sender would get no reply</source>
+        <translation>Der Absender bekäme keine Antwort</translation>
+    </message>
+    <message>
+        <source>Would no longer be sent to %1</source>
+        <translation>Würde nicht mehr an %1 gesendet</translation>
+    </message>
+    <message>
+        <source>Would no longer be filtered for %1</source>
+        <translation>Würde für %1 nicht mehr gefiltert</translation>
+    </message>
+    <message>
+        <source>Would no longer be sent to %1, which is off or removed</source>
+        <translation>Würde nicht mehr an %1 gesendet, das ausgeschaltet oder entfernt ist</translation>
+    </message>
+    <message>
+        <source>Would now pass at %1</source>
+        <translation>Würde jetzt bei %1 durchlaufen</translation>
+    </message>
+    <message>
+        <source>%1: %2 would change</source>
+        <translation>%1: %2 würde sich ändern</translation>
+    </message>
+    <message>
+        <source>%1: the content would change</source>
+        <translation>%1: Der Inhalt würde sich ändern</translation>
+    </message>
+    <message>
+        <source>Reply to the sender: %2 would change</source>
+        <translation>Antwort an den Absender: %2 würde sich ändern</translation>
+    </message>
+    <message>
+        <source>The reply to the sender would change</source>
+        <translation>Die Antwort an den Absender würde sich ändern</translation>
+    </message>
+    <message>
+        <source>%2 would change</source>
+        <translation>%2 würde sich ändern</translation>
+    </message>
+    <message>
+        <source>Partly checked: %2 could not be copied</source>
+        <translation>Teilweise geprüft: %2 konnte nicht kopiert werden</translation>
+    </message>
+    <message>
+        <source>Would not change</source>
+        <translation>Bliebe gleich</translation>
     </message>
 </context>
 <context>
@@ -5166,6 +5174,18 @@
         <source>Record</source>
         <translation>Aufzeichnen</translation>
     </message>
+    <message>
+        <source>Reach the real systems?</source>
+        <translation>Auf die echten Systeme zugreifen?</translation>
+    </message>
+    <message>
+        <source>For this one run, the queries, requests and file reads of scripts really happen.</source>
+        <translation>Für diesen einen Lauf finden die Abfragen, Anfragen und Lesezugriffe der Skripte wirklich statt.</translation>
+    </message>
+    <message>
+        <source>These receivers can get the sample&apos;s data, and so can any that scripts call afterwards:</source>
+        <translation>Diese Empfänger können die Daten des Beispiels erhalten, ebenso alle, die Skripte danach aufrufen:</translation>
+    </message>
 </context>
 <context>
     <name>ReprocessPlan</name>
@@ -5206,20 +5226,12 @@
         <translation>%1 Kopien ausgewählter Nachrichten</translation>
     </message>
     <message>
-        <source>%1 with the same output</source>
-        <translation>%1 mit derselben Ausgabe</translation>
-    </message>
-    <message>
         <source>Only the source runs, as no destination is to get them.</source>
         <translation>Nur die Quelle läuft, da kein Ziel sie erhalten soll.</translation>
     </message>
     <message>
         <source>No stored message is in the chosen scope.</source>
         <translation>Im gewählten Umfang ist keine Nachricht gespeichert.</translation>
-    </message>
-    <message>
-        <source>A deploy script could not run completely in the comparison, which may affect it.</source>
-        <translation>Ein Deploy-Skript konnte beim Vergleich nicht vollständig laufen, was ihn beeinflussen kann.</translation>
     </message>
     <message>
         <source>%1 passed on to another channel, AS4 or the publisher</source>
@@ -5300,10 +5312,6 @@
     <message>
         <source>%1 to “%2” at %3</source>
         <translation>%1 an „%2“ unter %3</translation>
-    </message>
-    <message>
-        <source>Not possible: %1.</source>
-        <translation>Nicht möglich: %1.</translation>
     </message>
     <message>
         <source>Leaves %1 undelivered: %2.</source>
@@ -5420,6 +5428,18 @@
     <message>
         <source>In the preview, later destinations see a simulated success of the earlier ones.</source>
         <translation>In der Vorschau sehen spätere Ziele einen simulierten Erfolg der früheren.</translation>
+    </message>
+    <message>
+        <source>The response transformer runs. Files and global values that it reads may now be those of another message.</source>
+        <translation>Der Antwort-Transformer läuft. Dateien und globale Werte, die er liest, können jetzt die einer anderen Nachricht sein.</translation>
+    </message>
+    <message>
+        <source>%1 for %2 of them</source>
+        <translation>%1 für %2 davon</translation>
+    </message>
+    <message>
+        <source>The stored content cannot be sent: %1.</source>
+        <translation>Der gespeicherte Inhalt kann nicht gesendet werden: %1.</translation>
     </message>
 </context>
 <context>
@@ -6340,8 +6360,8 @@
         <translation>Einmal mit Zugriff auf %1 ausführen</translation>
     </message>
     <message>
-        <source>Record from the real peers</source>
-        <translation>Von den echten Gegenstellen aufzeichnen</translation>
+        <source>Record from the real peers…</source>
+        <translation>Von den echten Gegenstellen aufzeichnen…</translation>
     </message>
 </context>
 <context>
@@ -6807,10 +6827,6 @@
         <source>Reload</source>
         <translation>Neu laden</translation>
     </message>
-    <message>
-        <source>The alert was changed elsewhere.</source>
-        <translation>Der Alarm wurde anderswo geändert.</translation>
-    </message>
 </context>
 <context>
     <name>millrace::ui::AlertForm</name>
@@ -7034,10 +7050,6 @@
         <translation>Deaktiviert</translation>
     </message>
     <message>
-        <source>The alert %1 was changed elsewhere.</source>
-        <translation>Der Alarm %1 wurde anderswo geändert.</translation>
-    </message>
-    <message>
         <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs or a limit is exceeded.</source>
         <translation>Es gibt keine Alarme. Ein Alarm sendet eine E-Mail oder eine Nachricht an einen Kanal, wenn ein Fehler auftritt oder eine Grenze überschritten wird.</translation>
     </message>
@@ -7052,6 +7064,10 @@
     <message>
         <source>A channel is quiet</source>
         <translation>Ein Kanal empfängt nichts</translation>
+    </message>
+    <message>
+        <source>The alerts were changed elsewhere.</source>
+        <translation>Die Alarme wurden an anderer Stelle geändert.</translation>
     </message>
 </context>
 <context>
@@ -7801,6 +7817,26 @@
     <message>
         <source>Holds up its queues</source>
         <translation>Hält seine Warteschlangen auf</translation>
+    </message>
+    <message>
+        <source>Job %1</source>
+        <translation>Auftrag %1</translation>
+    </message>
+    <message>
+        <source>%1 to go</source>
+        <translation>noch %1</translation>
+    </message>
+    <message>
+        <source>Reprocessing is paused: %1</source>
+        <translation>Die Neuverarbeitung ist pausiert: %1</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
     </message>
 </context>
 <context>
@@ -8813,10 +8849,6 @@
         <source>The statistics of %1 were not cleared.</source>
         <translation>Die Statistik von %1 wurde nicht zurückgesetzt.</translation>
     </message>
-    <message>
-        <source>Save any changes and deploy the channel</source>
-        <translation>Den Kanal in Betrieb nehmen; nicht gespeicherte Änderungen werden zuerst gespeichert</translation>
-    </message>
     <message numerus="yes">
         <source>%n disabled channels were skipped:</source>
         <translation>
@@ -8870,10 +8902,6 @@
     <message>
         <source>Deploy all…</source>
         <translation>Alle bereitstellen…</translation>
-    </message>
-    <message>
-        <source>Save any changes and deploy all enabled channels</source>
-        <translation>Änderungen speichern und alle aktivierten Kanäle bereitstellen</translation>
     </message>
     <message>
         <source>Redeploy all…</source>
@@ -8950,6 +8978,18 @@
     <message>
         <source>%1 could not be deployed and started.</source>
         <translation>%1 konnte nicht bereitgestellt und gestartet werden.</translation>
+    </message>
+    <message>
+        <source>Deploy the channel</source>
+        <translation>Kanal bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy all enabled channels</source>
+        <translation>Alle aktivierten Kanäle bereitstellen</translation>
+    </message>
+    <message>
+        <source>The job was not canceled.</source>
+        <translation>Der Auftrag wurde nicht abgebrochen.</translation>
     </message>
 </context>
 <context>
@@ -9290,6 +9330,10 @@
         <source>Channels load the files when they are next deployed.</source>
         <translation>Kanäle laden die Dateien bei ihrer nächsten Bereitstellung.</translation>
     </message>
+    <message>
+        <source>Its unsaved edits are discarded.</source>
+        <translation>Seine ungespeicherten Änderungen werden verworfen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -9298,8 +9342,8 @@
         <translation>Nicht gespeicherte Änderungen wiederherstellen</translation>
     </message>
     <message>
-        <source>The channel was changed elsewhere.</source>
-        <translation>Der Kanal wurde anderswo geändert.</translation>
+        <source>It conflicts with someone else&apos;s change.</source>
+        <translation>Das steht im Konflikt mit der Änderung einer anderen Person.</translation>
     </message>
 </context>
 <context>
@@ -9307,10 +9351,6 @@
     <message>
         <source>Unsaved edits can&apos;t be backed up in %1: %2.</source>
         <translation>Nicht gespeicherte Änderungen lassen sich in %1 nicht sichern: %2.</translation>
-    </message>
-    <message>
-        <source>The channel &quot;%1&quot; is no longer in this workspace.</source>
-        <translation>Der Kanal „%1“ ist nicht mehr in diesem Arbeitsbereich.</translation>
     </message>
 </context>
 <context>
@@ -9383,6 +9423,18 @@
         <source>Code changed</source>
         <translation>Code geändert</translation>
     </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>Discard the unsaved edits of the channel</source>
+        <translation>Die ungespeicherten Änderungen des Kanals verwerfen</translation>
+    </message>
+    <message>
+        <source>The channel was changed elsewhere.</source>
+        <translation>Der Kanal wurde anderswo geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelList</name>
@@ -9435,10 +9487,6 @@
     <message>
         <source>The channel could not be saved.</source>
         <translation>Der Kanal ließ sich nicht speichern.</translation>
-    </message>
-    <message>
-        <source>The channel was changed elsewhere.</source>
-        <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
         <source>The script can&apos;t be saved.</source>
@@ -9841,6 +9889,14 @@
         <source>Import code templates</source>
         <translation>Codevorlagen importieren</translation>
     </message>
+    <message>
+        <source>Change code templates</source>
+        <translation>Codevorlagen ändern</translation>
+    </message>
+    <message>
+        <source>The code templates were changed elsewhere.</source>
+        <translation>Die Codevorlagen wurden anderswo geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::CodeLibraryForm</name>
@@ -10230,10 +10286,6 @@
         <translation>Zum Behalten speichern.</translation>
     </message>
     <message>
-        <source>Recover edits</source>
-        <translation>Änderungen wiederherstellen</translation>
-    </message>
-    <message>
         <source>Show differences</source>
         <translation>Unterschiede anzeigen</translation>
     </message>
@@ -10469,12 +10521,12 @@
         <translation>Die Konfigurations-Map speichern</translation>
     </message>
     <message>
-        <source>Recover edits</source>
-        <translation>Änderungen wiederherstellen</translation>
-    </message>
-    <message>
         <source>The configuration map was changed elsewhere.</source>
         <translation>Die Konfigurations-Map wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
     </message>
 </context>
 <context>
@@ -10488,8 +10540,16 @@
         <translation>Neu laden</translation>
     </message>
     <message>
-        <source>Saving overwrites those changes.</source>
-        <translation>Speichern überschreibt diese Änderungen.</translation>
+        <source>Not saved.</source>
+        <translation>Nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Your edits of %1 conflict with that. Reload discards your edits, and Overwrite saves them.</source>
+        <translation>Die eigenen Änderungen an %1 stehen damit im Konflikt. „Neu laden“ verwirft sie, „Überschreiben“ speichert sie.</translation>
     </message>
 </context>
 <context>
@@ -10606,10 +10666,6 @@
     <message>
         <source>Not saved.</source>
         <translation>Nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>The channel was changed elsewhere.</source>
-        <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
         <source>The connector no longer has this setting.</source>
@@ -11263,6 +11319,25 @@
     <message>
         <source>A destination reads the source&apos;s outbound data type.</source>
         <translation>Ein Ziel liest den ausgehenden Datentyp der Quelle.</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>und %n weiterer</numerusform>
+            <numerusform>und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other entries have values of their own. Keep them?</source>
+        <translation>Andere Einträge haben eigene Werte. Sollen sie bleiben?</translation>
+    </message>
+    <message>
+        <source>Keep them</source>
+        <translation>Beibehalten</translation>
+    </message>
+    <message>
+        <source>Overwrite them</source>
+        <translation>Überschreiben</translation>
     </message>
 </context>
 <context>
@@ -13778,8 +13853,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Der Name ist bereits vergeben.</translation>
     </message>
     <message>
-        <source>This was changed elsewhere. Saving again overwrites those changes.</source>
-        <translation>Dies wurde anderswo geändert. Erneutes Speichern überschreibt diese Änderungen.</translation>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
+        <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
     </message>
 </context>
 <context>
@@ -14080,6 +14159,18 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>It could not be released. %1</source>
         <translation>Er konnte nicht freigegeben werden. %1</translation>
+    </message>
+    <message>
+        <source>They run the versions that were deployed, without unsaved edits. A channel stays undeployed if it or its shared code was saved after the restore.</source>
+        <translation>Sie laufen in den bereitgestellten Versionen, ohne ungespeicherte Änderungen. Ein Kanal wird nicht bereitgestellt, wenn er oder sein gemeinsamer Code nach der Wiederherstellung gespeichert wurde.</translation>
+    </message>
+    <message>
+        <source>These channels still use the folder %1 of the original workspace: %2.</source>
+        <translation>Diese Kanäle verwenden noch den Ordner %1 des ursprünglichen Arbeitsbereichs: %2.</translation>
+    </message>
+    <message>
+        <source>The workspace was released, but not all channels have started.</source>
+        <translation>Der Arbeitsbereich wurde freigegeben, aber nicht alle Kanäle sind gestartet.</translation>
     </message>
 </context>
 <context>
@@ -15202,10 +15293,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Zeilen: %L1</translation>
     </message>
     <message>
-        <source>Recover edits</source>
-        <translation>Änderungen wiederherstellen</translation>
-    </message>
-    <message>
         <source>The lookup tables were not saved.</source>
         <translation>Die Nachschlagetabellen wurden nicht gespeichert.</translation>
     </message>
@@ -15244,6 +15331,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>The lookup tables were changed elsewhere.</source>
         <translation>Die Nachschlagetabellen wurden an anderer Stelle geändert.</translation>
+    </message>
+    <message>
+        <source>Change lookup tables</source>
+        <translation>Nachschlagetabellen ändern</translation>
     </message>
 </context>
 <context>
@@ -15465,22 +15556,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Nicht gespeicherte Änderungen lassen sich nicht für den Fall eines Absturzes sichern.</translation>
     </message>
     <message>
-        <source>Unsaved edits of %1 from %2 can be recovered.</source>
-        <translation>Nicht gespeicherte Änderungen an %1 von %2 sind erhalten.</translation>
-    </message>
-    <message>
-        <source>Recover</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>The edits can&apos;t be recovered.</source>
-        <translation>Die Änderungen lassen sich nicht wiederherstellen.</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Verwerfen</translation>
-    </message>
-    <message>
         <source>Open a workspace</source>
         <translation>Arbeitsbereich öffnen</translation>
     </message>
@@ -15617,16 +15692,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es wird erneut versucht. Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
     </message>
     <message>
-        <source>Saving them overwrites whatever others have saved since.</source>
-        <translation>Sie zu speichern überschreibt, was andere seither gespeichert haben.</translation>
-    </message>
-    <message>
         <source>The edits can&apos;t be saved now.</source>
         <translation>Die Änderungen können jetzt nicht gespeichert werden.</translation>
-    </message>
-    <message>
-        <source>You can recover them when you attach to this engine again.</source>
-        <translation>Sie können sie wiederherstellen, wenn Sie sich wieder mit dieser Engine verbinden.</translation>
     </message>
     <message>
         <source>Keep the edits and %1</source>
@@ -15767,6 +15834,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The checked examples were removed.</source>
         <translation>Die markierten Beispiele wurden entfernt.</translation>
+    </message>
+    <message>
+        <source>Discard &amp;edits…</source>
+        <translation>Änderungen ver&amp;werfen…</translation>
+    </message>
+    <message>
+        <source>Discard the unsaved edits of the current page</source>
+        <translation>Die ungespeicherten Änderungen der aktuellen Seite verwerfen</translation>
+    </message>
+    <message>
+        <source>They come back when you attach to this engine again.</source>
+        <translation>Sie kehren beim nächsten Verbinden mit dieser Engine zurück.</translation>
     </message>
 </context>
 <context>
@@ -16030,22 +16109,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The job continues if you close this page.</source>
         <translation>Es läuft weiter, wenn diese Seite geschlossen wird.</translation>
-    </message>
-    <message>
-        <source>Deploy the channel</source>
-        <translation>Kanal bereitstellen</translation>
-    </message>
-    <message>
-        <source>Deploying…</source>
-        <translation>Wird bereitgestellt…</translation>
-    </message>
-    <message>
-        <source>The channel is deployed.</source>
-        <translation>Der Kanal ist bereitgestellt.</translation>
-    </message>
-    <message>
-        <source>The channel was not deployed.</source>
-        <translation>Der Kanal wurde nicht bereitgestellt.</translation>
     </message>
     <message>
         <source>The operation failed.</source>
@@ -16330,6 +16393,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Left out, because they could not be de-identified: %1.</source>
         <translation>Ausgelassen, weil sie nicht anonymisiert werden konnten: %1.</translation>
+    </message>
+    <message>
+        <source>The channel is started.</source>
+        <translation>Der Kanal ist gestartet.</translation>
+    </message>
+    <message>
+        <source>Start the channel</source>
+        <translation>Kanal starten</translation>
     </message>
 </context>
 <context>
@@ -17164,17 +17235,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::MovedWorkspace</name>
     <message>
-        <source>This workspace has moved.</source>
-        <translation>Dieser Arbeitsbereich wurde verschoben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n channel(s) used its folder %1, which is now %2.</source>
-        <translation>
-            <numerusform>%n Kanal verwendete seinen Ordner %1, der jetzt %2 heißt.</numerusform>
-            <numerusform>%n Kanäle verwendeten seinen Ordner %1, der jetzt %2 heißt.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Use the new folder</source>
         <translation>Neuen Ordner verwenden</translation>
     </message>
@@ -17185,6 +17245,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The folder was not mapped.</source>
         <translation>Der Ordner wurde nicht zugeordnet.</translation>
+    </message>
+    <message>
+        <source>This workspace was moved or restored.</source>
+        <translation>Dieser Arbeitsbereich wurde verschoben oder wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Its folder %1 is now %2. These channels still use the old one: %3.</source>
+        <translation>Sein Ordner %1 ist jetzt %2. Diese Kanäle verwenden noch den alten: %3.</translation>
     </message>
 </context>
 <context>
@@ -17409,6 +17477,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Timings</source>
         <translation>Zeiten</translation>
+    </message>
+    <message>
+        <source>Discard the unsaved edits of %1?</source>
+        <translation>Die ungespeicherten Änderungen an %1 verwerfen?</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>This can&apos;t be undone.</source>
+        <translation>Das lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -18098,10 +18178,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zum Aufzeichnen läuft der Kanal einmal mit echten Abfragen, Anfragen und Weiterleitungen.</translation>
     </message>
     <message>
-        <source>Record</source>
-        <translation>Aufzeichnen</translation>
-    </message>
-    <message>
         <source>The calls were recorded.</source>
         <translation>Die Aufrufe wurden aufgezeichnet.</translation>
     </message>
@@ -18152,6 +18228,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show endpoints</source>
         <translation>Endpunkte anzeigen</translation>
+    </message>
+    <message>
+        <source>Record…</source>
+        <translation>Aufzeichnen…</translation>
+    </message>
+    <message>
+        <source>Functions and connections are left out, so the deployed channel may have another result.</source>
+        <translation>Funktionen und Verbindungen fehlen, daher kann der bereitgestellte Kanal ein anderes Ergebnis haben.</translation>
     </message>
 </context>
 <context>
@@ -18411,6 +18495,54 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>D%1 cannot send with these settings.</source>
         <translation>D%1 kann mit diesen Einstellungen nicht senden.</translation>
+    </message>
+    <message>
+        <source>would not finish</source>
+        <translation>würde nicht fertig</translation>
+    </message>
+    <message>
+        <source>would be transformed</source>
+        <translation>würde transformiert</translation>
+    </message>
+    <message>
+        <source>would be filtered</source>
+        <translation>würde gefiltert</translation>
+    </message>
+    <message>
+        <source>would be sent</source>
+        <translation>würde gesendet</translation>
+    </message>
+    <message>
+        <source>would be queued</source>
+        <translation>würde eingereiht</translation>
+    </message>
+    <message>
+        <source>would fail</source>
+        <translation>würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Partly checked. %1</source>
+        <translation>Teilweise geprüft. %1</translation>
+    </message>
+    <message>
+        <source>Nothing would be sent: %1</source>
+        <translation>Es würde nichts gesendet: %1</translation>
+    </message>
+    <message>
+        <source>Would be filtered by %1.</source>
+        <translation>Würde durch %1 gefiltert.</translation>
+    </message>
+    <message>
+        <source>The message would not reach this destination.</source>
+        <translation>Die Nachricht würde dieses Ziel nicht erreichen.</translation>
+    </message>
+    <message>
+        <source>The message would be filtered.</source>
+        <translation>Die Nachricht würde gefiltert.</translation>
+    </message>
+    <message>
+        <source>The message would wait in the queue.</source>
+        <translation>Die Nachricht würde in der Warteschlange warten.</translation>
     </message>
 </context>
 <context>
@@ -19280,6 +19412,57 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>No calls are recorded. To write them by hand, see Recorded calls in the help.</source>
         <translation>Es sind keine Aufrufe aufgezeichnet. Wie Sie sie von Hand schreiben, steht in der Hilfe unter „Recorded calls“.</translation>
     </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
+        <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RecoveryNotices</name>
+    <message>
+        <source>The edits can&apos;t be recovered.</source>
+        <translation>Die Änderungen lassen sich nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits were recovered: %1.</source>
+        <translation>Ungespeicherte Änderungen wurden wiederhergestellt: %1.</translation>
+    </message>
+    <message>
+        <source>You can save or discard them there.</source>
+        <translation>Sie lassen sich dort speichern oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits come back when you open these: %1.</source>
+        <translation>Ungespeicherte Änderungen kehren beim Öffnen zurück: %1.</translation>
+    </message>
+    <message>
+        <source>Discard them</source>
+        <translation>Änderungen verwerfen</translation>
+    </message>
+    <message>
+        <source>The channel could not be saved.</source>
+        <translation>Der Kanal ließ sich nicht speichern.</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, and has unsaved edits.</source>
+        <translation>%1 wurde gelöscht und hat ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>You can create the channel again with these edits, but without its messages.</source>
+        <translation>Der Kanal lässt sich mit diesen Änderungen neu anlegen, aber ohne seine Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>Neu anlegen</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReferenceList</name>
@@ -19549,20 +19732,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
     </message>
     <message>
-        <source>Save and deploy the changes first</source>
-        <translation>Zuerst die Änderungen speichern und bereitstellen</translation>
-    </message>
-    <message>
-        <source>Deploy the saved version first</source>
-        <translation>Zuerst die gespeicherte Version bereitstellen</translation>
-    </message>
-    <message>
         <source>Select at least one destination.</source>
         <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
-    </message>
-    <message>
-        <source>Save the changes first. Only a saved version can be compared.</source>
-        <translation>Speichern Sie zuerst die Änderungen. Nur eine gespeicherte Version kann verglichen werden.</translation>
     </message>
     <message>
         <source>Choose how the failed messages are sent again.</source>
@@ -19575,10 +19746,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>“%1” is not started: deploy it first.</source>
         <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
-    </message>
-    <message>
-        <source>“%1” is deployed again, so new messages get its changes too.</source>
-        <translation>„%1“ wird erneut bereitgestellt. Die Änderungen gelten dann auch für neue Nachrichten.</translation>
     </message>
     <message>
         <source>“%1” runs as it was deployed, without the changes.</source>
@@ -19601,14 +19768,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Es wurde nichts gesendet, da sich der Plan geändert hat. Bitte erneut prüfen.</translation>
     </message>
     <message>
-        <source>Copy messages whose output differs</source>
-        <translation>Nachrichten mit abweichender Ausgabe kopieren</translation>
-    </message>
-    <message>
-        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, uncheck the failures, and choose Options &gt; Copy messages whose output differs.</source>
-        <translation>„%1“ verarbeitet neu, was dort empfangen wurde. Damit eine Änderung vor diesem Kanal wirkt, die Fehler abwählen und Optionen &gt; Nachrichten mit abweichender Ausgabe kopieren wählen.</translation>
-    </message>
-    <message>
         <source>The %1 messages selected earlier</source>
         <translation>Die %1 zuvor ausgewählten Nachrichten</translation>
     </message>
@@ -19623,10 +19782,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Previewing…</source>
         <translation>Vorschau läuft…</translation>
-    </message>
-    <message>
-        <source>Save the changes to see a preview.</source>
-        <translation>Die Änderungen speichern, um eine Vorschau zu sehen.</translation>
     </message>
     <message>
         <source>There is no preview: %1</source>
@@ -19675,6 +19830,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>To include such a destination, check it under To.</source>
         <translation>Um ein solches Ziel einzubeziehen, es unter „An“ ankreuzen.</translation>
+    </message>
+    <message>
+        <source>“%1” or a value that it can use has changed, so this is a new plan.</source>
+        <translation>„%1“ oder ein Wert, den der Kanal verwenden kann, hat sich geändert. Dies ist daher ein neuer Plan.</translation>
+    </message>
+    <message>
+        <source>These messages cannot be repaired or overwritten until %1, because they were processed while the clock was ahead.</source>
+        <translation>Diese Nachrichten können bis %1 weder repariert noch überschrieben werden, weil die Uhr bei ihrer Verarbeitung vorging.</translation>
+    </message>
+    <message>
+        <source>Confirm that the failed messages are processed again.</source>
+        <translation>Bitte bestätigen, dass die fehlgeschlagenen Nachrichten neu verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>“%1” is not started: start it first.</source>
+        <translation>„%1“ ist nicht gestartet: Bitte zuerst starten.</translation>
+    </message>
+    <message>
+        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, mark the failures as resolved, and then send copies.</source>
+        <translation>„%1“ verarbeitet neu, was der Kanal empfangen hat. Um eine Änderung vor diesem Kanal anzuwenden, die Fehler als erledigt markieren und dann Kopien senden.</translation>
     </message>
 </context>
 <context>
@@ -19732,18 +19907,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sendet verknüpfte Kopien an die Ziele, bei denen eine Nachricht keinen offenen Fehler hat und nicht eingereiht ist.</translation>
     </message>
     <message>
-        <source>Only if the output differs</source>
-        <translation>Nur bei abweichender Ausgabe</translation>
-    </message>
-    <message>
-        <source>Runs each message in a preview, and sends it again to the destinations that would get something else</source>
-        <translation>Verarbeitet jede Nachricht in einer Vorschau und sendet sie erneut an die Ziele, die etwas anderes erhalten würden</translation>
-    </message>
-    <message>
-        <source>Differences that count</source>
-        <translation>Maßgebliche Unterschiede</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -19792,24 +19955,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Erneut gesendet, obwohl ein unfertiger Auftrag sie gesendet hat: %1.</translation>
     </message>
     <message>
-        <source>Left out where they would now be filtered or fail: %1.</source>
-        <translation>Ausgelassen, wo sie jetzt gefiltert würden oder fehlschlügen: %1.</translation>
-    </message>
-    <message>
-        <source>Left out where their output cannot be compared: %1.</source>
-        <translation>Ausgelassen, wo ihre Ausgabe nicht vergleichbar ist: %1.</translation>
-    </message>
-    <message>
         <source>Replaced by a later message</source>
         <translation>Durch eine spätere Nachricht ersetzt</translation>
     </message>
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>Their output is not stored, they are unfinished, or a script needs files, the network, Java or a value from a skipped destination, or sends with shared code that has changed.</source>
-        <translation>Ihre Ausgabe ist nicht gespeichert, sie sind unfertig, oder ein Skript braucht Dateien, das Netzwerk, Java oder einen Wert eines übersprungenen Ziels oder sendet mit geändertem gemeinsamem Code.</translation>
     </message>
     <message>
         <source>The column that identifies the patient</source>
@@ -19823,6 +19974,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Choose a column</source>
         <translation>Spalte wählen</translation>
     </message>
+    <message>
+        <source>Taken out of a queue</source>
+        <translation>Aus einer Warteschlange genommen</translation>
+    </message>
+    <message>
+        <source>A user has ended their attempts on purpose.</source>
+        <translation>Ihre Versuche wurden absichtlich beendet.</translation>
+    </message>
+    <message>
+        <source>They also count in the groups above.</source>
+        <translation>Sie zählen auch in den Gruppen darüber.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReprocessWays</name>
@@ -19833,10 +19996,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>How</source>
         <translation>Vorgehen</translation>
-    </message>
-    <message>
-        <source>It was made without the unsaved changes.</source>
-        <translation>Er entstand ohne die ungespeicherten Änderungen.</translation>
     </message>
     <message>
         <source>This destination comes after a failure, and was filtered or not reached. Its filter decides again.</source>
@@ -19853,14 +20012,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Compare</source>
         <translation>Vergleichen</translation>
-    </message>
-    <message>
-        <source>If the receiver was down, or its address or password was wrong.</source>
-        <translation>Wenn der Empfänger ausgefallen oder seine Adresse oder sein Passwort falsch war.</translation>
-    </message>
-    <message>
-        <source>If the content was wrong, or later steps wait for this delivery.</source>
-        <translation>Wenn der Inhalt falsch war oder spätere Schritte auf diese Zustellung warten.</translation>
     </message>
     <message>
         <source>Show the stored and the previewed content side by side</source>
@@ -19885,6 +20036,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The credentials have changed, but it still goes to %1, which a variable had supplied. If the server has changed too, process again.</source>
         <translation>Die Zugangsdaten haben sich geändert, aber der Inhalt geht weiter an %1, das eine Variable geliefert hatte. Hat sich auch der Server geändert, neu verarbeiten.</translation>
+    </message>
+    <message>
+        <source>If the problem was at the receiver, or with its address or password.</source>
+        <translation>Wenn das Problem beim Empfänger, seiner Adresse oder seinem Passwort lag.</translation>
+    </message>
+    <message>
+        <source>If you have changed the channel, or later steps wait for this delivery.</source>
+        <translation>Wenn der Kanal geändert wurde oder spätere Schritte auf diese Zustellung warten.</translation>
+    </message>
+    <message>
+        <source>Select it to confirm.</source>
+        <translation>Zum Bestätigen auswählen.</translation>
     </message>
 </context>
 <context>
@@ -19934,8 +20097,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Klassen installierter Bibliotheken haben Vorrang vor denen aus den Ressourcen des Kanals.</translation>
     </message>
     <message>
-        <source>This was changed elsewhere. Saving again overwrites those changes.</source>
-        <translation>Dies wurde anderswo geändert. Erneutes Speichern überschreibt diese Änderungen.</translation>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
+        <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
     </message>
 </context>
 <context>
@@ -20016,26 +20183,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ResultComparison</name>
     <message>
-        <source>The sender gets no reply.</source>
-        <translation>Der Absender erhält keine Antwort.</translation>
-    </message>
-    <message>
-        <source>Failed: %1</source>
-        <translation>Fehlgeschlagen: %1</translation>
-    </message>
-    <message>
-        <source>Not sent: filtered at the source.</source>
-        <translation>Nicht gesendet: an der Quelle gefiltert.</translation>
-    </message>
-    <message>
-        <source>Not sent: filtered at this destination.</source>
-        <translation>Nicht gesendet: an diesem Ziel gefiltert.</translation>
-    </message>
-    <message>
-        <source>Not sent: the message does not reach this destination.</source>
-        <translation>Nicht gesendet: Die Nachricht erreicht dieses Ziel nicht.</translation>
-    </message>
-    <message>
         <source>There is no such result.</source>
         <translation>Dieses Ergebnis gibt es nicht.</translation>
     </message>
@@ -20095,6 +20242,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The content of this message is not available.</source>
         <translation>Der Inhalt dieser Nachricht ist nicht verfügbar.</translation>
     </message>
+    <message>
+        <source>The sender would get no reply.</source>
+        <translation>Der Absender bekäme keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Would fail: %1</source>
+        <translation>Würde fehlschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Would be filtered at the source.</source>
+        <translation>Würde an der Quelle gefiltert.</translation>
+    </message>
+    <message>
+        <source>Would be filtered at this destination.</source>
+        <translation>Würde an diesem Ziel gefiltert.</translation>
+    </message>
+    <message>
+        <source>The message would not reach this destination.</source>
+        <translation>Die Nachricht würde dieses Ziel nicht erreichen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Review</name>
@@ -20147,13 +20314,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>
             <numerusform>%n Nachricht nicht geprüft</numerusform>
             <numerusform>%n Nachrichten nicht geprüft</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No change in %n message(s)</source>
-        <translation>
-            <numerusform>Keine Änderung bei %n Nachricht</numerusform>
-            <numerusform>Keine Änderung bei %n Nachrichten</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -20293,10 +20453,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>die gespeicherte Version im Vergleich zur bereitgestellten</translation>
     </message>
     <message>
-        <source>what the last deployment has changed</source>
-        <translation>was die letzte Bereitstellung geändert hat</translation>
-    </message>
-    <message>
         <source>the channel has no edits since its deployment</source>
         <translation>der Kanal wurde seit der Bereitstellung nicht geändert</translation>
     </message>
@@ -20370,6 +20526,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Check all stored messages, however long that takes</source>
         <translation>Alle gespeicherten Nachrichten prüfen, auch wenn es lange dauert</translation>
+    </message>
+    <message>
+        <source>Discard edits…</source>
+        <translation>Änderungen verwerfen…</translation>
+    </message>
+    <message>
+        <source>what the deployed edit would do to these messages</source>
+        <translation>was die bereitgestellte Änderung mit diesen Nachrichten täte</translation>
     </message>
 </context>
 <context>
@@ -20774,24 +20938,28 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gelaufen</translation>
     </message>
     <message>
-        <source>Filtered by %1</source>
-        <translation>Gefiltert durch %1</translation>
-    </message>
-    <message>
         <source>Its Raw content is not stored.</source>
         <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>Now failing</source>
-        <translation>Schlägt jetzt fehl</translation>
     </message>
     <message>
         <source>The test expects another result</source>
         <translation>Der Test erwartet ein anderes Ergebnis</translation>
     </message>
     <message>
-        <source>No longer sent, because of %1</source>
-        <translation>Nicht mehr gesendet, wegen %1</translation>
+        <source>Would be filtered by %1</source>
+        <translation>Würde durch %1 gefiltert</translation>
+    </message>
+    <message>
+        <source>Partly checked: %1</source>
+        <translation>Teilweise geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Would now fail</source>
+        <translation>Würde jetzt fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Would no longer be sent, because of %1</source>
+        <translation>Würde wegen %1 nicht mehr gesendet</translation>
     </message>
 </context>
 <context>
@@ -21232,34 +21400,9 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Show the samples and their results</source>
         <translation>Die Beispiele und ihre Ergebnisse anzeigen</translation>
     </message>
-    <message numerus="yes">
-        <source>%n of %1 fail</source>
-        <translation>
-            <numerusform>%n von %1 scheitert</numerusform>
-            <numerusform>%n von %1 scheitern</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warn</source>
-        <translation>
-            <numerusform>%n warnt</numerusform>
-            <numerusform>%n warnen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 warn</source>
-        <translation>
-            <numerusform>%n von %1 warnt</numerusform>
-            <numerusform>%n von %1 warnen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Samples: %1</source>
         <translation>Beispiele: %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 filtered</source>
-        <translation>%1 von %2 gefiltert</translation>
     </message>
     <message>
         <source>Review the edit</source>
@@ -21282,6 +21425,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
             <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
             <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 would fail</source>
+        <translation>
+            <numerusform>%n von %1 würde fehlschlagen</numerusform>
+            <numerusform>%n von %1 würden fehlschlagen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 would warn</source>
+        <translation>
+            <numerusform>%n von %1 würde warnen</numerusform>
+            <numerusform>%n von %1 würden warnen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 would be filtered</source>
+        <translation>%1 von %2 würden gefiltert</translation>
     </message>
 </context>
 <context>
@@ -21312,6 +21473,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Review the effect on channels</source>
         <translation>Wirkung auf Kanäle prüfen</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
     </message>
 </context>
 <context>
@@ -21486,18 +21651,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Log: %1</translation>
     </message>
     <message>
-        <source>Accepted</source>
-        <translation>Angenommen</translation>
-    </message>
-    <message>
-        <source>Rejected</source>
-        <translation>Abgelehnt</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>Invalid FHIR at %1</source>
         <translation>Ungültiges FHIR bei %1</translation>
     </message>
@@ -21532,6 +21685,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The preview may not read the environment variable %1.</source>
         <translation>Die Vorschau darf die Umgebungsvariable %1 nicht lesen.</translation>
+    </message>
+    <message>
+        <source>%1 holds an object that the preview could not copy.</source>
+        <translation>%1 enthält ein Objekt, das die Vorschau nicht kopieren konnte.</translation>
+    </message>
+    <message>
+        <source>Answered by the redirected database: %1</source>
+        <translation>Von der umgeleiteten Datenbank beantwortet: %1</translation>
+    </message>
+    <message>
+        <source>Would accept</source>
+        <translation>Würde annehmen</translation>
+    </message>
+    <message>
+        <source>Would reject</source>
+        <translation>Würde ablehnen</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Would fail</source>
+        <translation>Würde fehlschlagen</translation>
     </message>
 </context>
 <context>
@@ -21721,16 +21898,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Blockiert</translation>
     </message>
     <message>
-        <source>Record from the real peers</source>
-        <translation>Von den echten Gegenstellen aufzeichnen</translation>
-    </message>
-    <message>
         <source>Run once with real queries, requests, file reads and routing, and keep the answers</source>
         <translation>Einmal mit echten Abfragen, Anfragen, Lesezugriffen und Weiterleitungen ausführen und die Antworten behalten</translation>
     </message>
     <message>
         <source>Recorded calls…</source>
         <translation>Aufgezeichnete Aufrufe…</translation>
+    </message>
+    <message>
+        <source>Record from the real peers…</source>
+        <translation>Von den echten Gegenstellen aufzeichnen…</translation>
+    </message>
+    <message>
+        <source>Would fail</source>
+        <translation>Würde fehlschlagen</translation>
     </message>
 </context>
 <context>
@@ -22311,20 +22492,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine gefilterte Nachricht erhält keine oder eine leere Antwort.</translation>
     </message>
     <message>
-        <source>What the sender gets</source>
-        <translation>Was der Absender erhält</translation>
-    </message>
-    <message>
-        <source>The reply is empty.</source>
-        <translation>Die Antwort ist leer.</translation>
-    </message>
-    <message>
         <source>for this sample, indented for reading</source>
         <translation>für dieses Beispiel, zum Lesen eingerückt</translation>
     </message>
     <message>
-        <source>The channel makes no reply.</source>
-        <translation>Der Kanal erzeugt keine Antwort.</translation>
+        <source>The channel would make no reply.</source>
+        <translation>Der Kanal würde nicht antworten.</translation>
+    </message>
+    <message>
+        <source>What the sender would get</source>
+        <translation>Was der Absender bekäme</translation>
+    </message>
+    <message>
+        <source>The reply would be empty.</source>
+        <translation>Die Antwort wäre leer.</translation>
     </message>
 </context>
 <context>
@@ -22424,10 +22605,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gleich</translation>
     </message>
     <message>
-        <source>Repaired</source>
-        <translation>Repariert</translation>
-    </message>
-    <message>
         <source>Differs on OIE</source>
         <translation>In OIE anders</translation>
     </message>
@@ -22518,6 +22695,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Push unfinished</source>
         <translation>Übertragung unfertig</translation>
+    </message>
+    <message>
+        <source>Would pass</source>
+        <translation>Würde bestehen</translation>
     </message>
 </context>
 <context>
@@ -22722,10 +22903,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ServersPage</name>
     <message>
-        <source>Read from the real peers</source>
-        <translation>Von den echten Gegenstellen lesen</translation>
-    </message>
-    <message>
         <source>The server has no failed message in this channel.</source>
         <translation>Der Server hat in diesem Kanal keine fehlgeschlagene Nachricht.</translation>
     </message>
@@ -22898,10 +23075,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die geholten Nachrichten werden nachgespielt…</translation>
     </message>
     <message>
-        <source>Equal channels: %1. Repaired: %2. Different: %3. Others: %4.</source>
-        <translation>Gleiche Kanäle: %1. Reparierte: %2. Verschiedene: %3. Andere: %4.</translation>
-    </message>
-    <message>
         <source>Unsaved changes were not included.</source>
         <translation>Ungespeicherte Änderungen wurden nicht berücksichtigt.</translation>
     </message>
@@ -23020,6 +23193,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Lookup tables that differ: %1</source>
         <translation>Abweichende Nachschlagetabellen: %1</translation>
+    </message>
+    <message>
+        <source>Read from the real peers…</source>
+        <translation>Von den echten Gegenstellen lesen…</translation>
+    </message>
+    <message>
+        <source>Equal channels: %1. Would pass: %2. Different: %3. Others: %4.</source>
+        <translation>Gleiche Kanäle: %1. Würden bestehen: %2. Verschieden: %3. Andere: %4.</translation>
     </message>
 </context>
 <context>
@@ -23389,16 +23570,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>OAuth-Bereich</translation>
     </message>
     <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
-        <source>Changed: %1. Saving overwrites only the settings that you have edited.</source>
-        <translation>Geändert: %1. Das Speichern überschreibt nur die Einstellungen, die Sie bearbeitet haben.</translation>
-    </message>
-    <message>
         <source>Send test email</source>
         <translation>Test-E-Mail senden</translation>
+    </message>
+    <message>
+        <source>Warning levels</source>
+        <translation>Warnstufen</translation>
     </message>
 </context>
 <context>
@@ -23767,6 +23944,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Reprocess…</source>
+        <translation>Neu verarbeiten…</translation>
     </message>
 </context>
 <context>
@@ -24210,10 +24391,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Response</source>
         <translation>Antwort</translation>
-    </message>
-    <message>
-        <source>The channel was changed elsewhere.</source>
-        <translation>Der Kanal wurde anderswo geändert.</translation>
     </message>
     <message>
         <source>Not saved.</source>
@@ -25009,6 +25186,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Change a condition</source>
         <translation>Bedingung ändern</translation>
     </message>
+    <message>
+        <source>There is no inbound field %1. What do you mean?</source>
+        <translation>Es gibt kein eingehendes Feld %1. Was ist gemeint?</translation>
+    </message>
+    <message>
+        <source>The field %1</source>
+        <translation>Das Feld %1</translation>
+    </message>
+    <message>
+        <source>The text %1</source>
+        <translation>Der Text %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TableEdits</name>
@@ -25077,6 +25266,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>There are no tags yet. Use tags to label and filter channels.</source>
         <translation>Es gibt noch keine Tags. An ihnen findet und unterscheidet man Kanäle.</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
+        <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
     </message>
 </context>
 <context>
@@ -25405,6 +25602,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The results may differ from those of the deployed channel.</source>
         <translation>Die Ergebnisse können von denen des bereitgestellten Kanals abweichen.</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
     </message>
 </context>
 <context>

@@ -111,6 +111,16 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::DataTypesDialog</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::EndpointLabels</name>
     <message numerus="yes">
         <source>%n recorded answer(s)</source>
@@ -134,16 +144,6 @@
         <translation>
             <numerusform>%n replaced</numerusform>
             <numerusform>%n replaced</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::MovedWorkspace</name>
-    <message numerus="yes">
-        <source>%n channel(s) used its folder %1, which is now %2.</source>
-        <translation>
-            <numerusform>%n channel used its folder %1, which is now %2.</numerusform>
-            <numerusform>%n channels used its folder %1, which is now %2.</numerusform>
         </translation>
     </message>
 </context>
@@ -229,13 +229,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No change in %n message(s)</source>
-        <translation>
-            <numerusform>No change in %n message</numerusform>
-            <numerusform>No change in %n messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n message(s) %2</source>
         <translation>
             <numerusform>%1 of %n message %2</numerusform>
@@ -317,27 +310,6 @@
 <context>
     <name>millrace::ui::SampleStatus</name>
     <message numerus="yes">
-        <source>%n of %1 fail</source>
-        <translation>
-            <numerusform>%n of %1 fails</numerusform>
-            <numerusform>%n of %1 fail</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warn</source>
-        <translation>
-            <numerusform>%n warns</numerusform>
-            <numerusform>%n warn</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 warn</source>
-        <translation>
-            <numerusform>%n of %1 warns</numerusform>
-            <numerusform>%n of %1 warn</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n sample(s) ran</source>
         <translation>
             <numerusform>%1 of %n sample ran</numerusform>
@@ -349,6 +321,20 @@
         <translation>
             <numerusform>%n test expects another result</numerusform>
             <numerusform>%n tests expect another result</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 would fail</source>
+        <translation>
+            <numerusform>%n of %1 would fail</numerusform>
+            <numerusform>%n of %1 would fail</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 would warn</source>
+        <translation>
+            <numerusform>%n of %1 would warn</numerusform>
+            <numerusform>%n of %1 would warn</numerusform>
         </translation>
     </message>
 </context>
