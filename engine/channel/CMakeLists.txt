@@ -20,7 +20,6 @@ millrace_add_module(millrace_channel
         attachment/script_attachments.cpp
         attachment/streamed_content.cpp
         attachment/token_text.cpp
-        attempt_counts.cpp
         batch.cpp
         channel.cpp
         channel_builder.cpp
@@ -30,7 +29,8 @@ millrace_add_module(millrace_channel
         connector_actions.cpp
         connector_endpoints.cpp
         content_removal.cpp
-        counted_attempt.cpp
+        crash_counts.cpp
+        crash_limit.cpp
         deferred_connector.cpp
         destination.cpp
         destination_chain.cpp
@@ -38,11 +38,11 @@ millrace_add_module(millrace_channel
         error_events.cpp
         filter_transformer.cpp
         global_script.cpp
+        isolated_connectors.cpp
         java/java_needs.cpp
         java/java_plan.cpp
         java/literal_needs.cpp
         java/resource_files.cpp
-        isolated_connectors.cpp
         late_warnings.cpp
         message_processor.cpp
         message_warnings.cpp
@@ -75,7 +75,6 @@ millrace_add_module(millrace_channel
         setting_variables.cpp
         simulated_destination.cpp
         source_switch.cpp
-        split_segments.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
         spi/encoded_text.cpp
@@ -87,6 +86,7 @@ millrace_add_module(millrace_channel
         spi/sql_template.cpp
         spi/template_text.cpp
         spi/template_values.cpp
+        split_segments.cpp
         store_outage.cpp
         timings.cpp
         unfinished_message.cpp

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/attempt_counts.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/response_selector.h"
@@ -36,14 +36,14 @@ class BudgetedSplitter final : public BatchSplitter
 {
 public:
     BudgetedSplitter(std::unique_ptr<BatchSplitter> splitter, const BudgetLimits &limits,
-                     std::stop_token halted, std::shared_ptr<Attempt> attempt)
+                     std::stop_token halted, std::shared_ptr<CrashCount> crashCount)
         : m_splitter(std::move(splitter)), m_limits(limits), m_halted(std::move(halted)),
-          m_attempt(std::move(attempt))
+          m_crashCount(std::move(crashCount))
     {}
 
     Result<std::optional<QByteArray>> next() override
     {
-        const Attempt::Scope work(m_attempt, Attempt::Scope::Work);
+        const CrashCount::Scope work(m_crashCount, CrashCount::Scope::Work);
         Result<std::optional<QByteArray>> message = std::optional<QByteArray>();
         const auto done = withinBudget(m_limits, 0, m_halted,
                                        [&] { message = m_splitter->next(); });
@@ -61,7 +61,7 @@ private:
     const std::unique_ptr<BatchSplitter> m_splitter;
     const BudgetLimits m_limits;
     const std::stop_token m_halted;
-    const std::shared_ptr<Attempt> m_attempt;
+    const std::shared_ptr<CrashCount> m_crashCount;
 };
 
 // Copies a result for replying at the end of the batch, without its permit and callbacks.
@@ -140,13 +140,13 @@ bool repliesEarly(const CompiledChannel &compiled, const StreamOptions &options)
 class SkippableSource final : public ByteSource
 {
 public:
-    SkippableSource(ByteSource &source, std::shared_ptr<Attempt> attempt)
-        : m_source(source), m_attempt(std::move(attempt))
+    SkippableSource(ByteSource &source, std::shared_ptr<CrashCount> crashCount)
+        : m_source(source), m_crashCount(std::move(crashCount))
     {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
-        const Attempt::Scope waitForPeer(m_attempt, Attempt::Scope::Pause);
+        const CrashCount::Scope waitForPeer(m_crashCount, CrashCount::Scope::Pause);
         m_last = m_source.read(buffer, size);
         m_bytesRead += m_last ? *m_last : 0;
         return m_last;
@@ -164,7 +164,7 @@ public:
 
 private:
     ByteSource &m_source;
-    const std::shared_ptr<Attempt> m_attempt;
+    const std::shared_ptr<CrashCount> m_crashCount;
     Result<qsizetype> m_last = qsizetype(1);
     qint64 m_bytesRead = 0;
 };
@@ -475,7 +475,8 @@ std::optional<AddedRecords> findAddedRecords(const CompiledChannel &compiled,
 Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage envelope,
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
-                                const QueueRest &queueRest, const std::shared_ptr<Attempt> &attempt)
+                                const QueueRest &queueRest,
+                                const std::shared_ptr<CrashCount> &crashCount)
 {
     RETURN_IF_ERROR(checkCanBeSplit(envelope));
 
@@ -483,13 +484,13 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     const QString inputId = options.inputId.isEmpty() ? envelope.inputId : options.inputId;
     envelope.inputId.clear();
 
-    SkippableSource input(payload, attempt);
+    SkippableSource input(payload, crashCount);
     ByteOrderMarkFilter text(input);
     ConnectorMessage unstored; // Receives the warnings of a batch script.
     BudgetedSplitter splitter(makeSplitter(compiled, envelope,
                                            {text, options.origin, options.maxMessageBytes}, halted,
                                            unstored),
-                              compiled.budget, halted, attempt);
+                              compiled.budget, halted, crashCount);
 
     ASSIGN_OR_RETURN(const BatchPosition start, skipAccepted(compiled, splitter, inputId));
     envelope.batch = start;

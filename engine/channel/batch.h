@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-class Attempt;
+class CrashCount;
 
 /// Processes one message of a batch under its own permit.
 using DispatchOne = std::function<Result<DispatchResult>(RawMessage)>;
@@ -27,7 +27,7 @@ using QueueRest = std::function<Result<void>(std::deque<RawMessage>)>;
 /// rest.
 ///
 /// Splitting off each message has its own Budget, and fails with Exhausted or Stopped.
-/// It counts as work of `attempt`, which may be null.
+/// It counts as work of `crashCount`, which may be null.
 ///
 /// With `options.inputId`, continues after the stored position. Fails with Busy if the input no
 /// longer splits as it did; the next call then starts over.
@@ -35,7 +35,7 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
                                 ByteSource &payload, const StreamOptions &options,
                                 const std::stop_token &halted, const DispatchOne &dispatch,
                                 const QueueRest &queueRest,
-                                const std::shared_ptr<Attempt> &attempt);
+                                const std::shared_ptr<CrashCount> &crashCount);
 
 /// Returns what the source would make of `edited`, if that has more records than the stored message
 /// `original`. No batch script runs, so for such a source any additional line counts as a record.

@@ -6,9 +6,9 @@
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/attempt_counts.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel_builder.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
@@ -164,12 +164,12 @@ private:
 // input comes back. Recovery cannot count it if no message was stored, or too little to process it
 // again. Other senders may be quicker, so a channel that cannot recover also counts the inputs that
 // follow, each by its content.
-class Channel::InputAttempt
+class Channel::InputCrashCount
 {
 public:
-    InputAttempt(Channel &channel, const RawMessage &input, Admission admission)
+    InputCrashCount(Channel &channel, const RawMessage &input, Admission admission)
     {
-        AttemptCounts *const counts = channel.m_compiled.attempts;
+        CrashCounts *const counts = channel.m_compiled.crashCounts;
         const bool isFromSource = !input.trail
             && (admission == Admission::Source || admission == Admission::NextOfBatch);
         if (!counts || !isFromSource)
@@ -181,22 +181,26 @@ public:
             && !input.content.isEmpty();
         const ChannelId &id = channel.config().id;
         if (earlier == 0)
-            m_attempt = std::make_shared<Attempt>(*counts, id, channel.haltToken());
+            m_crashCount = std::make_shared<CrashCount>(*counts, id, channel.haltToken());
         else if (mayHaveCrashed && !channel.m_compiled.storage.storeRaw)
-            m_attempt = std::make_shared<Attempt>(*counts, id, input.content, channel.haltToken());
+            m_crashCount = std::make_shared<CrashCount>(*counts, id, input.content,
+                                                        channel.haltToken());
     }
-    ~InputAttempt() { end(); }
-    Q_DISABLE_COPY_MOVE(InputAttempt)
+    ~InputCrashCount() { end(); }
+    Q_DISABLE_COPY_MOVE(InputCrashCount)
 
-    const std::shared_ptr<Attempt> &get() const { return m_attempt; } // Null if it is not counted.
+    const std::shared_ptr<CrashCount> &get() const
+    {
+        return m_crashCount;
+    } // Null if it is not counted.
     void end() const
     {
-        if (m_attempt)
-            m_attempt->end({});
+        if (m_crashCount)
+            m_crashCount->end({});
     }
 
 private:
-    std::shared_ptr<Attempt> m_attempt;
+    std::shared_ptr<CrashCount> m_crashCount;
 };
 
 Channel::Channel(CompiledChannel compiled)
@@ -330,8 +334,8 @@ Result<void> Channel::startPipeline()
         return {};
     warnOfBacklog();
     warnOfRedirectedQueues(*this);
-    if (m_compiled.attempts)
-        m_compiled.attempts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
+    if (m_compiled.crashCounts)
+        m_compiled.crashCounts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
 
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)
@@ -357,8 +361,8 @@ Result<void> Channel::startPipeline()
 
 void Channel::checkForCrashLoop()
 {
-    m_isPausedByCrashes = m_compiled.attempts
-        && m_compiled.attempts->isSourceExhausted(m_compiled.config.id);
+    m_isPausedByCrashes = m_compiled.crashCounts
+        && m_compiled.crashCounts->isSourceExhausted(m_compiled.config.id);
     if (!m_isPausedByCrashes)
         return;
     Log::error("channel", u"The source is paused, because its input keeps crashing the engine"_s,
@@ -374,7 +378,7 @@ QString Channel::crashProblem() const
     return u"The source is paused, because the engine ended or had to be halted at least %1 "
            "times while processing input that may be offered again. Remove that input or correct "
            "the "
-           "channel, then start the channel."_s.arg(AttemptCounts::limit);
+           "channel, then start the channel."_s.arg(CrashCounts::limit);
 }
 
 // Such messages stay QUEUED until the queue is enabled again or the user removes them.
@@ -577,7 +581,7 @@ Result<void> Channel::resume()
         return Error{ErrorCode::Invalid,
                      u"Channel \"%1\" is not paused"_s.arg(m_compiled.config.name)};
     if (m_isPausedByCrashes.exchange(false))
-        m_compiled.attempts->resetSource(m_compiled.config.id);
+        m_compiled.crashCounts->resetSource(m_compiled.config.id);
     m_state = ChannelState::Started;
     auto started = startSource();
     if (!started)
@@ -838,8 +842,8 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
         RETURN_IF_ERROR(m_compiled.storeOutage->outlast(
             haltToken(), [this] { return m_compiled.store->sync(); }));
     if (!m_compiled.batching) {
-        const InputAttempt attempt(*this, raw, admission);
-        return dispatch(std::move(raw), admission, {}, attempt.get());
+        const InputCrashCount crashCount(*this, raw, admission);
+        return dispatch(std::move(raw), admission, {}, crashCount.get());
     }
     MemorySource payload(std::exchange(raw.content, {}));
     return dispatchBatch(std::move(raw), payload, {},
@@ -867,7 +871,7 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
     if (!visit)
         return visit.error();
 
-    const InputAttempt attempt(*this, envelope, admission);
+    const InputCrashCount crashCount(*this, envelope, admission);
     return runBatch(
         m_compiled, std::move(envelope), payload, options, haltToken(),
         [&](RawMessage message) -> Result<DispatchResult> {
@@ -877,14 +881,14 @@ Result<DispatchResult> Channel::dispatchBatch(RawMessage envelope, ByteSource &p
             const auto maxWait = maxWaitOf(m_compiled.sourceSettings, options, *message.batch);
             const bool resumesAfterIt = !message.batch->inputId.isEmpty()
                 && m_compiled.storage.durable;
-            const InputAttempt ofMessage(*this, message, admission);
+            const InputCrashCount ofMessage(*this, message, admission);
             auto result = dispatch(std::move(message), Admission::NextOfBatch, maxWait,
-                                   attempt.get() ? attempt.get() : ofMessage.get());
+                                   crashCount.get() ? crashCount.get() : ofMessage.get());
             if (resumesAfterIt) // A long file that makes progress is not in a loop.
-                attempt.end();
+                crashCount.end();
             return result;
         },
-        std::bind_front(&Channel::queueRest, this), attempt.get());
+        std::bind_front(&Channel::queueRest, this), crashCount.get());
 }
 
 // The messages share commits. After a failure, those that were stored are processed nevertheless.
@@ -969,7 +973,7 @@ Result<void> Channel::sendStoredContent(const Message &message, const QString &i
 
 Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
                                          std::optional<std::chrono::milliseconds> maxWait,
-                                         const std::shared_ptr<Attempt> &attempt)
+                                         const std::shared_ptr<CrashCount> &crashCount)
 {
     const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
@@ -1012,7 +1016,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     if (!raw.reprocessing) // That does not end the silence of the sender.
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     applyWarningPolicy(m_compiled, raw);
-    auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(), attempt);
+    auto path = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(), crashCount);
     if (correction)
         path->setWhenReceived(std::bind_front(&QueueCorrection::addToFirstCommit, &*correction));
     // Delivery commits overlap with the next message. Its own commits follow them, so that waiting
@@ -1022,7 +1026,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     lock.unlock();
     const auto stored = unlessOutOfMemory([&]() -> Result<void> {
         {
-            const Attempt::Scope attachmentHandler(attempt, Attempt::Scope::Work);
+            const CrashCount::Scope attachmentHandler(crashCount, CrashCount::Scope::Work);
             RETURN_IF_ERROR(path->create(std::move(raw)));
         }
         if (path->hasFailed())

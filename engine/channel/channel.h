@@ -21,7 +21,7 @@
 
 namespace millrace {
 
-class Attempt;
+class CrashCount;
 class MessageProcessor;
 
 /// A deployed channel. Admits messages according to its state and Max Processing Threads, and
@@ -97,10 +97,10 @@ public:
     ///
     /// If the source queue is turned off but holds messages, this one waits until they are done.
     /// After `maxWait`, it is stored behind them instead, if the settings allow its response then.
-    /// The work counts for `attempt`, which may be null.
+    /// The work counts for `crashCount`, which may be null.
     Result<DispatchResult> dispatch(RawMessage raw, Admission admission,
                                     std::optional<std::chrono::milliseconds> maxWait = {},
-                                    const std::shared_ptr<Attempt> &attempt = {});
+                                    const std::shared_ptr<CrashCount> &crashCount = {});
     /// Like dispatch(), but splits the payload if Process Batch is on; a batch is never Forced.
     /// Also fails with Invalid or Script if splitting fails.
     Result<DispatchResult> dispatchPayload(RawMessage raw, Admission admission);
@@ -144,7 +144,7 @@ private:
     explicit Channel(CompiledChannel compiled);
     Result<void> startPipeline();
     void checkForCrashLoop();
-    class InputAttempt;
+    class InputCrashCount;
     Result<void> startSource();
     void stopSource();
     Result<void> recover();

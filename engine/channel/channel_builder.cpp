@@ -108,7 +108,7 @@ public:
         m_compiled.store = &services.store;
         m_compiled.events = services.events;
         m_compiled.waits = services.waits;
-        m_compiled.attempts = services.attempts;
+        m_compiled.crashCounts = services.crashCounts;
         m_compiled.scriptServices = services.scriptServices;
         for (const ConnectorConfig &destination : config.destinations) {
             if (destination.enabled)

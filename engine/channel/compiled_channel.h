@@ -29,7 +29,7 @@
 namespace millrace {
 
 class AnalysisCache;
-class AttemptCounts;
+class CrashCounts;
 class EventBus;
 class StoreOutage;
 
@@ -55,7 +55,7 @@ struct ChannelServices
     std::vector<LibraryResource> resources = {};
     /// Shared by all channels that can route to each other.
     std::shared_ptr<WaitGraph> waits = std::make_shared<WaitGraph>();
-    AttemptCounts *attempts = nullptr; ///< May be null.
+    CrashCounts *crashCounts = nullptr; ///< May be null.
     ScriptPoolOptions scriptPool = {};
     Execution execution = Execution::Deployed;
     WarningPolicy warningPolicy = {};
@@ -134,7 +134,7 @@ struct CompiledChannel
     EventBus *events = nullptr;
     ScriptServices scriptServices;
     std::shared_ptr<WaitGraph> waits;
-    AttemptCounts *attempts = nullptr;
+    CrashCounts *crashCounts = nullptr;
 };
 
 } // namespace millrace

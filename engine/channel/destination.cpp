@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
-#include "engine/channel/counted_attempt.h"
+#include "engine/channel/crash_limit.h"
 #include "engine/channel/destination_processor.h"
 
 #include <algorithm>
@@ -59,13 +59,13 @@ Result<void> Destination::startQueue(const CompiledChannel &compiled, std::stop_
     const auto attempt = [this, &compiled, halted](ConnectorMessage &message) {
         using Outcome = DestinationQueue::Outcome;
         std::optional<Outcome> outcome; // Stays empty if the message is set aside.
-        const auto send = [&](std::shared_ptr<Attempt> counted) -> Result<void> {
-            outcome = attemptQueued(compiled, *this, message, halted, std::move(counted));
+        const auto send = [&](std::shared_ptr<CrashCount> crashCount) -> Result<void> {
+            outcome = attemptQueued(compiled, *this, message, halted, std::move(crashCount));
             if (outcome == Outcome::Halted)
                 return Error{ErrorCode::Stopped, u"the channel was halted"_s};
             return {};
         };
-        const Result<void> done = runCountedAttempt(compiled, message, halted, send);
+        const Result<void> done = runWithCrashLimit(compiled, message, halted, send);
         return outcome.value_or(done ? Outcome::Ended : Outcome::Failed);
     };
     return m_components.queue->start(*compiled.store, attempt, halted);

@@ -7,9 +7,9 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/channel/attempt_counts.h"
 #include "engine/channel/connector_host.h"
 #include "engine/channel/content_removal.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
@@ -462,7 +462,7 @@ void DestinationProcessor::forgetRoutesOfAttempt()
 
 Result<DestinationProcessor::Properties> DestinationProcessor::build()
 {
-    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
+    const CrashCount::Scope work(m_processing.trail->crashCount, CrashCount::Scope::Work);
     recordInputs();
 
     const OutgoingProperties &outgoing = m_destination.properties();
@@ -772,7 +772,7 @@ Response DestinationProcessor::validate(Response response)
 {
     // This takes linear time. Interrupting it would make recovery send the message again.
     const Budget::Suspension suspension;
-    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
+    const CrashCount::Scope work(m_processing.trail->crashCount, CrashCount::Scope::Work);
     TemplateSeries templates({&m_message, sharedMaps(m_compiled)});
     response = m_destination.responseTransformer().inbound().validateResponse(
         std::move(response), m_message.encoded ? m_message.encoded->data : QByteArray(),
@@ -1179,13 +1179,13 @@ void DestinationProcessor::enqueueWhenCommitted(WriteBatch &batch, DestinationQu
 
 DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destination &destination,
                                         ConnectorMessage &message, std::stop_token halted,
-                                        std::shared_ptr<Attempt> attempt)
+                                        std::shared_ptr<CrashCount> crashCount)
 {
     ProcessingContext processing;
     processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{.channelId = compiled.config.id,
                      .halted = halted,
-                     .attempt = std::move(attempt),
+                     .crashCount = std::move(crashCount),
                      .defersSync = compiled.storage.durable});
     processing.messageId = message.messageId;
     processing.lateWarnings = compiled.lateWarnings->of(processing.messageId);

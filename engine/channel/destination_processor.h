@@ -144,9 +144,9 @@ private:
 };
 
 /// Makes one attempt to send a queued message and commits the result, removing the content if that
-/// completes the message. Called by queue threads. For `attempt`, see runCountedAttempt().
+/// completes the message. Called by queue threads. For `crashCount`, see runWithCrashLimit().
 DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destination &destination,
                                         ConnectorMessage &message, std::stop_token halted,
-                                        std::shared_ptr<Attempt> attempt);
+                                        std::shared_ptr<CrashCount> crashCount);
 
 } // namespace millrace

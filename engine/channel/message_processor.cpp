@@ -8,8 +8,8 @@
 #include "engine/base/thread_name.h"
 #include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/channel/attempt_counts.h"
 #include "engine/channel/content_removal.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/metadata_columns.h"
@@ -65,7 +65,7 @@ void storeStartOfChain(WriteBatch &batch, const ConnectorMessage &row)
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool,
-                                   std::stop_token stop, std::shared_ptr<Attempt> attempt)
+                                   std::stop_token stop, std::shared_ptr<CrashCount> crashCount)
     : m_compiled(compiled), m_pool(pool), m_pending(compiled, stop)
 {
     m_processing.storage = compiled.storage;
@@ -73,7 +73,7 @@ MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &
     m_processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{.channelId = compiled.config.id,
                      .halted = m_processing.stop,
-                     .attempt = std::move(attempt),
+                     .crashCount = std::move(crashCount),
                      .defersSync = compiled.storage.durable});
     m_processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
@@ -246,13 +246,13 @@ void MessageProcessor::createContext(MessageId id, const RawMessage &raw)
         && m_compiled.config.removeContentOnCompletion;
     if (!m_compiled.storage.durable && !removesStoredCopy)
         m_processing.outputDurability = raw.outputDurability;
-    m_processing.trail = std::make_shared<MessageTrail>(
-        MessageTrail{.channelId = m_compiled.config.id,
-                     .permitLimit = m_compiled.sourceSettings.processingThreads,
-                     .halted = m_processing.stop,
-                     .attempt = raw.trail ? raw.trail->attempt : m_processing.trail->attempt,
-                     .previous = raw.trail,
-                     .defersSync = m_compiled.storage.durable});
+    m_processing.trail = std::make_shared<MessageTrail>(MessageTrail{
+        .channelId = m_compiled.config.id,
+        .permitLimit = m_compiled.sourceSettings.processingThreads,
+        .halted = m_processing.stop,
+        .crashCount = raw.trail ? raw.trail->crashCount : m_processing.trail->crashCount,
+        .previous = raw.trail,
+        .defersSync = m_compiled.storage.durable});
     if (isSyncLeftToSender())
         m_pending.followOthers();
 }
@@ -870,7 +870,7 @@ void MessageProcessor::reply()
     if (runOf(m_source).isInPlace())
         return;
 
-    const Attempt::Scope work(m_processing.trail->attempt, Attempt::Scope::Work);
+    const CrashCount::Scope work(m_processing.trail->crashCount, CrashCount::Scope::Work);
     Result<std::optional<Response>> selected = std::optional<Response>();
     Diagnostics warnings;
     // A halt does not interrupt this, because the sender of an accepted message should be told so.

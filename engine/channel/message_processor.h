@@ -39,9 +39,9 @@ class QueueBuffer;
 class MessageProcessor
 {
 public:
-    /// `compiled` and `pool` must outlive this object. For `attempt`, see runCountedAttempt().
+    /// `compiled` and `pool` must outlive this object. For `crashCount`, see runWithCrashLimit().
     MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool, std::stop_token stop,
-                     std::shared_ptr<Attempt> attempt = {});
+                     std::shared_ptr<CrashCount> crashCount = {});
 
     /// Gives a new message its ID and extracts its attachments. Nothing is stored yet. Continue
     /// with run(), enqueue() or submitToQueue().

@@ -9,7 +9,7 @@
 
 namespace millrace {
 
-class Attempt;
+class CrashCount;
 
 /// One link in a chain of routed messages. Each message that a channel is processing has a link.
 ///
@@ -26,7 +26,7 @@ struct MessageTrail
     /// The channel's Max Processing Threads if the message holds one of those permits, else 0.
     int permitLimit = 0;
     std::stop_token halted = {}; ///< Requested when the channel is halted.
-    std::shared_ptr<Attempt> attempt = {}; ///< Null unless the attempt is counted.
+    std::shared_ptr<CrashCount> crashCount = {}; ///< Null unless the attempt is counted.
     /// The link of the sender that is waiting for this message, or null.
     std::shared_ptr<const MessageTrail> previous = {};
     /// Set for a deploy or undeploy script, which any start or stop may be waiting for. A global

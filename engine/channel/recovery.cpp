@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/counted_attempt.h"
+#include "engine/channel/crash_limit.h"
 #include "engine/channel/late_warnings.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/queue/queue_correction.h"
@@ -117,7 +117,7 @@ public:
         }
 
         // The interrupted input has proved harmless, so the crash had another cause.
-        AttemptCounts *const counts = m_compiled.attempts;
+        CrashCounts *const counts = m_compiled.crashCounts;
         if (counts && m_recovered > 0 && !counts->isSourceExhausted(m_compiled.config.id))
             counts->resetSource(m_compiled.config.id);
 
@@ -227,9 +227,9 @@ private:
         if (runOf(source).storedSends.empty())
             return attempt(source, [&](MessageProcessor &path) { return path.resume(message); });
 
-        return runCountedAttempt(
-            m_compiled, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
-                return StoredContentSender(m_compiled, message, m_halted, std::move(counted))
+        return runWithCrashLimit(
+            m_compiled, source, m_halted, [&](std::shared_ptr<CrashCount> crashCount) {
+                return StoredContentSender(m_compiled, message, m_halted, std::move(crashCount))
                     .recover();
             });
     }
@@ -246,7 +246,7 @@ private:
     // precedes that commit, because another crash may follow at any moment.
     void passCountToSource(const ConnectorMessage &source) const
     {
-        AttemptCounts *const counts = m_compiled.attempts;
+        CrashCounts *const counts = m_compiled.crashCounts;
         if (counts && counts->isExhausted(source) && mayBeOfferedAgain(source)
             && m_compiled.source->hasOwnInput())
             counts->exhaustSource(m_compiled.config.id);
@@ -309,10 +309,10 @@ private:
     Result<void> attempt(const ConnectorMessage &source,
                          const std::function<Result<void>(MessageProcessor &)> &process)
     {
-        m_followsCrash |= m_compiled.attempts && m_compiled.attempts->precedesCrash(source);
-        return runCountedAttempt(
-            m_compiled, source, m_halted, [&](std::shared_ptr<Attempt> counted) {
-                MessageProcessor path(m_compiled, m_pool, m_halted, std::move(counted));
+        m_followsCrash |= m_compiled.crashCounts && m_compiled.crashCounts->precedesCrash(source);
+        return runWithCrashLimit(
+            m_compiled, source, m_halted, [&](std::shared_ptr<CrashCount> crashCount) {
+                MessageProcessor path(m_compiled, m_pool, m_halted, std::move(crashCount));
                 const Result<void> done = process(path);
                 return done && path.response() ? respond(path) : done;
             });

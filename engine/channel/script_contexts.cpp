@@ -6,7 +6,7 @@
 #include "engine/base/wall_clock.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/script_attachments.h"
-#include "engine/channel/attempt_counts.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_warnings.h"
 #include "engine/channel/spi/template_text.h"
@@ -245,14 +245,15 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     };
 
     // The message is being worked on for as long as this context exists, except while routing.
-    std::shared_ptr<Attempt::Scope> work;
-    if (processing.trail->attempt)
-        work = std::make_shared<Attempt::Scope>(processing.trail->attempt, Attempt::Scope::Work);
+    std::shared_ptr<CrashCount::Scope> work;
+    if (processing.trail->crashCount)
+        work = std::make_shared<CrashCount::Scope>(processing.trail->crashCount,
+                                                   CrashCount::Scope::Work);
     const auto earlierRoutes = earlierRoutesOf(message, EarlierRoutes::Sender::Script);
     context.router = [&compiled, &pending, &processing, &message, earlierRoutes,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
-        const Attempt::Scope pause(processing.trail->attempt, Attempt::Scope::Pause);
+        const CrashCount::Scope pause(processing.trail->crashCount, CrashCount::Scope::Pause);
         const Sender sender{*compiled.scripts, processing.stop, compiled.config.name, &message};
         if (const auto settled = pending.waitUntilWritten(); !settled)
             return routingFailed(sender, target, settled.error());

@@ -6,7 +6,7 @@
 #include "engine/base/log.h"
 #include "engine/base/machine_memory.h"
 #include "engine/base/stoppable_sleep.h"
-#include "engine/channel/attempt_counts.h"
+#include "engine/channel/crash_counts.h"
 #include "engine/channel/script_data_types.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/connectors/file/partial_write.h"
@@ -374,7 +374,7 @@ struct Engine::Components
                 .events = &events,
                 .scriptServices = scriptServices(),
                 .waits = waits,
-                .attempts = &attempts,
+                .crashCounts = &crashCounts,
                 .scriptPool = {.onAbandoned = reportAbandonedScriptsTo(events)},
                 .digestKey = store->key().derive("content basis").toText(),
                 .hasDatabaseServer = SqlConnection::isAddress(store->database())};
@@ -479,7 +479,7 @@ struct Engine::Components
     ChannelRepository repository{store->configuration(), workspace};
     TestRepository testRepository{store->configuration()};
     RecordedAnswers recordedAnswers{testRepository, workspace.configurationValues()};
-    AttemptCounts attempts;
+    CrashCounts crashCounts;
     DeploymentRegistry deployments;
     DeploymentRecord deploymentRecord{store->configuration()};
     RestoredChannels restoredChannels{store->configuration(), repository, workspace, globalScripts,
@@ -696,7 +696,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
             RETURN_IF_ERROR(components->restoredChannels.noteSavedVersions());
         else
             (void)components->restoredChannels.forget();
-        RETURN_IF_ERROR(components->attempts.open(options.dataDir + u"/millrace.attempts"_s));
+        RETURN_IF_ERROR(components->crashCounts.open(options.dataDir + u"/millrace.attempts"_s));
         PartialWriteRecord::undoAll(components->connectors.limits().recoveryFolder);
         components->eventLog.emplace(components->events, components->store->eventStore());
         const bool isTakeover = options.start == EngineOptions::Start::Takeover;
@@ -709,7 +709,7 @@ Result<std::unique_ptr<Engine>> Engine::open(const EngineOptions &requested)
             components->events.publish(auditEvent(u"Unclean shutdown"_s, error, {}));
         }
         if (hasCrashed || isTakeover) {
-            components->attempts.setCrashTime(QDateTime::currentMSecsSinceEpoch());
+            components->crashCounts.setCrashTime(QDateTime::currentMSecsSinceEpoch());
             markInterruptedSends(components->repository, components->deploymentRecord,
                                  *components->store, components->events);
         }

@@ -7,7 +7,7 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/counted_attempt.h"
+#include "engine/channel/crash_limit.h"
 #include "engine/channel/error_events.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/store_outage.h"
@@ -157,12 +157,12 @@ void SourceQueue::work(WorkerPool &chains, std::stop_token halted, std::stop_tok
             continue;
         const MessageId id = (*taken)->message.messageId;
         ConnectorMessage &received = (*taken)->message;
-        const auto process = [&](std::shared_ptr<Attempt> attempt) {
-            return MessageProcessor(m_compiled, chains, halted, std::move(attempt))
+        const auto process = [&](std::shared_ptr<CrashCount> crashCount) {
+            return MessageProcessor(m_compiled, chains, halted, std::move(crashCount))
                 .process(std::move(received));
         };
         auto processed = unlessOutOfMemory(
-            [&] { return runCountedAttempt(m_compiled, received, halted, process); });
+            [&] { return runWithCrashLimit(m_compiled, received, halted, process); });
         if (processed) {
             m_buffer.finish(id);
         } else if (halted.stop_requested()) {

@@ -14,7 +14,8 @@
 namespace millrace {
 
 StoredContentSender::StoredContentSender(const CompiledChannel &compiled, const Message &message,
-                                         std::stop_token halted, std::shared_ptr<Attempt> attempt)
+                                         std::stop_token halted,
+                                         std::shared_ptr<CrashCount> crashCount)
     : m_compiled(compiled), m_message(message), m_source(message.connectorMessages.front()),
       m_pending(compiled, halted)
 {
@@ -26,7 +27,7 @@ StoredContentSender::StoredContentSender(const CompiledChannel &compiled, const 
     m_processing.trail = std::make_shared<MessageTrail>(
         MessageTrail{.channelId = compiled.config.id,
                      .halted = std::move(halted),
-                     .attempt = std::move(attempt),
+                     .crashCount = std::move(crashCount),
                      .defersSync = compiled.storage.durable});
 }
 

@@ -22,7 +22,7 @@ public:
     /// The source of `message` has the record of this run, which names the destination in
     /// RunRecord::storedSends. `compiled` and `message` must outlive this object.
     StoredContentSender(const CompiledChannel &compiled, const Message &message,
-                        std::stop_token halted, std::shared_ptr<Attempt> attempt = {});
+                        std::stop_token halted, std::shared_ptr<CrashCount> crashCount = {});
 
     /// Sends the content, and records `inputId` as RawMessage does. The caller must hold a
     /// processing permit. Fails with NotFound if the failure has been deleted or resolved, with

@@ -22,7 +22,7 @@ namespace millrace {
 /// stays raised only if the process dies in between. That is too frequent for database commits, and
 /// needs to survive only the process, so the counts are in a small file that is never synced. A
 /// failed write loses a count and nothing else. Thread-safe.
-class AttemptCounts
+class CrashCounts
 {
 public:
     /// The number of unfinished attempts after which a message is set aside.
@@ -60,7 +60,7 @@ public:
     void resetSource(const ChannelId &channelId);
 
 private:
-    friend class Attempt;
+    friend class CrashCount;
     struct Record
     {
         QByteArray key; ///< Empty if the record is free.
@@ -79,8 +79,9 @@ private:
     std::vector<Record> m_records; ///< In file order.
 };
 
-/// One attempt to process a stored message or the input of a source. Thread-safe.
-class Attempt
+/// Raises the count of a stored message, or of a source, during one attempt to process it.
+/// Thread-safe.
+class CrashCount
 {
 public:
     /// Marks, while it exists, that a thread is working on the message or has paused that work.
@@ -88,40 +89,40 @@ public:
     {
     public:
         enum Kind { Work = 1, Pause = -1 };
-        /// Does nothing if `attempt` is null.
-        Scope(std::shared_ptr<Attempt> attempt, Kind kind);
+        /// Does nothing if `crashCount` is null.
+        Scope(std::shared_ptr<CrashCount> count, Kind kind);
         ~Scope();
         Scope(const Scope &) = delete;
         Scope &operator=(const Scope &) = delete;
 
     private:
-        const std::shared_ptr<Attempt> m_attempt;
+        const std::shared_ptr<CrashCount> m_count;
         const Kind m_kind;
     };
 
     /// Begins an attempt. A message's last attempt first waits for those of other messages, so that
     /// it is not blamed for their crashes. `counts` must outlive this object.
-    Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted);
+    CrashCount(CrashCounts &counts, const ConnectorMessage &message, std::stop_token halted);
     /// Begins an attempt that counts for a channel's source. Only one may run at a time.
-    Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_token halted);
+    CrashCount(CrashCounts &counts, const ChannelId &channelId, std::stop_token halted);
     /// Begins an attempt that counts for a source's input with this `content`. A crash during the
     /// last attempt exhausts the source.
-    Attempt(AttemptCounts &counts, const ChannelId &channelId, const QByteArray &content,
-            std::stop_token halted);
+    CrashCount(CrashCounts &counts, const ChannelId &channelId, const QByteArray &content,
+               std::stop_token halted);
 
     /// Returns whether the message has used up its attempts and must not be processed.
-    bool isExhausted() const { return m_earlier >= AttemptCounts::limit; }
+    bool isExhausted() const { return m_earlier >= CrashCounts::limit; }
     /// Only the first call counts. Success clears the count. Failure adds to it if a halt ended
     /// long-running work.
     void end(const Result<void> &outcome);
 
 private:
-    Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted);
-    bool isLast() const { return m_earlier == AttemptCounts::limit - 1; }
+    CrashCount(QByteArray key, CrashCounts &counts, std::stop_token halted);
+    bool isLast() const { return m_earlier == CrashCounts::limit - 1; }
     void addWorkers(int change);
     void detectHang();
 
-    AttemptCounts &m_counts;
+    CrashCounts &m_counts;
     const QByteArray m_key;
     QByteArray m_sourceKey; ///< Set if a crash exhausts that source.
     const std::stop_token m_halted;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/attempt_counts.h"
+#include "engine/channel/crash_counts.h"
 
 #include "engine/base/literals.h"
 
@@ -43,7 +43,7 @@ QByteArray inputAttemptKey(const ChannelId &channelId, const QByteArray &content
 
 } // namespace
 
-Result<void> AttemptCounts::open(const QString &path)
+Result<void> CrashCounts::open(const QString &path)
 {
     const std::lock_guard lock(m_mutex);
     m_file.setFileName(path);
@@ -57,37 +57,37 @@ Result<void> AttemptCounts::open(const QString &path)
     return {};
 }
 
-bool AttemptCounts::isExhausted(const ConnectorMessage &message)
+bool CrashCounts::isExhausted(const ConnectorMessage &message)
 {
     const std::lock_guard lock(m_mutex);
     return count(attemptKey(message)) >= limit;
 }
 
-bool AttemptCounts::isSourceExhausted(const ChannelId &channelId)
+bool CrashCounts::isSourceExhausted(const ChannelId &channelId)
 {
     const std::lock_guard lock(m_mutex);
     return count(sourceAttemptKey(channelId)) >= limit;
 }
 
-void AttemptCounts::exhaustSource(const ChannelId &channelId)
+void CrashCounts::exhaustSource(const ChannelId &channelId)
 {
     const std::lock_guard lock(m_mutex);
     setCount(sourceAttemptKey(channelId), limit);
 }
 
-void AttemptCounts::resetSource(const ChannelId &channelId)
+void CrashCounts::resetSource(const ChannelId &channelId)
 {
     const std::lock_guard lock(m_mutex);
     setCount(sourceAttemptKey(channelId), 0);
 }
 
-int AttemptCounts::count(const QByteArray &key) const
+int CrashCounts::count(const QByteArray &key) const
 {
     const auto record = std::ranges::find(m_records, key, &Record::key);
     return record == m_records.end() ? 0 : record->count;
 }
 
-void AttemptCounts::setCount(const QByteArray &key, int count)
+void CrashCounts::setCount(const QByteArray &key, int count)
 {
     auto record = std::ranges::find(m_records, key, &Record::key);
     if (record == m_records.end()) {
@@ -104,36 +104,36 @@ void AttemptCounts::setCount(const QByteArray &key, int count)
                                                       (record - m_records.begin()) * bytes.size());
 }
 
-Attempt::Scope::Scope(std::shared_ptr<Attempt> attempt, Kind kind)
-    : m_attempt(std::move(attempt)), m_kind(kind)
+CrashCount::Scope::Scope(std::shared_ptr<CrashCount> count, Kind kind)
+    : m_count(std::move(count)), m_kind(kind)
 {
-    if (m_attempt)
-        m_attempt->addWorkers(m_kind);
+    if (m_count)
+        m_count->addWorkers(m_kind);
 }
 
-Attempt::Scope::~Scope()
+CrashCount::Scope::~Scope()
 {
-    if (m_attempt)
-        m_attempt->addWorkers(-m_kind);
+    if (m_count)
+        m_count->addWorkers(-m_kind);
 }
 
-Attempt::Attempt(AttemptCounts &counts, const ConnectorMessage &message, std::stop_token halted)
-    : Attempt(attemptKey(message), counts, std::move(halted))
+CrashCount::CrashCount(CrashCounts &counts, const ConnectorMessage &message, std::stop_token halted)
+    : CrashCount(attemptKey(message), counts, std::move(halted))
 {}
 
-Attempt::Attempt(AttemptCounts &counts, const ChannelId &channelId, std::stop_token halted)
-    : Attempt(sourceAttemptKey(channelId), counts, std::move(halted))
+CrashCount::CrashCount(CrashCounts &counts, const ChannelId &channelId, std::stop_token halted)
+    : CrashCount(sourceAttemptKey(channelId), counts, std::move(halted))
 {}
 
-Attempt::Attempt(AttemptCounts &counts, const ChannelId &channelId, const QByteArray &content,
-                 std::stop_token halted)
-    : Attempt(inputAttemptKey(channelId, content), counts, std::move(halted))
+CrashCount::CrashCount(CrashCounts &counts, const ChannelId &channelId, const QByteArray &content,
+                       std::stop_token halted)
+    : CrashCount(inputAttemptKey(channelId, content), counts, std::move(halted))
 {
     if (isLast() || isExhausted())
         m_sourceKey = sourceAttemptKey(channelId);
 }
 
-Attempt::Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted)
+CrashCount::CrashCount(QByteArray key, CrashCounts &counts, std::stop_token halted)
     : m_counts(counts), m_key(std::move(key)), m_halted(std::move(halted))
 {
     std::unique_lock lock(counts.m_mutex);
@@ -145,7 +145,7 @@ Attempt::Attempt(QByteArray key, AttemptCounts &counts, std::stop_token halted)
     }
 }
 
-void Attempt::addWorkers(int change)
+void CrashCount::addWorkers(int change)
 {
     const std::lock_guard lock(m_counts.m_mutex);
     if (m_ended) // A routed message can outlive the attempt of its halted sender.
@@ -156,17 +156,17 @@ void Attempt::addWorkers(int change)
     m_workers += change;
     m_counts.setCount(m_key, m_earlier + (m_workers > 0 ? 1 : 0));
     if (!m_sourceKey.isEmpty())
-        m_counts.setCount(m_sourceKey, m_workers > 0 ? AttemptCounts::limit : 0);
+        m_counts.setCount(m_sourceKey, m_workers > 0 ? CrashCounts::limit : 0);
 }
 
-void Attempt::detectHang()
+void CrashCount::detectHang()
 {
     if (m_workers > 0 && m_halted.stop_requested()
         && std::chrono::steady_clock::now() - m_workingSince >= shortestHang)
         m_hung = true;
 }
 
-void Attempt::end(const Result<void> &outcome)
+void CrashCount::end(const Result<void> &outcome)
 {
     const std::lock_guard lock(m_counts.m_mutex);
     if (m_ended)
