@@ -24,6 +24,7 @@ millrace_add_module(millrace_channel
         channel.cpp
         channel_builder.cpp
         channel_connector_context.cpp
+        channel_dispatch.cpp
         channel_inputs.cpp
         channel_tasks.cpp
         connector_actions.cpp
@@ -63,6 +64,7 @@ millrace_add_module(millrace_channel
         recovery.cpp
         reprocessing/kept_runs.cpp
         reprocessing/map_contribution.cpp
+        reprocessing/repair_guard.cpp
         reprocessing/stored_content.cpp
         reprocessing/stored_content_sender.cpp
         reprocessing/takeover.cpp

@@ -91,7 +91,7 @@ public:
     class ActiveDispatch;
     /// Keeps the channel open for NextOfBatch messages while the result exists. Does not block.
     /// Fails with Stopped if the channel's state does not allow `admission`.
-    Result<std::shared_ptr<ActiveDispatch>> enterBatch(Admission admission);
+    Result<std::shared_ptr<ActiveDispatch>> admit(Admission admission);
     /// Processes one message on the calling thread, without splitting it. An error (such as
     /// Stopped, Busy or Io) means that it was not stored and must not be acknowledged.
     ///
@@ -173,7 +173,10 @@ private:
     Result<DispatchResult> dispatchBatch(RawMessage envelope, ByteSource &payload,
                                          const StreamOptions &options, Admission admission);
     Result<void> queueRest(std::deque<RawMessage> messages);
-    Result<void> store(MessageProcessor &processor, Route route);
+    QueueBuffer *overtakeSourceQueue(Turn &turn);
+    Result<void> processOrEnqueue(MessageProcessor &processor, Route route);
+    DispatchResult resultForSource(const std::shared_ptr<MessageProcessor> &processor, Turn turn,
+                                   const std::shared_ptr<ActiveDispatch> &admitted);
     Result<void> runWithoutQueueThreads(MessageProcessor &processor, Route route);
     void waitUntilEmpty();
     void waitForDeliveryCommits();

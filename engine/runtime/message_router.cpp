@@ -69,7 +69,7 @@ Result<MessageRouter::Entrance> MessageRouter::tryEnter(const ChannelId &id,
     const auto channel = m_deployments.channel(id);
     if (!channel)
         return unavailable(id);
-    ASSIGN_OR_RETURN(auto entered, channel->enterBatch(admission));
+    ASSIGN_OR_RETURN(auto entered, channel->admit(admission));
     return Entrance{channel, std::move(entered)};
 }
 
