@@ -46,6 +46,7 @@ millrace_add_module(millrace_channel
         java/resource_files.cpp
         late_warnings.cpp
         message_processor.cpp
+        message_recovery.cpp
         message_warnings.cpp
         metadata_columns.cpp
         outgoing_properties.cpp

@@ -11,6 +11,20 @@
 
 namespace millrace {
 
+namespace {
+
+// Step 15. It shares `batch` with the result of the previous destination, so that an unfinished
+// chain always has a connector message from which recovery can continue.
+void beginNextDestination(const ConnectorMessage &source, ChainRun &run, WriteBatch &batch)
+{
+    const Destination &destination = *run.destinations[run.messages.size()];
+    ConnectorMessage next = nextConnectorMessage(run.messages.back(), source, destination);
+    storeAsReceived(batch, next);
+    run.messages.push_back(std::move(next));
+}
+
+} // namespace
+
 Destination *enabledDestination(const CompiledChannel &compiled, MetaDataId id)
 {
     for (const auto &destination : compiled.destinations) {
@@ -30,6 +44,12 @@ std::vector<MetaDataId> enabledDestinationIds(const CompiledChannel &compiled,
             ids.push_back(id);
     }
     return ids;
+}
+
+void storeAsReceived(WriteBatch &batch, const ConnectorMessage &row)
+{
+    batch.insertConnectorMessage(row);
+    batch.storeMaps(row);
 }
 
 void storeTransformed(WriteBatch &batch, const ConnectorMessage &row)
@@ -101,14 +121,9 @@ try {
         }
         const bool continues = processed.outcome == DestinationProcessor::Outcome::Done
             && i + 1 < run.destinations.size();
-        if (continues) {
-            ConnectorMessage next = nextConnectorMessage(run.messages[i], source,
-                                                         *run.destinations[i + 1]);
-            processed.last->insertConnectorMessage(next);
-            processed.last->storeMaps(next);
-            run.messages.push_back(std::move(next));
-        }
-        pending.submit(std::move(*processed.last), processing.durability);
+        if (continues)
+            beginNextDestination(source, run, *processed.last);
+        pending.submit(std::move(*processed.last), processing.durability); // T3b.
         if (!continues)
             return;
     }

@@ -23,6 +23,8 @@ Destination *enabledDestination(const CompiledChannel &compiled, MetaDataId id);
 std::vector<MetaDataId> enabledDestinationIds(
     const CompiledChannel &compiled, const std::optional<std::vector<MetaDataId>> &wanted = {});
 
+/// Stores a destination's new connector message, with the maps that it has inherited.
+void storeAsReceived(WriteBatch &batch, const ConnectorMessage &row);
 /// Stores the results of a filter and transformer, as far as `row` has them.
 void storeTransformed(WriteBatch &batch, const ConnectorMessage &row);
 /// Stores and returns a failed connector message for a destination that has not run.
@@ -35,10 +37,10 @@ ConnectorMessage nextConnectorMessage(const ConnectorMessage &before,
                                       const ConnectorMessage &source,
                                       const Destination &destination);
 
-/// Processes `run.messages.back()` and the remaining destinations in order on the calling thread.
-/// On entry `pending` holds the commits that the first send depends on; on return, those not yet
-/// awaited. Send and script failures are recorded in the messages; interruptions clear
-/// `run.complete`.
+/// Processes the one message that `run` has, and then the remaining destinations in order on the
+/// calling thread. On entry `pending` holds the commits that the first send depends on; on return,
+/// those not yet awaited. Send and script failures are recorded in the messages; interruptions
+/// clear `run.complete`.
 void runChain(const CompiledChannel &compiled, const ConnectorMessage &source, ChainRun &run,
               const ProcessingContext &processing, PendingCommits &pending);
 

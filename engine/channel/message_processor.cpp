@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// The functions are in the order of the steps, which are numbered as in ARCHITECTURE.md.
 #include "engine/channel/message_processor.h"
 
 #include "engine/base/budget.h"
@@ -55,13 +56,6 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
     });
 }
 
-// Stores the first connector message of a chain.
-void storeStartOfChain(WriteBatch &batch, const ConnectorMessage &row)
-{
-    batch.insertConnectorMessage(row);
-    batch.storeMaps(row);
-}
-
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool,
@@ -78,112 +72,9 @@ MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &
     m_processing.durability = compiled.storage.durable ? Durability::Durable : Durability::Relaxed;
 }
 
-Result<void> MessageProcessor::run()
-{
-    storeReceived(PendingCommits::Sync::Deferred);
-    RETURN_IF_ERROR(processToTheEnd());
-    if (m_finished)
-        reply();
+// On the way in
 
-    // Everything must be stored before replying.
-    RETURN_IF_ERROR(isSyncLeftToSender() ? m_pending.waitUntilWritten() : m_pending.waitForAll());
-    if (m_finished)
-        return {};
-
-    Log::warning(
-        "channel", u"A message was not finished and remains in its last committed state"_s,
-        {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
-    if (!halted())
-        warnIfLeftUnfinished(m_compiled, m_source.messageId);
-    // Recovery may be unable to finish the message, so its sender must not discard it.
-    if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
-        return checkFinished();
-    return {};
-}
-
-Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer *queue)
-{
-    if (queue && !runOf(m_source).takenOver.empty())
-        m_source.queuePlace = queue->reservePlaceAtEnd(m_source.messageId);
-    if (responseKind(m_compiled.sourceSettings) != ResponseKind::Receipt
-        && answersSender(m_compiled.sourceSettings, m_source)) {
-        const Diagnostics known = m_source.warnings;
-        m_source.addWarning(diagnostic("early-acknowledgment"_code));
-        m_compiled.warningPolicy.removeSilenced(m_source.warnings, known);
-        reportWarnings(m_compiled, m_source, known);
-    }
-
-    reply(); // First, so that a failed acknowledgment is stored with the message.
-    using enum PendingCommits::Sync;
-    storeReceived(isSyncLeftToSender() ? Deferred : WithCommit, whenStored);
-    return m_pending.waitUntilWritten();
-}
-
-void MessageProcessor::submitToQueue(const WhenStored &whenStored, PendingCommits &commits)
-{
-    std::swap(m_pending, commits);
-    const auto swapBack = qScopeGuard([&] { std::swap(m_pending, commits); });
-    storeReceived(PendingCommits::Sync::WithCommit, whenStored);
-}
-
-Result<void> MessageProcessor::process(ConnectorMessage received)
-{
-    m_processing.messageId = received.messageId;
-    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
-    m_processing.storage = storageToFinish(m_compiled, received);
-    m_source = std::move(received);
-    m_source.revision = m_compiled.config.revision; // The destinations inherit the revision.
-
-    MessageTrail trail = *m_processing.trail;
-    trail.isFromSourceQueue = true;
-    m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
-    if (m_compiled.storage.durable) // The message may have been routed here, and not be synced.
-        m_pending.followOthers();
-
-    const Result<void> processed = unlessOutOfMemory([this]() -> Result<void> {
-        RETURN_IF_ERROR(processToTheEnd());
-        if (m_compiled.sourceSettings.respondAfterProcessing)
-            storeUnsentResponse();
-        return {};
-    });
-
-    // After a failure, the caller decides from the stored status whether to try again.
-    RETURN_IF_ERROR(m_pending.waitUntilWritten());
-    return processed ? checkFinished() : processed;
-}
-
-Result<void> MessageProcessor::resume(const Message &unfinished)
-{
-    takeStored(unfinished);
-    if (!m_source.damage.isEmpty() && m_source.status != MessageStatus::Error)
-        failSource(m_source.damage);
-
-    const std::vector<MetaDataId> set = destinationSet();
-    resumeChains(unfinished, set);
-    failBehindDeletedRows(unfinished, set);
-    RETURN_IF_ERROR(m_pending.waitForAll());
-
-    runChains();
-    finish();
-    if (!answersSender(m_compiled.sourceSettings, m_source))
-        storeUnsentResponse();
-    else if (m_finished && !m_source.response && m_source.damage.isEmpty())
-        reply();
-    RETURN_IF_ERROR(m_pending.waitForAll());
-    return checkFinished();
-}
-
-Result<void> MessageProcessor::finishPending(const Message &processed)
-{
-    takeStored(processed);
-    m_processing.mayBeProcessed = true;
-    resumeChains(processed, {}); // The chains have ended, so no further destination is started.
-    runChains();
-    m_finished = areChainsComplete();
-    RETURN_IF_ERROR(m_pending.waitForAll());
-    return checkFinished();
-}
-
+// Prepares what T1 stores. Nothing is committed, so after a crash the sender still has the message.
 Result<void> MessageProcessor::create(RawMessage raw)
 {
     m_reprocessing = raw.reprocessing;
@@ -316,94 +207,9 @@ Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
     return {};
 }
 
-// T1: message row, source connector message, source map, raw.
-void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
-{
-    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
-    if (overwrites())
-        batch.reopenMessage(m_source.messageId, m_chosenDestinations);
-    else
-        batch.insertMessage(
-            m_source.messageId, m_source.receivedDate,
-            m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
-    takeOverFailures(m_compiled, m_source, m_reprocessing, batch);
-
-    if (m_whenReceived)
-        std::exchange(m_whenReceived, {})(m_source, batch);
-    batch.insertConnectorMessage(m_source);
-    batch.storeQueuePlace(m_source);
-    batch.storeEarlierAttempts(m_source);
-    batch.storeSourceMap(m_source);
-    for (Attachment &attachment : m_attachments)
-        batch.storeAttachment(m_source.messageId, std::move(attachment));
-    batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
-    storeKeptRuns(m_source, batch);
-
-    if (!m_source.warnings.isEmpty())
-        batch.storeWarnings(m_source);
-    if (m_source.doubt != UnconfirmedReason::None)
-        batch.updateUnconfirmedReason(m_source);
-    if (!m_source.responseError.isEmpty())
-        batch.storeErrors(m_source, ErrorKind::Response);
-    if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
-        addSourceFailure(batch, m_inputError, {});
-
-    // A resumed batch skips everything up to the stored position. So if recovery may be unable to
-    // finish this message, its position is not stored until T4.
-    if (m_batchPosition && (m_compiled.storage.messageRecovery || whenStored))
-        batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
-    if (whenStored)
-        batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
-    m_pending.submit(std::move(batch),
-                     m_compiled.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
-                     m_duringOutage, sync);
-}
-
-// Runs from the preprocessor to T4. Fails if T1 or T2 could not be committed.
-Result<void> MessageProcessor::processToTheEnd()
-{
-    const WorkList::Scope listed(*m_compiled.work, ThreadActivity::State::BetweenStages,
-                                 m_processing.messageId);
-    if (m_processing.storage.storeMaps)
-        editRun(m_source).inputs = m_compiled.inputs.digest();
-
-    if (!m_source.damage.isEmpty())
-        failSource(m_source.damage);
-    else if (!m_source.raw)
-        failSource(u"The message cannot be processed: its Raw content is missing from the "
-                   "database, or the storage mode kept no raw message when it was received."_s);
-    else if (m_inputError.isEmpty())
-        runSourceStage();
-
-    if (m_source.status == MessageStatus::Transformed && !halted()) {
-        if (needsSourceCommitted())
-            RETURN_IF_ERROR(m_pending.waitUntilWritten());
-        runChains();
-    }
-    finish();
-    reportFailureToSender();
-    return {};
-}
-
-void MessageProcessor::reportFailureToSender() const
-{
-    if (!m_routing || !m_finished)
-        return;
-    const auto hasFailed = [](const ConnectorMessage *message) {
-        return message->status == MessageStatus::Error;
-    };
-    if (!hasFailed(&m_source) && std::ranges::none_of(destinationMessages(), hasFailed))
-        return;
-
-    if (!m_compiled.storage.enabled)
-        *m_routing = Routing::UnstoredFailure;
-    else if (m_compiled.storage.storeRaw)
-        *m_routing = Routing::StoredFailure;
-}
-
-// Runs the attachment handler; the text that it leaves becomes the Raw content. If the handler
-// fails, the message is refused as in OIE. If it exceeds a limit, the message is stored as an
-// error, because the sender's retries would exceed the limit too.
+// Step 2. Runs the attachment handler; the text that it leaves becomes the Raw content. If the
+// handler fails, the message is refused as in OIE. If it exceeds a limit, the message is stored as
+// an error, because the sender's retries would exceed the limit too.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
@@ -452,6 +258,156 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     return {};
 }
 
+// Step 3. Commits T1: the message row, the source's connector message as RECEIVED, the source map,
+// the attachments and Raw. After a crash, recovery processes the message from step 5.
+void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
+{
+    WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
+    if (overwrites())
+        batch.reopenMessage(m_source.messageId, m_chosenDestinations);
+    else
+        batch.insertMessage(
+            m_source.messageId, m_source.receivedDate,
+            m_reprocessing ? std::optional(m_reprocessing->messageId) : std::nullopt, m_origin);
+    takeOverFailures(m_compiled, m_source, m_reprocessing, batch);
+
+    if (m_whenReceived)
+        std::exchange(m_whenReceived, {})(m_source, batch);
+    batch.insertConnectorMessage(m_source);
+    batch.storeQueuePlace(m_source);
+    batch.storeEarlierAttempts(m_source);
+    batch.storeSourceMap(m_source);
+    for (Attachment &attachment : m_attachments)
+        batch.storeAttachment(m_source.messageId, std::move(attachment));
+    batch.storeContent(m_source, ContentType::Raw, m_source.raw->data, m_source.raw->dataType);
+    storeKeptRuns(m_source, batch);
+
+    if (!m_source.warnings.isEmpty())
+        batch.storeWarnings(m_source);
+    if (m_source.doubt != UnconfirmedReason::None)
+        batch.updateUnconfirmedReason(m_source);
+    if (!m_source.responseError.isEmpty())
+        batch.storeErrors(m_source, ErrorKind::Response);
+    if (!m_inputError.isEmpty()) // Recovery would send a RECEIVED message as it is.
+        addSourceFailure(batch, m_inputError, {});
+
+    // A resumed batch skips everything up to the stored position. So if recovery may be unable to
+    // finish this message, its position is not stored until T4.
+    if (m_batchPosition && (m_compiled.storage.messageRecovery || whenStored))
+        batch.storeBatchPosition(*std::exchange(m_batchPosition, std::nullopt));
+    if (whenStored)
+        batch.whenCommitted([whenStored, source = m_source] { whenStored(source); });
+    m_pending.submit(std::move(batch),
+                     m_compiled.storage.rawDurable ? Durability::Durable : Durability::Relaxed,
+                     m_duringOutage, sync);
+}
+
+// Step 4 without a source queue: the receiving thread continues at once.
+Result<void> MessageProcessor::run()
+{
+    storeReceived(PendingCommits::Sync::Deferred);
+    RETURN_IF_ERROR(processStored());
+    if (m_finished)
+        selectResponse();
+
+    // Everything must be stored before replying.
+    RETURN_IF_ERROR(isSyncLeftToSender() ? m_pending.waitUntilWritten() : m_pending.waitForAll());
+    if (m_finished)
+        return {};
+
+    Log::warning(
+        "channel", u"A message was not finished and remains in its last committed state"_s,
+        {{"channel", m_source.channelName}, {"message", QString::number(m_source.messageId)}});
+    if (!halted())
+        warnIfLeftUnfinished(m_compiled, m_source.messageId);
+    // Recovery may be unable to finish the message, so its sender must not discard it.
+    if (!m_compiled.storage.messageRecovery && m_processing.outputDurability == Durability::Durable)
+        return checkFinished();
+    return {};
+}
+
+// Step 4 with a source queue. Step 19 happens here, and a queue thread continues with process().
+Result<void> MessageProcessor::enqueue(const WhenStored &whenStored, QueueBuffer *queue)
+{
+    if (queue && !runOf(m_source).takenOver.empty())
+        m_source.queuePlace = queue->reservePlaceAtEnd(m_source.messageId);
+    if (responseKind(m_compiled.sourceSettings) != ResponseKind::Receipt
+        && answersSender(m_compiled.sourceSettings, m_source)) {
+        const Diagnostics known = m_source.warnings;
+        m_source.addWarning(diagnostic("early-acknowledgment"_code));
+        m_compiled.warningPolicy.removeSilenced(m_source.warnings, known);
+        reportWarnings(m_compiled, m_source, known);
+    }
+
+    selectResponse(); // First, so that a failed acknowledgment is stored with the message.
+    using enum PendingCommits::Sync;
+    storeReceived(isSyncLeftToSender() ? Deferred : WithCommit, whenStored);
+    return m_pending.waitUntilWritten();
+}
+
+void MessageProcessor::submitToQueue(const WhenStored &whenStored, PendingCommits &commits)
+{
+    std::swap(m_pending, commits);
+    const auto swapBack = qScopeGuard([&] { std::swap(m_pending, commits); });
+    storeReceived(PendingCommits::Sync::WithCommit, whenStored);
+}
+
+Result<void> MessageProcessor::process(ConnectorMessage received)
+{
+    m_processing.messageId = received.messageId;
+    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
+    m_processing.storage = storageToFinish(m_compiled, received);
+    m_source = std::move(received);
+    m_source.revision = m_compiled.config.revision; // The destinations inherit the revision.
+
+    MessageTrail trail = *m_processing.trail;
+    trail.isFromSourceQueue = true;
+    m_processing.trail = std::make_shared<MessageTrail>(std::move(trail));
+    if (m_compiled.storage.durable) // The message may have been routed here, and not be synced.
+        m_pending.followOthers();
+
+    const Result<void> processed = unlessOutOfMemory([this]() -> Result<void> {
+        RETURN_IF_ERROR(processStored());
+        if (m_compiled.sourceSettings.respondAfterProcessing)
+            storeUnsentResponse();
+        return {};
+    });
+
+    // After a failure, the caller decides from the stored status whether to try again.
+    RETURN_IF_ERROR(m_pending.waitUntilWritten());
+    return processed ? checkFinished() : processed;
+}
+
+// The source
+
+// Steps 5 to 18. Fails if T1 or T2 could not be committed.
+Result<void> MessageProcessor::processStored()
+{
+    const WorkList::Scope listed(*m_compiled.work, ThreadActivity::State::BetweenStages,
+                                 m_processing.messageId);
+    if (m_processing.storage.storeMaps)
+        editRun(m_source).inputs = m_compiled.inputs.digest();
+
+    if (!m_source.damage.isEmpty())
+        failSource(m_source.damage);
+    else if (!m_source.raw)
+        failSource(u"The message cannot be processed: its Raw content is missing from the "
+                   "database, or the storage mode kept no raw message when it was received."_s);
+    else if (m_inputError.isEmpty())
+        runSourceStage();
+
+    if (m_source.status == MessageStatus::Transformed && !halted()) {
+        if (needsSourceCommitted())
+            RETURN_IF_ERROR(m_pending.waitUntilWritten());
+        runChains();
+    }
+    finish();
+    reportFailureToSender();
+    return {};
+}
+
+// Steps 5 to 8. Nothing is committed before T2, so after a crash the source is still RECEIVED, and
+// its scripts run again.
 void MessageProcessor::runSourceStage()
 {
     const auto done = withinBudget(
@@ -462,13 +418,13 @@ void MessageProcessor::runSourceStage()
                 return;
             if (m_source.processedRaw)
                 Budget::addInput(m_source.processedRaw->data.size());
-            processSource(knownWarnings, set);
+            transformSource(knownWarnings, set);
         });
     if (done)
         return;
 
     // T2 was not submitted. Release its content, in case the system is short of memory.
-    m_runs.clear();
+    m_chains.clear();
     m_ended.clear();
     m_source.status = MessageStatus::Received;
     m_source.processedRaw = m_source.transformed = m_source.encoded = std::nullopt;
@@ -481,7 +437,7 @@ void MessageProcessor::runSourceStage()
     failSource(reason);
 }
 
-// Returns false if it failed (the error is stored) or was halted (nothing is stored).
+// Step 5. Returns false if it failed (the error is stored) or was halted (nothing is stored).
 bool MessageProcessor::runPreprocessor()
 {
     if (!m_compiled.preprocessor.valid() && !m_compiled.globalPreprocessor.valid())
@@ -515,35 +471,9 @@ bool MessageProcessor::runPreprocessor()
     return false;
 }
 
-// Ends the message with an error before its transformer runs.
-void MessageProcessor::failSource(const QString &error)
-{
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::PreprocessorFailed);
-    addSourceFailure(batch, error, {});
-    m_pending.submit(std::move(batch), m_processing.durability);
-}
-
-void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
-                                        const SourceLocation &location)
-{
-    const MessageStatus previous = std::exchange(m_source.status, MessageStatus::Error);
-    m_source.setError(ErrorKind::Processing, error, location);
-    logFailure(m_compiled, m_source, error);
-    batch.storeErrors(m_source, ErrorKind::Processing);
-    batch.updateStatus(m_source, previous);
-}
-
-void MessageProcessor::storeNewWarnings(WriteBatch &batch, const Diagnostics &known)
-{
-    m_compiled.warningPolicy.removeSilenced(m_source.warnings, known);
-    if (m_source.warnings == known)
-        return;
-    reportWarnings(m_compiled, m_source, known);
-    batch.storeWarnings(m_source);
-}
-
-// Runs the filter and the transformer. `receivedSet` is the destination set before any script.
-void MessageProcessor::processSource(const Diagnostics &knownWarnings, const Value &receivedSet)
+// Step 6. Runs the filter and the transformer. `receivedSet` is the destination set before any
+// script.
+void MessageProcessor::transformSource(const Diagnostics &knownWarnings, const Value &receivedSet)
 {
     const WorkList::Scope running(*m_compiled.work,
                                   {ChannelWork::Kind::Transformer, m_processing.messageId});
@@ -581,7 +511,8 @@ void MessageProcessor::processSource(const Diagnostics &knownWarnings, const Val
     storeSourceResult(knownWarnings);
 }
 
-// T2: the source's result, and the first connector message of each chain.
+// Commits T2: the source's result, and the first connector message of each chain as RECEIVED. After
+// a crash, recovery starts the chains from those, and the source's scripts do not run again.
 void MessageProcessor::storeSourceResult(const Diagnostics &knownWarnings)
 {
     // Recovery derives the order of the chains from the list `destinationSet` in the source map.
@@ -600,18 +531,14 @@ void MessageProcessor::storeSourceResult(const Diagnostics &knownWarnings)
         editRun(m_source).sourceResponses = m_source.responseMap;
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Source);
-    batch.updateStatus(m_source, MessageStatus::Received);
-    storeNewWarnings(batch, knownWarnings);
-    batch.storeMaps(m_source);
-    if (m_processing.storage.storeMaps)
-        batch.storeSourceMap(m_source); // The destination set may have changed.
-    storeTransformed(batch, m_source);
+    storeSourceStatus(batch, knownWarnings);
+    storeTransformed(batch, m_source); // Step 8.
     batch.storeErrors(m_source, ErrorKind::Processing);
 
     if (m_source.status == MessageStatus::Transformed) {
         beginChains(set);
-        for (const ChainRun &run : m_runs)
-            storeStartOfChain(batch, run.messages.front());
+        for (const ChainRun &run : m_chains)
+            storeAsReceived(batch, run.messages.front());
         m_ended = keepFailuresOpen(m_compiled, m_source, set, batch);
     } else if (m_source.status == MessageStatus::Filtered) {
         m_ended = keepFailuresOpen(m_compiled, m_source, {}, batch);
@@ -619,7 +546,38 @@ void MessageProcessor::storeSourceResult(const Diagnostics &knownWarnings)
     m_pending.submit(std::move(batch), m_processing.durability);
 }
 
-// Adds a run, with its first connector message, for each chain that has a destination in `set`.
+// Step 7: the status, warnings and maps. The metadata columns are stored with the content.
+void MessageProcessor::storeSourceStatus(WriteBatch &batch, const Diagnostics &knownWarnings)
+{
+    batch.updateStatus(m_source, MessageStatus::Received);
+    storeNewWarnings(batch, knownWarnings);
+    batch.storeMaps(m_source);
+    if (m_processing.storage.storeMaps)
+        batch.storeSourceMap(m_source); // The destination set may have changed.
+}
+
+// Ends the message with an error before its transformer runs.
+void MessageProcessor::failSource(const QString &error)
+{
+    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::PreprocessorFailed);
+    addSourceFailure(batch, error, {});
+    m_pending.submit(std::move(batch), m_processing.durability);
+}
+
+void MessageProcessor::addSourceFailure(WriteBatch &batch, const QString &error,
+                                        const SourceLocation &location)
+{
+    const MessageStatus previous = std::exchange(m_source.status, MessageStatus::Error);
+    m_source.setError(ErrorKind::Processing, error, location);
+    logFailure(m_compiled, m_source, error);
+    batch.storeErrors(m_source, ErrorKind::Processing);
+    batch.updateStatus(m_source, previous);
+}
+
+// The destinations
+
+// Step 9. Adds a run, with its first connector message, for each chain that has a destination in
+// `set`.
 void MessageProcessor::beginChains(const std::vector<MetaDataId> &set)
 {
     for (const Chain &chain : m_compiled.chains) {
@@ -631,137 +589,44 @@ void MessageProcessor::beginChains(const std::vector<MetaDataId> &set)
         if (run.destinations.empty())
             continue;
         run.messages.push_back(nextConnectorMessage(m_source, m_source, *run.destinations.front()));
-        m_runs.push_back(std::move(run));
+        m_chains.push_back(std::move(run));
     }
 }
 
-// While a chain is halted, a user can delete the connector message of its next destination. Later
-// destinations may need the response of that destination, so they fail instead of running without
-// it.
-void MessageProcessor::failBehindDeletedRows(const Message &stored,
-                                             const std::vector<MetaDataId> &set)
+// Returns whether the source's commits must be complete before the chains start. A send waits for
+// them anyway, so only two cases need this:
+// 1. A script will run. It must not act on a message that is then refused because its commit fails,
+//    nor crash the process before the message is stored.
+// 2. There is a Channel Writer. If it has no target, it skips the usual wait for the commits, but
+//    still reads the attachments from the store.
+bool MessageProcessor::needsSourceCommitted() const
 {
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
-    bool isBehindDeleted = false;
-    for (const MetaDataId id : set) {
-        const bool wasDeleted = wasDeletedAt(stored, id);
-        if (wasDeleted)
-            m_deleted.push_back(id);
-        if (wasDeleted || connectorAt(stored, id)) {
-            isBehindDeleted = wasDeleted;
-        } else if (const Destination *destination = enabledDestination(m_compiled, id);
-                   destination && isBehindDeleted) {
-            const QString reason = u"The message was interrupted at an earlier destination of this "
-                                   "chain, and has been deleted there."_s;
-            m_ended.push_back(failUnreached(m_source, *destination, reason, batch));
-        }
-    }
-    if (!batch.isEmpty())
-        m_pending.submit(std::move(batch), m_processing.durability);
+    return m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid()
+        || std::ranges::any_of(m_compiled.destinations, [](const auto &destination) {
+               return destination->filterTransformer().isActive()
+                   || destination->responseTransformer().isActive()
+                   || destination->connector().onlyRoutes();
+           });
 }
 
-void MessageProcessor::takeStored(const Message &stored)
-{
-    m_processing.messageId = stored.messageId;
-    m_processing.lateWarnings = m_compiled.lateWarnings->of(m_processing.messageId);
-    for (const ConnectorMessage &message : stored.connectorMessages) {
-        if (message.isSource())
-            m_source = message;
-        else
-            m_ended.push_back(message);
-    }
-
-    // A connector message has no RunRecord if there was no need to store one, or if it was still in
-    // the journal during an upgrade.
-    for (ConnectorMessage &row : m_ended) {
-        if (!row.run && m_source.run && row.status == MessageStatus::Received)
-            editRun(row) = recordForNext(*m_source.run);
-    }
-    m_processing.storage = storageToFinish(m_compiled, m_source);
-    m_source.revision = m_compiled.config.revision; // For the destinations that are yet to come.
-}
-
-// Resumes each chain at its RECEIVED or PENDING destination. The channel may have been edited
-// since, so the chains are reconstructed from the message: `set` lists the destinations in chain
-// order, and the first destination of each chain has a stored connector message.
-void MessageProcessor::resumeChains(const Message &stored, const std::vector<MetaDataId> &set)
-{
-    const auto hasBegun = [&stored](MetaDataId id) {
-        return connectorAt(stored, id) || wasDeletedAt(stored, id);
-    };
-    for (ConnectorMessage &message : std::exchange(m_ended, {})) {
-        if (message.status != MessageStatus::Received && message.status != MessageStatus::Pending) {
-            m_ended.push_back(std::move(message));
-            continue;
-        }
-
-        Destination *const destination = enabledDestination(m_compiled, message.metaDataId);
-        recordInterruptedSend(message, destination);
-
-        ChainRun run;
-        if (destination)
-            run.destinations.push_back(destination);
-        if (auto next = std::ranges::find(set, message.metaDataId); next != set.end()) {
-            while (++next != set.end() && !hasBegun(*next)) {
-                if (Destination *later = enabledDestination(m_compiled, *next))
-                    run.destinations.push_back(later);
-            }
-        }
-
-        if (destination)
-            run.messages.push_back(std::move(message));
-        else
-            skipGoneDestination(std::move(message), run);
-        if (!run.messages.empty())
-            m_runs.push_back(std::move(run));
-    }
-}
-
-// Fails `message` and begins `rest` in one transaction, so that a crash cannot end the chain here.
-void MessageProcessor::skipGoneDestination(ConnectorMessage message, ChainRun &rest)
-{
-    const MessageStatus previous = std::exchange(message.status, MessageStatus::Error);
-    const QString reason =
-        u"The message was interrupted, and its destination has since been disabled or removed. "_s
-        + (previous == MessageStatus::Pending
-               ? u"It was sent, but its response was not processed."_s
-               : u"Check whether it arrived before you send it again."_s);
-    message.setError(ErrorKind::Processing, reason);
-    message.responseMap.insert(responseMapKey(message.metaDataId),
-                               Response{MessageStatus::Error, {}, reason, reason});
-    WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Destination);
-    batch.storeErrors(message, ErrorKind::Processing);
-    batch.updateStatus(message, previous);
-    if (!rest.destinations.empty()) {
-        ConnectorMessage &next = rest.messages.emplace_back(
-            nextConnectorMessage(message, m_source, *rest.destinations.front()));
-        next.damage = message.damage;
-        storeStartOfChain(batch, next);
-    }
-
-    m_pending.submit(std::move(batch), m_processing.durability);
-    logFailure(m_compiled, message, reason);
-    publishError(m_compiled, message, ErrorEventType::DestinationConnector, reason);
-    m_ended.push_back(std::move(message));
-}
-
-// Runs the last chain on this thread and the others on the pool, then waits for all of them.
+// Steps 10 to 15; see runChain(). Runs the last chain on this thread and the others on the pool,
+// then waits for all of them.
 void MessageProcessor::runChains()
 {
     if (m_source.raw)
         m_processing.received = m_source.raw->data;
 
-    if (m_runs.empty())
+    if (m_chains.empty())
         return;
 
-    std::vector<PendingCommits> pending(m_runs.size(), m_pending);
+    std::vector<PendingCommits> pending(m_chains.size(), m_pending);
     std::vector<std::future<void>> running;
-    for (size_t i = 0; i + 1 < m_runs.size(); ++i) {
+    for (size_t i = 0; i + 1 < m_chains.size(); ++i) {
         if (m_compiled.execution == Execution::Preview) {
-            runChain(m_compiled, m_source, m_runs[i], m_processing, pending[i]);
+            runChain(m_compiled, m_source, m_chains[i], m_processing, pending[i]);
             continue;
         }
-        auto started = m_pool.run([this, &run = m_runs[i], &mine = pending[i], number = i + 1] {
+        auto started = m_pool.run([this, &run = m_chains[i], &mine = pending[i], number = i + 1] {
             const ThreadName name(
                 u"Destination Chain Thread %1 on %2"_s.arg(number).arg(m_compiled.threadSuffix));
             runChain(m_compiled, m_source, run, m_processing, mine);
@@ -769,53 +634,39 @@ void MessageProcessor::runChains()
         if (started.valid())
             running.push_back(std::move(started));
         else
-            m_runs[i].complete = false; // The pool is shutting down; treat it as a halt.
+            m_chains[i].complete = false; // The pool is shutting down; treat it as a halt.
     }
 
-    runChain(m_compiled, m_source, m_runs.back(), m_processing, pending.back());
+    runChain(m_compiled, m_source, m_chains.back(), m_processing, pending.back());
     for (std::future<void> &chain : running)
         chain.wait();
     for (const PendingCommits &chain : pending)
         m_pending.add(chain);
 }
 
-// T4: postprocessor, merged response map, processed flag and content removal. Left to recovery if a
-// chain was interrupted.
+// On the way out
+
+// Steps 16 to 18. Commits T4: the merged response map, the processed flag and the removal of
+// content. After a crash before that, or if a chain was interrupted, recovery runs the
+// postprocessor.
 void MessageProcessor::finish()
 {
     if (!areChainsComplete() || halted())
         return;
 
     ConnectorMessage merged = mergedMessage();
-    const bool isIntact = m_source.damage.isEmpty();
-    if (isIntact && !runPostprocessor(merged))
+    if (m_source.damage.isEmpty() && !runPostprocessor(merged))
         return;
-    merge(m_source.responseMap, merged.responseMap);
-    m_source.run = merged.run;
 
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Finish);
-    storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
-    if (merged.doubt != m_source.doubt || merged.routes != m_source.routes)
-        batch.updateUnconfirmedReason(merged);
-    if (!m_source.postprocessorError.isEmpty())
-        batch.storeErrors(m_source, ErrorKind::Postprocessor);
-    if (isIntact)
-        batch.storeMaps(m_source);
-    std::ranges::move(
-        failBehindEndedChains(m_compiled, m_source, destinationMessages(), m_deleted, batch),
-        std::back_inserter(m_ended));
-    batch.markProcessed(m_source.messageId);
-    batch.resolveEarlierWarnings(m_source);
-    // That reads what the first commit of the run has stored.
-    if (isIntact && runOf(m_source).isInPlace() && m_pending.waitUntilWritten())
-        restoreUnchanged(*m_compiled.store, m_source, destinationMessages(), m_deleted, batch);
+    markProcessed(batch, merged);
 
     // In Disabled mode, `batch` is discarded, so the position in the input needs a WriteBatch of
     // its own.
     const bool storesPositionApart = m_batchPosition && !m_processing.storage.enabled;
     if (m_batchPosition && !storesPositionApart)
         batch.storeBatchPosition(*m_batchPosition);
-    removeOnCompletion(m_compiled.config, m_source.messageId, batch);
+    removeOnCompletion(m_compiled.config, m_source.messageId, batch); // Step 18.
     m_pending.submit(std::move(batch), m_processing.durability);
     if (storesPositionApart) {
         WriteBatch position(m_compiled.config.id, StorageSettings{});
@@ -831,7 +682,7 @@ void MessageProcessor::finish()
     }
 }
 
-// Returns false if it was halted. A failure is recorded in the source.
+// Step 16. Returns false if it was halted. A failure is recorded in the source.
 bool MessageProcessor::runPostprocessor(ConnectorMessage &merged)
 {
     if (!m_compiled.postprocessor.valid() && !m_compiled.globalPostprocessor.valid())
@@ -862,9 +713,49 @@ bool MessageProcessor::runPostprocessor(ConnectorMessage &merged)
     return true;
 }
 
-// Selects the response. A failure is stored with T1 if that is still to come, otherwise
+// Step 17. `merged` has the responses of all destinations, and what the postprocessor has added.
+void MessageProcessor::markProcessed(WriteBatch &batch, const ConnectorMessage &merged)
+{
+    const bool isIntact = m_source.damage.isEmpty();
+    merge(m_source.responseMap, merged.responseMap);
+    m_source.run = merged.run;
+
+    storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
+    if (merged.doubt != m_source.doubt || merged.routes != m_source.routes)
+        batch.updateUnconfirmedReason(merged);
+    if (!m_source.postprocessorError.isEmpty())
+        batch.storeErrors(m_source, ErrorKind::Postprocessor);
+    if (isIntact)
+        batch.storeMaps(m_source);
+    std::ranges::move(
+        failBehindEndedChains(m_compiled, m_source, destinationMessages(), m_deleted, batch),
+        std::back_inserter(m_ended));
+    batch.markProcessed(m_source.messageId);
+    batch.resolveEarlierWarnings(m_source);
+    // That reads what the first commit of the run has stored.
+    if (isIntact && runOf(m_source).isInPlace() && m_pending.waitUntilWritten())
+        restoreUnchanged(*m_compiled.store, m_source, destinationMessages(), m_deleted, batch);
+}
+
+void MessageProcessor::reportFailureToSender() const
+{
+    if (!m_routing || !m_finished)
+        return;
+    const auto hasFailed = [](const ConnectorMessage *message) {
+        return message->status == MessageStatus::Error;
+    };
+    if (!hasFailed(&m_source) && std::ranges::none_of(destinationMessages(), hasFailed))
+        return;
+
+    if (!m_compiled.storage.enabled)
+        *m_routing = Routing::UnstoredFailure;
+    else if (m_compiled.storage.storeRaw)
+        *m_routing = Routing::StoredFailure;
+}
+
+// Step 19. A failure is stored with T1 if that is still to come, otherwise
 // immediately.
-void MessageProcessor::reply()
+void MessageProcessor::selectResponse()
 {
     // The sender has had its reply, and the stored one must stay what it was told.
     if (runOf(m_source).isInPlace())
@@ -876,8 +767,8 @@ void MessageProcessor::reply()
     // A halt does not interrupt this, because the sender of an accepted message should be told so.
     const auto done = withinBudget(
         m_compiled.budget, m_source.raw ? m_source.raw->data.size() : 0, {}, [&] {
-            selected = selectResponse(m_compiled, m_source, destinationMessages(), mergedMessage(),
-                                      warnings);
+            selected = millrace::selectResponse(m_compiled, m_source, destinationMessages(),
+                                                mergedMessage(), warnings);
         });
     if (!done)
         selected = done.error();
@@ -915,7 +806,7 @@ void MessageProcessor::storeUnsentResponse()
     if (!m_finished || m_source.response || !m_source.damage.isEmpty()
         || answersSender(m_compiled.sourceSettings, m_source))
         return;
-    reply();
+    selectResponse();
     if (m_response)
         storeDelivery({});
     m_response.reset();
@@ -931,6 +822,8 @@ void MessageProcessor::storeReplyWarning(const Diagnostic &warning)
         m_pending.submit(std::move(batch), m_processing.durability);
 }
 
+// Commits T5: the response as it was delivered. After a crash before that, the sender may not have
+// got it, and may send the message again.
 PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
 {
     WriteBatch batch(m_compiled.config.id, m_processing.storage, Transaction::Delivery);
@@ -969,20 +862,15 @@ PendingCommits MessageProcessor::storeDelivery(const Delivery &delivery)
     return m_pending;
 }
 
-// Returns whether the source's commits must be complete before the chains start. A send waits for
-// them anyway, so only two cases need this:
-// 1. A script will run. It must not act on a message that is then refused because its commit fails,
-//    nor crash the process before the message is stored.
-// 2. There is a Channel Writer. If it has no target, it skips the usual wait for the commits, but
-//    still reads the attachments from the store.
-bool MessageProcessor::needsSourceCommitted() const
+// Shared by the steps
+
+void MessageProcessor::storeNewWarnings(WriteBatch &batch, const Diagnostics &known)
 {
-    return m_compiled.postprocessor.valid() || m_compiled.globalPostprocessor.valid()
-        || std::ranges::any_of(m_compiled.destinations, [](const auto &destination) {
-               return destination->filterTransformer().isActive()
-                   || destination->responseTransformer().isActive()
-                   || destination->connector().onlyRoutes();
-           });
+    m_compiled.warningPolicy.removeSilenced(m_source.warnings, known);
+    if (m_source.warnings == known)
+        return;
+    reportWarnings(m_compiled, m_source, known);
+    batch.storeWarnings(m_source);
 }
 
 bool MessageProcessor::isSyncLeftToSender() const
@@ -1003,7 +891,7 @@ std::vector<const ConnectorMessage *> MessageProcessor::destinationMessages() co
     std::vector<const ConnectorMessage *> messages;
     for (const ConnectorMessage &message : m_ended)
         messages.push_back(&message);
-    for (const ChainRun &run : m_runs) {
+    for (const ChainRun &run : m_chains) {
         for (const ConnectorMessage &message : run.messages)
             messages.push_back(&message);
     }
@@ -1072,7 +960,7 @@ bool MessageProcessor::overwrites() const
 
 bool MessageProcessor::areChainsComplete() const
 {
-    return std::ranges::all_of(m_runs, &ChainRun::complete);
+    return std::ranges::all_of(m_chains, &ChainRun::complete);
 }
 
 } // namespace millrace

@@ -93,28 +93,32 @@ private:
     Result<void> extractAttachments(const RawMessage &raw);
     void storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored = {});
 
-    Result<void> processToTheEnd();
+    Result<void> processStored();
     void runSourceStage();
     bool runPreprocessor();
+    void transformSource(const Diagnostics &knownWarnings, const Value &receivedSet);
+    void storeSourceResult(const Diagnostics &knownWarnings);
+    void storeSourceStatus(WriteBatch &batch, const Diagnostics &knownWarnings);
     void failSource(const QString &error);
     void addSourceFailure(WriteBatch &batch, const QString &error, const SourceLocation &location);
-    void processSource(const Diagnostics &knownWarnings, const Value &receivedSet);
-    void storeSourceResult(const Diagnostics &knownWarnings);
+
     void beginChains(const std::vector<MetaDataId> &set);
-    void storeNewWarnings(WriteBatch &batch, const Diagnostics &known);
-
-    void takeStored(const Message &stored);
-    void resumeChains(const Message &stored, const std::vector<MetaDataId> &set);
-    void failBehindDeletedRows(const Message &stored, const std::vector<MetaDataId> &set);
-    void skipGoneDestination(ConnectorMessage message, ChainRun &rest);
-
     void runChains();
-    bool runPostprocessor(ConnectorMessage &merged);
+
     void finish();
+    bool runPostprocessor(ConnectorMessage &merged);
+    void markProcessed(WriteBatch &batch, const ConnectorMessage &merged);
     void reportFailureToSender() const;
-    void reply();
+    void selectResponse();
     void storeUnsentResponse();
 
+    // In message_recovery.cpp, with resume() and finishPending().
+    void takeStored(const Message &stored);
+    void resumeChains(const Message &stored, const std::vector<MetaDataId> &set);
+    void skipGoneDestination(ConnectorMessage message, ChainRun &rest);
+    void failBehindDeletedRows(const Message &stored, const std::vector<MetaDataId> &set);
+
+    void storeNewWarnings(WriteBatch &batch, const Diagnostics &known);
     bool overwrites() const;
     bool areChainsComplete() const;
     bool needsSourceCommitted() const;
@@ -141,8 +145,8 @@ private:
     std::optional<BatchPosition> m_batchPosition; ///< Set while it remains to be stored.
     DuringOutage m_duringOutage = DuringOutage::Refuse;
     std::optional<std::vector<MetaDataId>> m_chosenDestinations;
-    std::vector<ChainRun> m_runs;
-    /// The destinations' connector messages that are not in `m_runs`.
+    std::vector<ChainRun> m_chains;
+    /// The destinations' connector messages that are not in `m_chains`.
     std::vector<ConnectorMessage> m_ended;
     /// Destinations whose connector message a user deleted while processing was interrupted.
     std::vector<MetaDataId> m_deleted;
