@@ -36,6 +36,7 @@ millrace_add_module(millrace_channel
         destination.cpp
         destination_chain.cpp
         destination_processor.cpp
+        destination_sender.cpp
         error_events.cpp
         filter_transformer.cpp
         global_script.cpp
@@ -59,6 +60,7 @@ millrace_add_module(millrace_channel
         queue/queue_buffer.cpp
         queue/queue_correction.cpp
         queue/queue_pause.cpp
+        queue/queued_attempt.cpp
         queue/queued_rows.cpp
         queue/source_queue.cpp
         queue/thread_assignment.cpp

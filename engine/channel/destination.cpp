@@ -5,7 +5,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/crash_limit.h"
-#include "engine/channel/destination_processor.h"
+#include "engine/channel/queue/queued_attempt.h"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/destination_sender.h"
 #include "engine/channel/processing_context.h"
 #include "engine/model/run_record.h"
 
@@ -9,18 +10,18 @@
 
 namespace millrace {
 
-/// Takes one connector message through its destination: filter, transformer, templates, send,
-/// response validation and response transformer. Implements retries, queueing and statuses for all
-/// connectors; see docs/reference/message_processing.md.
+/// Takes one connector message through its destination: filter, transformer, templates, send
+/// and response transformer. Implements retries, queueing, statuses and commits for all connectors,
+/// and leaves each attempt to DestinationSender; see docs/reference/message_processing.md.
 ///
 /// For example, an HTTP Sender queues on failure and has a response transformer:
 ///
 /// 1. The chain calls process() with a RECEIVED message. It is transformed, its Sent content is
-///    built, and the receiver answers 503. The message is stored as PENDING with that response.
-/// 2. The response transformer runs, and process() returns a batch. Committing that batch sets the
+///    built, and the receiver answers 503. T3a stores the message as PENDING with that response.
+/// 2. The response transformer runs, and process() returns a batch. Committing it as T3b sets the
 ///    status to QUEUED and enqueues the message. The chain continues with the next destination.
 /// 3. A queue thread calls retry() on a new instance, which sends the stored Sent content. The
-///    receiver answers 200, and the message goes through PENDING to SENT.
+///    receiver answers 200, and the message goes through PENDING to SENT, which Tq stores.
 ///
 /// After a crash in PENDING, only the response transformer runs again.
 ///
@@ -58,39 +59,45 @@ private:
 
     Processed runStage(Stage stage);
     Processed processInChain();
-    Processed processInQueue();
     Processed repeatSend();
+    Processed sendDirectly(const OutgoingContent &content);
+
+    Processed processInQueue();
+    void forgetEarlierAttempt();
+    QString whyContentIsMissing() const;
+    Processed sendFromQueue(const OutgoingContent &content);
+
     FilterTransformer::Verdict transform();
-    using Properties = std::shared_ptr<const PropertyTree>;
-    Processed sendDirectly(const Properties &properties);
+    Result<OutgoingContent> buildContent();
     void recordInputs();
+    Result<OutgoingContent> restoreContent(const QByteArray &sent);
+    Result<void> waitBeforeSending(const PropertyTree &properties);
+    void storeSendInProgress();
+    SendReport sendWithRetries(OutgoingContent content);
+    SendReport sendOnce(const OutgoingContent &content);
     void rememberStateBeforeSend();
     void forgetRoutesOfAttempt();
-    Result<Properties> build();
-    Result<Properties> restore(const QByteArray &sent); ///< Inserts the current credentials.
-    Result<void> waitBeforeSending(const PropertyTree &properties);
-    OutgoingMessage outgoing(const PropertyTree &properties);
-    Response send(Properties properties);
-    Response sendWithAttachments(const PropertyTree &properties);
-    Response attempt(const PropertyTree &properties);
-    Response sendAndValidate(const PropertyTree &properties);
-    Response validate(Response response);
-    void storeSendInProgress();
-    void recordAdvice();
-    void recordRetry(const ConnectorMessage &failed);
-    bool hasUsedUpRefusals() const;
-    void applyGiveUpRule(Response &response);
+
+    Processed storeResponse(SendReport sent);
+    void listSimulatedCalls(const QByteArray &calls);
+    void commitAsPending(WriteBatch batch);
+    Processed finishPending();
+    Processed finishResponse(SendReport sent, WriteBatch batch);
+    FilterTransformer::Verdict transformResponse(Response &response);
+    bool isLeftToTarget(const SendReport &sent) const;
+    Processed storeFinalStatus(const Response &response, WriteBatch batch);
+    void logOutcome(const Response &response) const;
+
     Processed queueUnsent();
     Processed endWithoutSend(FilterTransformer::Verdict verdict);
     Processed endUnsendable(const QString &reason);
     Processed endRefused(const QString &reason);
     Processed keepQueued(const QString &reason);
-    Processed endSent(Response response);
-    Processed finishPending();
-    Processed endTransformed(Response response, WriteBatch batch);
-    FilterTransformer::Verdict transformResponse(Response &response);
-    bool isLeftToTarget(const Response &response) const;
-    void logOutcome(const Response &response) const;
+
+    void recordAdvice(const RetryAdvice &advice);
+    void recordRetry(const ConnectorMessage &failed);
+    bool hasUsedUpRefusals(const RetryAdvice &advice) const;
+    void applyGiveUpRule(Response &response, const RetryAdvice &advice);
 
     WriteBatch newBatch() const;
     void storeBuilt(WriteBatch &batch) const;
@@ -111,7 +118,6 @@ private:
     /// Returns whether a failure is to be left for recovery instead of being stored.
     bool isInterrupted() const { return halted() && m_abandonment.isEmpty(); }
     ScriptContext newScriptContext();
-    void listSimulatedCalls();
 
     const CompiledChannel &m_compiled;
     Destination &m_destination;
@@ -120,33 +126,17 @@ private:
     ConnectorMessage &m_message;
     const ProcessingContext &m_processing;
     PendingCommits &m_pending;
+    DestinationSender m_sender;
     Stage m_stage = Stage::Chain;
     MessageStatus m_stored; ///< The status in the database.
     Diagnostics m_storedWarnings;
     using ReasonAndRoutes = std::pair<UnconfirmedReason, int>;
     ReasonAndRoutes m_storedReasonAndRoutes;
     std::optional<StateBeforeSend> m_beforeSend; ///< Set by the first attempt.
-    /// The labels of the credential settings that used an unset variable when they were last built.
-    QStringList m_unsetCredentials;
     QString m_abandonment; ///< See ScriptContext::abandonment.
     bool m_isTransformed = false;
-    bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
-    bool m_wasDelivered = false; ///< Whether the connector reported SENT.
-    RetryAdvice m_advice; ///< Of the last attempt.
-    QString m_responseOrigin; ///< Set if the response of the last attempt was simulated.
-    /// Set if the last attempt has run a script. It has the calls to simulated endpoints.
-    std::optional<QByteArray> m_simulatedCalls;
-    Routing m_routing = Routing::None; ///< Of the last attempt.
-    /// Set if the connector has discarded the message instead of sending it.
-    std::optional<SendResult> m_resultBeforeDiscarding;
     bool m_hasNewRetry = false; ///< Whether ConnectorMessage::retried is yet to be stored.
     bool m_isBuilt = false; ///< Whether the Sent content was built.
 };
-
-/// Makes one attempt to send a queued message and commits the result, removing the content if that
-/// completes the message. Called by queue threads. For `crashCount`, see runWithCrashLimit().
-DestinationQueue::Outcome attemptQueued(const CompiledChannel &compiled, Destination &destination,
-                                        ConnectorMessage &message, std::stop_token halted,
-                                        std::shared_ptr<CrashCount> crashCount);
 
 } // namespace millrace
