@@ -266,17 +266,19 @@ bool startsAnotherSegment(const Hl7Value &value, const Hl7Value &next)
     if (hasForm(before.right(8), writtenBreak))
         return true;
 
-    // Words such as LIPID and CHOLESTEROL end like a segment, and an error names the one it is in.
-    const bool mayBeWord = isAmongHl7Names(name, u"PID ROL") && !before.isEmpty()
-        && before.back().isLetter();
-    const bool isCommon = isAmongHl7Names(
-        name,
-        u"AIP EVN FT1 GT1 IN1 IN2 IN3 MRG MSH NK1 NTE OBR OBX ORC PD1 PID PRT PV1 PV2 ROL RXA "
-        u"RXE RXO SCH SPM TXA");
-    const bool hasSetId = !next.text.isEmpty() && isSetId(next.text);
-    if (value.path.segment == u"ERR" && before.isEmpty())
+    if (value.path.segment == u"ERR" && before.isEmpty()) // It names the segment with the error.
         return false;
-    return (isCommon && !mayBeWord) || (hasSetId && !name.startsWith(u'Z'));
+    const bool mayBeCode = name.front() == u'Z' && name[1].isDigit(); // Such as the query Z34.
+    if (!next.text.isEmpty() && isSetId(next.text) && !mayBeCode)
+        return true;
+
+    // Without a set ID, the name alone must do, so it must not be an ordinary code or word.
+    static const QRegularExpression word(uR"((?:(?:LI|RA)PID|(?:TE|CE|CONT)ROL)\z)"_s);
+    const bool hasPersonalFields = isAmongHl7Names(
+        name,
+        u"AIP ARQ CTD DB1 EVN FT1 GT1 IN1 IN2 IN3 MRG MSH NK1 NTE OBR OBX ORC PD1 PDA PID PR1 "
+        u"PRD PRT PV1 PV2 QPD QRD ROL RXA RXD RXE RXG RXO SCH SPM STF TXA");
+    return hasPersonalFields && !hasForm(value.text.right(7), word);
 }
 
 class ValueClassifier

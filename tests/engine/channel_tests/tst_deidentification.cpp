@@ -132,6 +132,8 @@ private Q_SLOTS:
             << QByteArray(header + "\\rPID|1||4711001^^^MAIN^MR||Family^Given||19440211");
         QTest::newRow("missing separator") << QByteArray(
             header + "\rPID|1||4711001^^^MAIN^MR|Family^Given||19440211|F|||Elmwood^^Testtown");
+        QTest::newRow("missing line break")
+            << QByteArray(header + "|||AL|NEPID|||4711001^^^MAIN^MR||Family^Given||19440211");
         QTest::newRow("wrapped line")
             << QByteArray(header + "\rPID|1||4711001^^^MAIN^MR||\nFamily^Given||19440211");
         QTest::newRow("no version")

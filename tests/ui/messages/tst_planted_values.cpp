@@ -144,6 +144,8 @@ private:
     QString withPlantedValues(const QString &segment)
     {
         QStringList fields = segment.split(u'|');
+        if (fields.value(1) == u"1" && below(2) == 0) // Many senders leave set IDs out.
+            fields[1].clear();
         for (const auto &[name, numbers, pattern] : personalFields) {
             for (const int number : numbers) {
                 if (name == fields.first() && number < fields.size())
