@@ -455,6 +455,11 @@ Result<QByteArray> FilterTransformer::encode(const QByteArray &serialized,
     return plain ? plain : strict;
 }
 
+bool FilterTransformer::parsesHl7() const
+{
+    return m_active && m_inbound->name() == u"HL7V2";
+}
+
 OutputCheck FilterTransformer::outputCheck(std::function<OutputSources()> sources) const
 {
     OutputCheck check = m_outputCheck;

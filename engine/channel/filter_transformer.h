@@ -53,6 +53,8 @@ public:
 
     /// Returns whether there is a script to run.
     bool isActive() const { return m_active; }
+    /// Returns whether run() divides its input into the segments of HL7 v2.
+    bool parsesHl7() const;
     /// Returns whether a response transformer must run: it has a script, and the response has text
     /// or a Raw data type.
     bool isActiveFor(const Response &response) const;

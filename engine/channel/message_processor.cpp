@@ -56,6 +56,28 @@ bool hidesTokens(const std::vector<Attachment> &extracted, const std::vector<Att
     });
 }
 
+// A source that does not parse HL7 itself has not looked for a line break in a value. If a
+// destination is going to, the source reports it all the same, so that the message gets one
+// warning.
+void warnOfLinesThatDestinationsCut(const CompiledChannel &compiled, ConnectorMessage &source)
+{
+    const auto isBrokenSegment = [](const Diagnostic &each) {
+        return each.is("broken-segment"_code);
+    };
+    if (compiled.sourceFilterTransformer->parsesHl7()
+        || std::ranges::any_of(source.warnings, isBrokenSegment))
+        return;
+
+    const auto parser = std::ranges::find_if(compiled.destinations, [](const auto &destination) {
+        return destination->filterTransformer().parsesHl7();
+    });
+    if (parser == compiled.destinations.end())
+        return;
+    const DataType &type = (*parser)->filterTransformer().inbound();
+    if (const std::optional<Diagnostic> warning = type.warningInReading(source.encoded->data))
+        source.addWarning(*warning);
+}
+
 } // namespace
 
 MessageProcessor::MessageProcessor(const CompiledChannel &compiled, WorkerPool &pool,
@@ -490,6 +512,8 @@ void MessageProcessor::transformSource(const Diagnostics &knownWarnings, const V
     if (isInterrupted())
         return; // Discard the result; the row stays RECEIVED for recovery.
 
+    if (m_source.status == MessageStatus::Transformed)
+        warnOfLinesThatDestinationsCut(m_compiled, m_source);
     fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
         if (const auto allowed = m_compiled.warningPolicy.check(m_source.warnings); !allowed) {

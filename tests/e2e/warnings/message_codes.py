@@ -557,6 +557,25 @@ def a_key_with_a_dot_is_read_as_the_warning_advises(box):
 
 
 @check
+def a_wrapped_line_warns_once_if_only_a_destination_has_steps(box):
+    for name, source_type in ("hl7", "HL7V2"), ("raw", None):
+        file = Case(None, data_type=source_type, settings=NO_STEP).file(box, name)
+        channel = ET.parse(file)
+        transformer = channel.find(DESTINATION + "transformer")
+        set_data_type(transformer, "HL7V2")
+        step = ET.SubElement(
+            transformer.find("elements"), "com.mirth.connect.plugins.javascriptstep.JavaScriptStep"
+        )
+        for key, text in {"sequenceNumber": "0", "enabled": "true", "script": "1;"}.items():
+            ET.SubElement(step, key).text = text
+        channel.write(file)
+
+        box.serve(file)
+        box.send(name, (MSH + "NTE|1||not\rhemolyzed\r").encode())
+        expect(codes_of(box, name), [["broken-segment"]])
+
+
+@check
 def a_line_that_is_no_segment_is_named_in_the_error(box):
     box.serve(hl7(None, "1;").file(box, "c"))
     box.send_all("c", [MSH + "NTE|1||a\nb c\r"])
