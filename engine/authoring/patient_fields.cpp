@@ -284,7 +284,9 @@ bool startsAnotherSegment(const Hl7Value &value, const Hl7Value &next)
 class ValueClassifier
 {
 public:
-    explicit ValueClassifier(const Hl7Names &names) : m_names(names) {}
+    enum class Context { WholeSegment, LoneField };
+
+    ValueClassifier(const Hl7Names &names, Context context) : m_names(names), m_context(context) {}
 
     // Appends the contents of one segment.
     void classify(Hl7Values segment, std::vector<FieldContent> &contents)
@@ -344,6 +346,9 @@ private:
     // person, it can come from further away.
     bool isNearPerson(const FieldPath &path)
     {
+        if (m_context == Context::LoneField)
+            return path.segment != u"MSH" || path.field > 12;
+
         const auto isPersonal = [&](int field) {
             return field > 0 && isPersonalContent(positionOf({path.segment, 1, field}).content);
         };
@@ -427,7 +432,13 @@ private:
         const int component = value.path.component;
         const Position position = positionOf(value.path);
         const bool isCoded = position.isInCodedField;
-        if (position.isDate && startsWithDate(text) && hasDateForm(text))
+        // A date of birth can come from anywhere in another segment, but it has no time of day.
+        const bool mayBeBirthDate = m_context == Context::LoneField && text.size() <= 10;
+        if (position.isDate && startsWithDate(text) && hasDateForm(text) && !mayBeBirthDate)
+            return true;
+
+        static const QRegularExpression loinc(uR"(\A\d{1,5}-\d\z)"_s);
+        if (isCoded && hasForm(text, loinc))
             return true;
         if (isCoded && component <= 3 && isCodingSystem(componentText(repetition, 3)))
             return true;
@@ -451,6 +462,7 @@ private:
     }
 
     const Hl7Names m_names;
+    const Context m_context;
     QHash<std::pair<FieldPath, QString>, Position> m_positions; // By path and value type.
     QString m_valueType; // OBX-2 of the current segment.
 };
@@ -461,13 +473,21 @@ std::vector<FieldContent> classifyValues(const Hl7Names &names, std::span<const 
 {
     std::vector<FieldContent> contents;
     contents.reserve(values.size());
-    ValueClassifier classifier(names);
+    ValueClassifier classifier(names, ValueClassifier::Context::WholeSegment);
     while (!values.empty()) {
         const Hl7Values segment = leadingValues(
             values, [](const FieldPath &path) { return std::tie(path.occurrence, path.segment); });
         classifier.classify(segment, contents);
         values = values.subspan(segment.size());
     }
+    return contents;
+}
+
+std::vector<FieldContent> classifyLoneField(std::span<const Hl7Value> values)
+{
+    std::vector<FieldContent> contents;
+    if (!values.empty())
+        ValueClassifier(Hl7Names(), ValueClassifier::Context::LoneField).classify(values, contents);
     return contents;
 }
 

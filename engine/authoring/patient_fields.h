@@ -52,6 +52,11 @@ struct Hl7Value
 /// Thread-safe; cannot fail.
 std::vector<FieldContent> classifyValues(const Hl7Names &names, std::span<const Hl7Value> values);
 
+/// Like classifyValues(), for the `values` of one field whose message is not at hand, as in a
+/// column. Its segment may be damaged, so the last of those rules applies to every field but those
+/// that say what the message is and who has sent it.
+std::vector<FieldContent> classifyLoneField(std::span<const Hl7Value> values);
+
 /// Returns whether `name` is that of a Z segment, or of a segment in any version. Thread-safe.
 bool isSegmentName(const QString &name);
 

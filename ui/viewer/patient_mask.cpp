@@ -135,7 +135,7 @@ QString maskedField(const QString &name, const QString &value)
             || content == FieldContent::Label;
     };
     const bool isHarmless = !value.contains(u'&')
-        && std::ranges::all_of(authoring::classifyValues(Hl7Names(), values), isShown);
+        && std::ranges::all_of(authoring::classifyLoneField(values), isShown);
     return isHarmless ? value : masked(value);
 }
 

@@ -54,7 +54,8 @@ QString masked(const QString &text);
 QString maskedError(const QString &error);
 /// Returns the text of a warning with its confidential arguments masked.
 QString maskedWarning(Diagnostic warning);
-/// Masks a value that is shown without its message, unless the HL7 v2 field `name` holds a code.
+/// Masks a value that is shown without its message, unless the HL7 v2 field `name` holds an
+/// unmistakable code.
 QString maskedField(const QString &name, const QString &value);
 /// Returns the errorReason() of an errorSummary(), masked while Mask is on. UI thread only.
 QString shownReason(const QString &summary);

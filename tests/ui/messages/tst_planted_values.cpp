@@ -4,6 +4,7 @@
 //
 // MILLRACE_HL7_FOLDER names a folder of .hl7 files to use instead of the repository's samples, and
 // MILLRACE_SEED selects other values and damage.
+#include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "engine/channel_tests/deidentification.h"
 #include "tests/support/test_main.h"
@@ -207,6 +208,15 @@ std::map<QString, QString> sharedTexts(const QByteArray &content, MessageDeident
 
     std::map<QString, QString> texts{{u"Mask"_s, pane.text},
                                      {u"report"_s, ticketReport(message, 0, {}, &mask)}};
+    // Columns, the Fields tab and comparisons show fields without their message.
+    for (const FieldRange &field : authoring::hl7Fields(content, TextKind::Hl7)) {
+        const QString value = QString::fromUtf8(
+            content.sliced(field.start, field.end - field.start));
+        const FieldPath &path = field.path;
+        const QString name = u"%1-%2.%3"_s.arg(path.segment).arg(path.field).arg(path.component);
+        if (!value.isEmpty())
+            texts[u"single fields"_s] += maskedField(name, value) + u' ';
+    }
     if (const Result<QByteArray> exported = exporter.deidentify(content))
         texts[u"export"_s] = QString::fromUtf8(*exported);
     return texts;
