@@ -3,7 +3,6 @@
 """Tests that a guess never closes a failure, and what a repair keeps of the earlier run."""
 
 import http.client
-import json
 import pathlib
 import sys
 import threading
