@@ -63,6 +63,13 @@ JSValue putItem(JSContext *context, JSValueConst, int, JSValueConst *argv)
     return JS_UNDEFINED;
 }
 
+// classId(value): the kind of an object within QuickJS. Nothing else tells that an object is a
+// proxy, and no trap sees it.
+JSValue classIdOfObject(JSContext *context, JSValueConst, int, JSValueConst *argv)
+{
+    return JS_NewInt32(context, int32_t(JS_GetClassID(argv[0])));
+}
+
 // textHash(text): String.hashCode().
 JSValue textHash(JSContext *context, JSValueConst, int, JSValueConst *argv)
 {
@@ -106,6 +113,7 @@ void addObjectFunctions(JSContext *context, JSValueConst native)
     addNatives(context, native,
                {{"define", defineMembers, 2},
                 {"putItem", putItem, 3},
+                {"classId", classIdOfObject, 1},
                 {"textHash", textHash, 1},
                 {"hasHighSurrogate", hasHighSurrogate, 1}});
 }

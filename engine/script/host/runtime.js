@@ -131,6 +131,7 @@ kit.noteStylesheet = (stylesheet, result) => {
 };
 let jvm = null;
 kit.jvm = () => jvm ??= native.part('jvm')(kit);
+kit.isOfJvm = (value) => jvm?.handleOf(value) !== undefined;
 // Returns the built-in equivalent of an object of the JVM, and any other value itself.
 kit.builtInCopy = (value) => (jvm === null ? value : jvm.builtInCopy(value));
 kit.builtInCopies = (values) => (jvm === null ? values : values.map(kit.builtInCopy));

@@ -85,6 +85,18 @@ const tableSize = (wanted) => {
     return size;
 };
 
+// Gives a proxy of this file its target as a private field. That tells it from a script's proxy
+// without calling a trap.
+class Wrapper extends (function
+(proxy) { return proxy; }) {
+    #target;
+    constructor(target, handler) {
+        super(new Proxy(target, handler));
+        this.#target = target;
+    }
+    static targetOf(proxy) { return #target in proxy ? proxy.#target : undefined; }
+}
+
 // Maps. A Proxy makes map.key and map['key'] work. It makes every access slow, so the frequent
 // methods go around it.
 const unproxied = Symbol('unproxied');
@@ -100,7 +112,7 @@ class HashMap {
             this,
             {table: new Map(), capacity_: 0, planned_: 0, edits_: 0, order_: null, reads_: null});
         this.prepare(other);
-        const map = new Proxy(this, mapHandler);
+        const map = new Wrapper(this, mapHandler);
         if (other !== undefined && other !== null && typeof other === 'object' && !isJava(other)
             && !isComparator(other))
             map.putAll(other);
@@ -594,7 +606,7 @@ const mutators = [
     'putIfAbsent compute computeIfAbsent computeIfPresent merge'
 ].join(' ').split(' ');
 const immutable = () => fail('java.lang.UnsupportedOperationException', null);
-const restricted = (target, deny) => new Proxy(target, {
+const restricted = (target, deny) => new Wrapper(target, {
     __proto__: null,
     get: (object, name, self) => {
         if (name === 'constructor' && native.isCalledDirectlyByUser())
@@ -882,5 +894,6 @@ const canCacheReads = (value) => {
 // A map and its unmodifiable views have one cache.
 const readCacheOf = (map, fresh) => map[unproxied].reads_ ??= fresh;
 
-return {ConcurrentHashMap, readOnly, snapshot, canCacheReads, readCacheOf};
+const {targetOf} = Wrapper;
+return {ConcurrentHashMap, readOnly, snapshot, canCacheReads, readCacheOf, targetOf};
 })

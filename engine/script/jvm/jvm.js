@@ -497,6 +497,8 @@ return {
     answer,
     builtInCopy,
     builtInValue,
+    // The items of a collection, or the keys and values of a map in turn.
+    contentOf: (collection) => perform('content', collection).slice(1),
     realValue,
     isImmutable,
     canCall,

@@ -10,7 +10,7 @@
 
 const {native, javaTag, JavaArray, JavaDate, JavaList} = kit;
 const {Array, ArrayBuffer, BigInt, Map, Number, Error, Object, Reflect} = kit.builtIns;
-const {Boolean, Set, String, Symbol} = kit.builtIns;
+const {Boolean, Proxy, RegExp, Set, String, Symbol} = kit.builtIns;
 
 const omitted = Symbol('omitted');
 const boxes = {
@@ -120,24 +120,96 @@ const textClass = /^java\.lang\.StringB(uilder|uffer)$/;
 const counterClass = /^java\.util\.concurrent\.atomic\.Atomic(Integer|Long)$/;
 
 const ownValue = (object, key) => Reflect.getOwnPropertyDescriptor(object, key)?.value;
-const isOfJvm = (value) => value[javaTag] === 'java.lang.Object' &&
-    ['JavaObject', 'JavaArray'].includes(value[Symbol.toStringTag]);
-const isUsersPrototype = (prototype) =>
-    ownValue(prototype, 'constructor')?.fileName === 'script' && !sharing.isProxy(prototype);
+const jvmValueClass =
+    /^(\[B|java\.(util\.Date|sql\.(Date|Timestamp)|math\.Big(Decimal|Integer)|io\.File))$/;
+const [objectId, arrayId, proxyId] = [{}, [], new Proxy({}, {})].map(native.classId);
+const isProxy = (value) => native.classId(value) === proxyId;
+const isOrdinary = (value) => {
+    const id = native.classId(value);
+    return (id === objectId || id === arrayId) && !Object.hasOwn(value, javaTag)
+        && Object.getPrototypeOf(value) === (id === arrayId ? Array : Object).prototype;
+};
+const isSimple = (value) => Object(value) !== value || native.isJava(value);
+const valuesOf = (table) => Reflect.apply(Map.prototype.values, table, []);
+const hasOwnOrder = (collection) => (ownValue(collection, 'order') ?? kit.compare) !== kit.compare;
+
+const fileNameOf = Reflect.getOwnPropertyDescriptor(kit.base.Function.prototype, 'fileName').get;
+const isUsersFunction = (value) => {
+    if (typeof value !== 'function')
+        return false;
+    if (isProxy(value))
+        return true;
+    const file = Reflect.apply(fileNameOf, value, []);
+    if (file !== undefined)
+        return !file.endsWith('.js'); // Those are the runtime's.
+    const name = ownValue(value, 'name');
+    return typeof name === 'string' && name.startsWith('bound ');
+};
+const hasUsersFunction = (object) => Reflect.ownKeys(object).some((key) => {
+    const property = Reflect.getOwnPropertyDescriptor(object, key);
+    return Object.hasOwn(property, 'value')
+        ? isUsersFunction(property.value)
+        : isUsersFunction(property.get) || isUsersFunction(property.set);
+});
+// Returns the prototypes of `object` up to the first built-in, whose standard members the runtime
+// gets whatever scripts have done to it. Returns null if one of them is a proxy.
+const prototypesOf = (object) => {
+    const chain = [];
+    let at = Object.getPrototypeOf(object);
+    for (; at !== null && !kit.isBuiltIn(at); at = Object.getPrototypeOf(at)) {
+        if (isProxy(at))
+            return null;
+        chain.push(at);
+    }
+    return chain;
+};
+// Returns what the proxies of the built-in collections stand for, or undefined for any other proxy.
+const withoutWrappers = (value) => {
+    while (isProxy(value))
+        value = kit.java().part('javaUtil').targetOf(value);
+    return value;
+};
 // An unmodifiable view binds a method each time that it is read.
 const isView = (collection) => collection.size !== collection.size;
-const hasOwnOrder = (collection) => (ownValue(collection, 'order') ?? kit.compare) !== kit.compare;
+
+// The JVM hides what follows, so it is found by trying, which leaves the collection unchanged.
+const emptyCloneOf = (map) => {
+    const clone = map.clone();
+    clone.clear();
+    return clone;
+};
+const hasDefaults = (properties) => emptyCloneOf(properties).propertyNames().hasMoreElements();
+const isInAccessOrder = (map) => {
+    const clone = emptyCloneOf(map);
+    clone.put('a', '');
+    clone.put('b', '');
+    clone.get('a');
+    return String(clone.keySet().iterator().next()) !== 'a';
+};
+// Each split halves the buckets. Returns 0 if there are none yet.
+const capacityOf = (keys) => {
+    const buckets = keys.spliterator();
+    let capacity = 1;
+    while (buckets.trySplit() !== null)
+        capacity *= 2;
+    return capacity === 1 && keys.isEmpty() ? 0 : capacity;
+};
 
 class Writer {
     tokens = [];
     links = []; // The objects of other realms, and XML, which global_copies.cpp copies.
     isComplete = true;
     #seen = new Map();
+    #wrapped = new Set();
+    #jvmValues = new Map();
+    #isUsers = new Map(); // By prototype.
     room;
     constructor(room) { this.room = room; }
 
     #begin(reader, ...tokens) { this.tokens.push(codes[reader], ...tokens); }
     #beginKept(value, reader, ...tokens) {
+        if (tokens.some((token) => Object(token) === token))
+            throw new Error('a script has replaced an internal field');
         this.#seen.set(value, this.#seen.size);
         this.#begin(reader, ...tokens);
     }
@@ -187,14 +259,58 @@ class Writer {
         }
         if (this.#seen.has(value))
             return this.#begin('seen', this.#seen.get(value));
+        if (isOrdinary(value))
+            return this.#scriptObject(value);
         if (sharing.isProxy(value) || native.isXml(value))
             return this.#begin('link', this.links.push(value) - 1);
-        if (isOfJvm(value))
+        if (kit.isOfJvm(value))
             return this.#jvmObject(value);
+
+        // Until the object is known to hold no code of the user's, only descriptors may be read.
+        const target = withoutWrappers(value);
+        const prototypes = target && prototypesOf(target);
+        if (!prototypes)
+            return this.#omit();
+        const isJava = [target, ...prototypes].some((each) => Object.hasOwn(each, javaTag))
+            || target instanceof JavaList || target instanceof JavaArray;
+        if (!isJava && [objectId, arrayId].includes(native.classId(value)) && !JavaDate.is(value))
+            return this.#scriptObject(value);
+        if (prototypes.some((each) => this.#isUsersPrototype(each)))
+            return this.#omit();
+        if (ArrayBuffer.isView(target) && !Object.hasOwn(target, 'length'))
+            this.#checkRoom(target.length); // Listing its keys would take long.
+        if (hasUsersFunction(target))
+            return this.#omit();
+
+        // The copy of a view would not follow that of its collection.
+        this.isComplete &&= !this.#wrapped.has(target) && !this.#seen.has(target);
+        if (target !== value)
+            this.#wrapped.add(target);
+        const hasInternalFields = isJava && !Array.isArray(target) && !ArrayBuffer.isView(target);
+        if (!hasInternalFields && !(target instanceof native.Response))
+            this.isComplete &&= Object.keys(target).every((key) => key === String(key >>> 0));
+        this.#builtInObject(value, isJava);
+    }
+
+    #isUsersPrototype(prototype) {
+        if (!this.#isUsers.has(prototype))
+            this.#isUsers.set(prototype, hasUsersFunction(prototype));
+        return this.#isUsers.get(prototype);
+    }
+
+    #builtInObject(value, isJava) {
+        // The runtime calls a script's version of these methods; see built_in_changes.js.
+        const hasUsersText = kit.splitKeys.toString || kit.splitKeys.valueOf;
+        if (hasUsersText && !isJava && !sharing.canFollow(value))
+            return this.#omit();
         if (sharing.canFollow(value)) {
-            this.#beginKept(value, 'date');
+            // Making a template's text of a date would call them too.
+            const {toJSON, toISOString} = kit.splitKeys;
+            this.isComplete &&=
+                !(value instanceof kit.builtIns.Date && (hasUsersText || toJSON || toISOString));
             const isResponse = value instanceof native.Response;
             const fields = sharing.fieldsOf(isResponse ? value : JavaDate.forReading(value));
+            this.#beginKept(value, 'date');
             return this.#items(isResponse ? fields.map((each) => each && String(each)) : fields);
         }
         if (ArrayBuffer.isView(value)) {
@@ -207,41 +323,45 @@ class Writer {
         // Looking for a member of a map would call its comparator.
         const recipe = !mapClass.test(value[javaTag] ?? '') && sharing.recipeOf(value);
         if (recipe) {
+            this.isComplete &&= !(value instanceof RegExp) || value.lastIndex === 0;
             this.#begin('recipe');
             return this.#items(recipe);
         }
-        const isJava = value instanceof JavaList || value instanceof JavaArray || value[javaTag];
-        return isJava ? this.#javaObject(value) : this.#scriptObject(value);
+        if (isJava)
+            return this.#javaObject(value);
+
+        const prototype = Object.getPrototypeOf(value);
+        if (prototype !== Map.prototype && prototype !== Set.prototype)
+            return this.#omit();
+        const isMap = prototype === Map.prototype;
+        this.#beginKept(value, isMap ? 'map' : 'set');
+        this.#items(isMap ? Array.from(value).flat() : Array.from(value));
     }
 
+    // An object with another prototype keeps its data, but loses its constructor and methods.
     #scriptObject(value) {
+        const isArray = Array.isArray(value), isFrozen = Object.isFrozen(value);
         const prototype = Object.getPrototypeOf(value);
-        if (prototype === Map.prototype) {
-            this.#beginKept(value, 'map');
-            return this.#items(Array.from(value).flat());
-        }
-        if (prototype === Set.prototype) {
-            this.#beginKept(value, 'set');
-            return this.#items(Array.from(value));
-        }
-
-        const shape = [Object.prototype, Array.prototype, null].indexOf(prototype);
-        if (shape < 0 && !isUsersPrototype(prototype))
+        const shape = isArray ? 1 : 2 * Number(prototype === null);
+        const isStandard = prototype === [Object.prototype, Array.prototype, null][shape];
+        if (!isStandard && !(prototype && this.#isUsersPrototype(prototype)))
             return this.#omit();
-        if (shape < 0) {
-            this.isComplete &&= Reflect.ownKeys(prototype).length === 1
-                && Object.getPrototypeOf(prototype) === Object.prototype;
-        }
-        this.#beginKept(value, 'object', shape < 0 ? 0 : shape, Object.isFrozen(value));
+
+        this.isComplete &&= isStandard && (isFrozen || Object.isExtensible(value));
+        this.#beginKept(value, 'object', shape, isFrozen);
         const keys = Reflect.ownKeys(value), members = [];
         this.#checkRoom(2 * keys.length);
         for (const key of keys) {
             const property = Reflect.getOwnPropertyDescriptor(value, key);
             const isData = Object.hasOwn(property, 'value') && typeof key === 'string';
-            if (isData && (property.enumerable || (shape === 1 && key === 'length')))
-                members.push(key, property.value);
-            else
+            const isLength = isArray && key === 'length';
+            if (!isData || !(property.enumerable || isLength)) {
                 this.isComplete = false;
+                continue;
+            }
+            members.push(key, property.value);
+            this.isComplete &&=
+                isFrozen || (property.writable && (property.configurable || isLength));
         }
         this.#items(members);
     }
@@ -253,6 +373,10 @@ class Writer {
         }
         const name = value[javaTag] ?? '';
         if (value instanceof JavaList) {
+            // Other lists, such as a stack or that of Arrays.asList(), become ordinary ones.
+            const prototype = Object.getPrototypeOf(value);
+            this.isComplete &&= prototype === JavaList.prototype
+                || (listClass.test(name) && (Object.hasOwn(prototype, javaTag) || isView(value)));
             this.#beginKept(value, 'javaCollection', listClass.test(name) ? name : null,
                             isView(value), null);
             return this.#items(value);
@@ -263,7 +387,7 @@ class Writer {
         }
         if (setClass.test(name) && !hasOwnOrder(value)) {
             this.#beginKept(value, 'javaCollection', name, isView(value), value.capacity);
-            return this.#items(Array.from(value.table.values()));
+            return this.#items(Array.from(valuesOf(value.table)));
         }
         const isSortedByUser = name === 'java.util.TreeMap' && value.order !== kit.compare;
         if (!mapClass.test(name) || isSortedByUser)
@@ -272,7 +396,7 @@ class Writer {
         this.#checkRoom(2 * value.table.size);
         const layout = [value.capacity_, value.planned_, value.edits_], entries = [];
         let isRanked = false;
-        for (const pair of value.table.values()) {
+        for (const pair of valuesOf(value.table)) {
             layout.push(pair.rank ?? 0);
             isRanked ||= Boolean(pair.rank);
             entries.push(pair[0], pair[1]);
@@ -285,19 +409,38 @@ class Writer {
     // The JVM's collections become the built-in classes of the same name.
     #jvmObject(value) {
         const name = String(value.getClass().getName());
-        const isSortedByUser = name.startsWith('java.util.Tree') && value.comparator() !== null;
-        if (isSortedByUser)
+        if (jvmValueClass.test(name)) {
+            if (!this.#jvmValues.has(value))
+                this.#jvmValues.set(value, kit.builtInValues([value])[0]);
+            return this.write(this.#jvmValues.get(value));
+        }
+        const isMap = mapClass.test(name), isList = listClass.test(name);
+        const isSorted = name.startsWith('java.util.Tree');
+        if (!(isMap || isList || setClass.test(name)) || (isSorted && value.comparator() !== null))
             return this.#omit();
-        if (mapClass.test(name)) {
-            this.#beginKept(value, 'javaMap', name, false, 0);
-            return this.#items(kit.builtInCopy(value).flat());
+
+        this.#checkRoom(Number(value.size()));
+        const items = kit.jvm().contentOf(value);
+        // Other keys may be hashed and compared differently, or by the user's code.
+        const hasSimpleKeys =
+            isList || items.every((item, at) => (isMap && at % 2 === 1) || isSimple(item));
+        this.isComplete &&= hasSimpleKeys;
+        if (hasSimpleKeys && name === 'java.util.LinkedHashMap')
+            this.isComplete &&= !isInAccessOrder(value);
+        if (name === 'java.util.Properties') {
+            const isText = (item) => native.kindOfJava(kit.boxed(item)) === 'String';
+            this.isComplete &&= items.every(isText) && !hasDefaults(value);
         }
-        if (listClass.test(name) || setClass.test(name)) {
-            this.#beginKept(value, 'javaCollection', name, false, null);
-            return this.#items(kit.builtInCopy(value));
+
+        const isHashed = !isSorted && !isList && !name.startsWith('java.util.Linked');
+        const capacity = isHashed ? capacityOf(isMap ? value.keySet() : value) : 0;
+        if (isMap) {
+            this.#beginKept(value, 'javaMap', name, false);
+            this.#items(capacity > 0 ? [capacity, 0, 0] : []);
+        } else {
+            this.#beginKept(value, 'javaCollection', name, false, capacity || null);
         }
-        const [copy] = kit.builtInValues([value]);
-        return copy === value ? this.#omit() : this.write(copy);
+        this.#items(items);
     }
 }
 
@@ -305,8 +448,10 @@ class Writer {
 const isRecreatable = (value) => {
     if (typeof value === 'function')
         return true;
-    if (isOfJvm(value))
+    if (kit.isOfJvm(value))
         return /Connection/.test(value.getClass().getName());
+    if (isProxy(value) || !prototypesOf(value))
+        return false;
     const prototype = Object.getPrototypeOf(value);
     if (prototype === null)
         return false;

@@ -4,6 +4,7 @@
 
 import json
 import pathlib
+import shutil
 import sys
 import threading
 import typing
@@ -124,6 +125,82 @@ WAYS = {
 }
 
 
+def named(create, read, received, fill=""):
+    return Way(create, fill, read, received, is_copied=False)
+
+
+def on_jvm(create, fill, read, received, is_copied=True):
+    create = f"(java.lang.management.ManagementFactory.getRuntimeMXBean(), {create})"
+    return Way(create, fill, read, received, is_copied)
+
+
+WAYS |= {
+    "own_constructor": named("new (function Ward() {})()", "msg = t.constructor.name;", "Ward"),
+    "sealed": named("Object.seal({a: 1})", "t.b = 2; msg = '' + t.b;", "undefined"),
+    "member_of_a_map": named("new Map()", "msg = '' + t.ward;", "4", fill="t.ward = 4;"),
+    "fixed_list": named(
+        "java.util.Arrays.asList('a')", "try { t.add('b'); } catch (e) { msg = '!'; }", "!"
+    ),
+    "view_and_its_map": named(
+        "(function(m) { return [m, java.util.Collections.unmodifiableMap(m)]; })"
+        "(new java.util.HashMap())",
+        "t[0].put('I', 'i'); msg = '' + t[1].get('I');",
+        "i",
+    ),
+    "other_values": Way(
+        "[new Map([[1, [2]]]), new Set([3]), /a/g, new Int8Array([4]), new java.util.Date(5), "
+        "new java.lang.StringBuilder('6'), java.time.LocalDate.of(2007, 1, 1), "
+        "new java.util.LinkedList(), new java.util.TreeSet(), new java.lang.String('8').getBytes(),"
+        "new java.sql.Timestamp(9), new Response('r'), java.time.DayOfWeek.MONDAY]",
+        "",
+        "msg = [t[0].get(1), t[1].size, t[2], t[3][0], t[4].getTime(), t[5], t[6], t[7], t[8], "
+        "t[9][0], t[10].getTime(), t[11].getMessage(), t[12]].join();",
+        "2,1,/a/g,4,5,6,2007-01-01,[],[],56,9,r,MONDAY",
+    ),
+}
+
+PUT_ABC = "t.put('a', 'inpatient'); t.put('b', '2'); t.put('q', '3'); t.put('zz', '4');"
+KEYS = "t.get('a'); msg = '' + t.keySet();"
+JVM_WAYS = {
+    "properties": on_jvm(
+        "new java.util.Properties()", PUT_ABC, "msg = t.getProperty('a', 'U') + t.keySet();", None
+    ),
+    "defaults": on_jvm(
+        "(function(d) { d.setProperty('I', 'inp'); return new java.util.Properties(d); })"
+        "(new java.util.Properties())",
+        "",
+        "msg = t.getProperty('I', 'U');",
+        "inp",
+        is_copied=False,
+    ),
+    "insertion_order": on_jvm("new java.util.LinkedHashMap()", PUT_ABC, KEYS, "[a, b, q, zz]"),
+    "access_order": on_jvm(
+        "new java.util.LinkedHashMap(16, 0.75, true)", PUT_ABC, KEYS, "[b, q, zz, a]", False
+    ),
+    "comparator": on_jvm(
+        "new java.util.TreeMap(java.util.Collections.reverseOrder())",
+        PUT_ABC,
+        KEYS,
+        "[zz, q, b, a]",
+        is_copied=False,
+    ),
+    "many_buckets": on_jvm("new java.util.HashMap(1024)", PUT_ABC, KEYS, "[a, b, q, zz]"),
+    "few_buckets": on_jvm("new java.util.HashMap()", PUT_ABC, KEYS, "[zz, a, q, b]"),
+    "concurrent": on_jvm(
+        "new java.util.concurrent.ConcurrentHashMap(500)", PUT_ABC, KEYS, "[a, b, q, zz]"
+    ),
+    "set": on_jvm(
+        "new java.util.HashSet(1024)", "t.add('q'); t.add('b');", "msg = '' + t;", "[b, q]"
+    ),
+    "list": on_jvm(
+        "new java.util.ArrayList()",
+        "t.add('a'); t.add(new java.math.BigDecimal('1.10'));",
+        "msg = '' + t;",
+        "[a, 1.10]",
+    ),
+}
+
+
 def with_key(key, script):
     return f"var K = '{key}'; " + (f"var t = $g(K); {script}" if script else "")
 
@@ -154,12 +231,11 @@ def preview(box, key):
     return sent and ET.XML(sent["text"]).findtext("content"), done.stderr.decode()
 
 
-@check
-def a_preview_equals_what_the_receiver_gets_or_names_the_key(box):
+def compare_with_receiver(box, ways):
     peer = Peer(box, Http, reply(200))
-    serve(box, WAYS, peer)
+    serve(box, ways, peer)
     wrong = []
-    for key, way in WAYS.items():
+    for key, way in ways.items():
         previewed, notes = preview(box, key)
         assert not peer.received
         box.send(key, b"x")
@@ -173,6 +249,84 @@ def a_preview_equals_what_the_receiver_gets_or_names_the_key(box):
         print(f"{key}: {previewed!r}, received {received!r}, {'named' if is_named else 'no note'}")
         if not is_right:
             wrong.append(key)
+    expect(wrong, [])
+
+
+@check
+def a_preview_equals_what_the_receiver_gets_or_names_the_key(box):
+    compare_with_receiver(box, WAYS)
+
+
+@check
+def a_preview_of_an_object_of_the_jvm_is_exact_or_names_the_key(box):
+    if not shutil.which("java"):
+        print("skipped: Java is not installed")
+        return
+    compare_with_receiver(box, JVM_WAYS)
+
+
+@check
+def copying_runs_no_code_of_the_user(box):
+    spy = "new Proxy({}, new Proxy({}, {get: function(h, trap) { ran(); return Reflect[trap]; }}))"
+
+    def having(base, key, part="value"):
+        return f"Object.defineProperty({base}, {key}, {{{part}: ran, configurable: true}})"
+
+    objects = [
+        spy,
+        f"Object.create({spy})",
+        f"Object.setPrototypeOf(new Date(), {spy})",
+        f"java.util.Collections.unmodifiableMap(new java.util.HashMap({{a: {spy}}}))",
+        having("{}", "'a'", "get"),
+        having("{}", "'toJSON'"),
+        having("{}", "Symbol.toStringTag", "get"),
+        having("new Map()", "Symbol.iterator"),
+        having("new Set()", "Symbol.iterator"),
+        having("new Date()", "'getTime'"),
+        having("/a/", "'source'", "get"),
+        having("new String('a')", "'valueOf'"),
+        having("new Int8Array(1)", "'length'", "get"),
+        having("new java.lang.StringBuilder()", "'toString'"),
+        having("new java.util.ArrayList()", "'size'", "get"),
+        "Object.setPrototypeOf(new Date(), Object.create(Date.prototype, {getTime: {value: ran}}))",
+    ]
+    # A map keeps a date, a pattern or a string by value, unless it is within an object.
+    objects = [spy] + [f"[{each}]" for each in objects]
+    overridden = (
+        "Map.prototype[Symbol.iterator] Set.prototype[Symbol.iterator] Array.prototype.flat "
+        "Array.prototype[Symbol.iterator] Date.prototype.getTime Date.prototype.toJSON "
+        "Date.prototype.toString Date.prototype.toISOString String.prototype.valueOf "
+        "Array.prototype.toJSON Array.prototype.toString Object.prototype.toJSON "
+        "Object.prototype.toString Object.prototype.valueOf"
+    )
+    plain = ["new Map([[1, 2]])", "new Set([1])", "[new Date()]", "[new String('a')]", "{a: [1]}"]
+    start = "var n = 0; function ran() { ++n; return 1; } $g('calls', function() { return n; });"
+
+    peer = Peer(box, Http, reply(200))
+    wrong = []
+    for values, end in (objects, ""), (plain, " = ".join(overridden.split()) + " = ran;"):
+        puts = "".join(f"$g('k{at}', {value});" for at, value in enumerate(values))
+        # Each key is read by a template alone, and by a script.
+        readers = [
+            reader(box, f"k{at}{kind}", Way("", "", step, "", template=f"${{k{at}}}"), peer)
+            for at in range(len(values))
+            for kind, step in (("t", ""), ("s", f"$g('k{at}');"))
+        ]
+        box.serve(
+            box.channel("loader", step=start + puts + end + "msg = 'x';"),
+            reader(box, "calls", Way("", "", "msg = '' + t();", ""), peer),
+        )
+        box.send("loader", b"x")
+
+        def calls():
+            box.send("calls", b"x")
+            return int(peer.received.pop())
+
+        for at, channel in enumerate(readers):
+            before = calls()
+            notes = box.run("preview", "--channel-file", channel, *box.files(["x"])).stderr.decode()
+            if calls() != before or (values is objects and "partly checked" not in notes):
+                wrong.append((values[at // 2], channel.stem, notes))
     expect(wrong, [])
 
 
@@ -226,6 +380,24 @@ def a_check_with_an_object_that_is_not_copied_is_partial(box):
     # The failure is the preview's own.
     said = history(reader(box, "plain", plain, peer, "msg = $g('function')();"), 0)
     assert "PARTLY CHECKED: 1 partly checked" in said and "$g('function')" in said, said
+
+
+@check
+def a_check_leaves_the_memory_to_deployed_channels(box):
+    def channel(name):
+        return box.channel("lab", step=f"msg = msg.replace('Doe', '{name}');")
+
+    def history():
+        return box.output("check-history", "--channel-file", channel("B"), code=1)
+
+    box.serve(channel("A"))
+    header = b"MSH|^~\\&|A|B|C|D|||ORU^R01|1|P|2.5\rPID|1||1||Doe\r"
+    box.send("lab", header + b"OBX||TX|||A line of a long report||||||F\r" * 40_000)
+    box.send("lab", header + b"OBX||ED|||" + b"A" * 2_000_000)
+    said = history()
+    assert "1 checked, 1 would change" in said and "could run out of memory" in said, said
+    box.engine.stop()
+    assert "2 checked, 2 would change" in history()
 
 
 @check
