@@ -19,6 +19,7 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMessageBox>
 #include <QProcess>
 #include <QTemporaryFile>
 #include <QTreeWidget>
@@ -34,14 +35,15 @@ using namespace millrace::ui::test;
 class FakeServer
 {
 public:
-    FakeServer()
+    explicit FakeServer(
+        const QByteArray &script = "var text = msg;\nif (text == 'bad') throw 'no ward';")
     {
         QFile golden(QStringLiteral(MILLRACE_SOURCE_DIR "/tests/cases/raw_raw/channel.xml"));
         QVERIFY(golden.open(QIODevice::ReadOnly) && m_file.open());
         PropertyTree channel = need(readXml(golden.readAll()));
         channel.find("sourceConnector/transformer/elements")
             ->children.front()
-            .set("script", "var text = msg;\nif (text == 'bad') throw 'no ward';");
+            .set("script", script);
         m_file.write(writeProperties(channel));
         m_file.flush();
         id = channel.trimmed("id");
@@ -164,6 +166,24 @@ private Q_SLOTS:
         QCOMPARE(list->count(), 1);
         QCOMPARE(list->item(0)->data(Qt::UserRole).toLongLong(), 2);
         QVERIFY(submit(window, "serverConfirmation"));
+    }
+
+    void namesTheReceiversBeforeRecording()
+    {
+        const FakeServer server("new java.net.URL('http://lab.invalid/codes').openStream();");
+        ExampleWindow window({1280, 720}, u"en"_s);
+        QVERIFY(await(window.engine().services().servers.addServer(
+            ServerProfile{u"prod"_s, server.url, u"admin"_s, u"admin"_s})));
+        QVERIFY(window.open(u"servers"_s));
+        QVERIFY(window.run(u"servers.pull"_s));
+        QVERIFY(submit(window, "pullDialog"));
+        QVERIFY(window.run(u"servers.prove"_s));
+        QVERIFY(window.clickLink(say("Read from the real peers…")));
+        auto *question = window.find<QMessageBox>("recordingQuestion");
+        QVERIFY(question);
+        QVERIFY2(question->informativeText().contains(u"lab.invalid"_s),
+                 qPrintable(question->informativeText()));
+        question->reject();
     }
 
     void fixesAFailedMessage_data()

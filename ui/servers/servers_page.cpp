@@ -485,11 +485,11 @@ void ServersPage::prove()
     runProof({m_current});
 }
 
-void ServersPage::runProof(const ProofRequest &request)
+void ServersPage::runProof(const ProofRequest &request, const QStringList &confirmed)
 {
     runJob<Proof>(
         tr("Replaying the pulled messages…"), m_service.prove(request),
-        [this, request](const Proof &proof) {
+        [this, request, confirmed](const Proof &proof) {
             using enum ReplayVerdict::Kind;
             m_proofs = proof.channels;
             m_notes.clear();
@@ -510,24 +510,29 @@ void ServersPage::runProof(const ProofRequest &request)
                                   saveReport(full.html);
                               });
             };
-            const auto confirmAndSave = [this, request, saveWithData] {
+            SideEffects unrecorded;
+            QStringList receivers = confirmed;
+            for (const ChannelProof &each : m_proofs) {
+                unrecorded |= each.report.obstacle.unrecorded;
+                receivers += each.report.obstacle.receivers;
+            }
+            const auto confirmAndSave = [this, request, receivers, saveWithData] {
                 if (request.recorded) // The proof runs again.
-                    whenRecordingConfirmed(this, {}, saveWithData);
+                    whenRecordingConfirmed(this, receivers, saveWithData);
                 else
                     saveWithData();
             };
             std::vector<MessageBar::Link> links{
                 {tr("Save report…"), [this, html = proof.html] { saveReport(html); }},
                 {tr("With patient data…"), confirmAndSave}};
-            const auto lacksRecording = [](const ChannelProof &each) {
-                return bool(each.report.obstacle.unrecorded);
-            };
-            if (!request.recorded && std::ranges::any_of(m_proofs, lacksRecording)) {
+            if (!request.recorded && unrecorded) {
                 ProofRequest recording = request;
-                recording.recorded = recordableEffects;
-                links.push_back({tr("Read from the real peers…"), [this, recording] {
-                                     whenRecordingConfirmed(
-                                         this, {}, [this, recording] { runProof(recording); });
+                recording.recorded = effectsToRecord(unrecorded);
+                const auto record = [this, recording, receivers] {
+                    runProof(recording, receivers);
+                };
+                links.push_back({tr("Read from the real peers…"), [this, receivers, record] {
+                                     whenRecordingConfirmed(this, receivers, record);
                                  }});
             }
             m_bar->show(different > 0                  ? BarKind::Error

@@ -81,7 +81,8 @@ private:
     void acceptHeld(const PullRequest &request, const std::vector<HeldChange> &shown,
                     const ImportParts &chosen);
     void prove();
-    void runProof(const ProofRequest &request);
+    /// `confirmed` has the receivers that the user was told of, if `request` records calls.
+    void runProof(const ProofRequest &request, const QStringList &confirmed = {});
     void saveReport(const QByteArray &html);
     void debugFailure(std::vector<ChannelId> candidates);
     void reviewPush(const ServerChannel &channel);
