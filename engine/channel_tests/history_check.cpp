@@ -68,6 +68,19 @@ void keepChosenDestinations(const Message &stored, RawMessage &input)
         input.destinationIds = chosen;
 }
 
+// Comparing two results takes about 800 bytes for each value, even an empty one, so a long report
+// costs far more than a document of the same size in one field.
+bool takesTooMuchMemory(const QByteArray &input)
+{
+    constexpr qsizetype maxBytes = 16'000'000;
+    constexpr qsizetype maxValues = 250'000;
+    const auto isSeparator = [](char byte) {
+        return std::string_view("|^~&*:;,<'\t\r\n").find(byte) != std::string_view::npos;
+    };
+    return input.size() > HistoryCheckRequest::affordableSize
+        && (input.size() > maxBytes || std::ranges::count_if(input, isSeparator) > maxValues);
+}
+
 PreviewSetup setupOfReplay(PreviewSetup setup)
 {
     setup.replies.clear();
@@ -92,6 +105,8 @@ public:
     // Leaves out the messages that are too large, and those that would begin after `time`. The
     // newest ones always run, since they say most about the next ones.
     void limitCost(std::chrono::milliseconds time) { m_allowedTime = time; }
+
+    void setMemory(CheckMemory memory) { m_memory = memory; }
 
     // The tasks refer to this object.
     ~HistoryCheck()
@@ -149,6 +164,7 @@ public:
     /// Returns what the scripts of the messages were refused.
     SideEffects blocked() const { return m_blocked; }
     SideEffects unrecorded() const { return m_unrecorded; }
+    const QStringList &receivers() const { return m_receivers; }
     bool hasImportedMessages() const { return m_hasImportedMessages; }
     const std::vector<MessageId> &idsThatRan() const { return m_ran; }
     /// These require that run() has succeeded.
@@ -193,11 +209,18 @@ private:
             const MessageId id = *next++;
             Result<RawMessage> input = stored ? storedInput(m_reader, *stored, m_setup.channel)
                                               : stored.error();
+            // Attachments may have made it larger than its stored size.
             const bool isTooLarge = input && m_allowedTime
                 && input->content.size() > HistoryCheckRequest::affordableSize;
-            if (isTooLarge) { // Its attachments have made it so.
+            const bool endangersChannels = input && !isTooLarge
+                && m_memory == CheckMemory::SharedWithChannels
+                && takesTooMuchMemory(input->content);
+            if (isTooLarge || endangersChannels) {
                 bytes += input->content.size();
-                m_observer.addUnchecked(id, UncheckedReason::TooLarge, {});
+                m_observer.addUnchecked(id, UncheckedReason::TooLarge,
+                                        endangersChannels
+                                            ? u"The deployed channels could run out of memory"_s
+                                            : QString());
                 ++m_done;
                 continue;
             }
@@ -324,6 +347,8 @@ private:
             m_hasImportedMessages |= rerun.stored.message.importId.has_value();
             m_blocked |= run.notes.obstacle.blocked;
             m_unrecorded |= run.notes.obstacle.unrecorded;
+            m_receivers += run.notes.obstacle.receivers;
+            m_receivers.removeDuplicates();
             if (run.isBlocked() && m_before)
                 m_observer.compareBlocked(id, rerun.before, run);
 
@@ -353,12 +378,14 @@ private:
     ReplayObserver &m_observer;
     SideEffects m_blocked;
     SideEffects m_unrecorded;
+    QStringList m_receivers;
     EditCoverage m_coverage; // Lacks the statements, which the next two stand for.
     std::set<int> m_reachedBefore;
     std::set<int> m_reachedAfter;
     qint64 m_done = 0;
     std::vector<MessageId> m_ran;
     std::optional<std::chrono::milliseconds> m_allowedTime;
+    CheckMemory m_memory = CheckMemory::Unlimited;
     // The next two are set before the first message goes to m_thread.
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     std::set<MessageId> m_newest;
@@ -485,7 +512,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress,
-                                               const Baseline *baseline)
+                                               const Baseline *baseline, CheckMemory memory)
 {
     PreviewSetup setup = request.setup;
     std::vector<ChannelEdit> edits;
@@ -504,6 +531,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                  HistoryAggregator::Version::Unedited);
         const std::function<void(qint64)> noProgress = [&progress](qint64) { progress(0); };
         HistoryCheck recorder(setup, std::nullopt, reader, unused, stop, noProgress);
+        recorder.setMemory(memory);
         RETURN_IF_ERROR(recorder.run(ids, open));
         recording = setup.calls = recorder.recording();
         setup.recorded = {};
@@ -518,6 +546,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                : HistoryAggregator::Version::Edited);
     HistoryAggregator secondAggregator = aggregator;
     HistoryCheck check(setup, before, reader, aggregator, stop, progress);
+    check.setMemory(memory);
     const bool isLimited = request.extent == HistoryCheckRequest::Extent::Affordable;
     std::vector<MessageId> chosen = ids;
     if (isLimited) {
@@ -535,7 +564,9 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
         const std::function<void(qint64)> atEnd = [&](qint64) { progress(std::ssize(ids)); };
         const RunVersions run = [&](const auto &version, const auto &former, const auto &some,
                                     auto &observer) {
-            return HistoryCheck(version, former, reader, observer, stop, atEnd).run(some, open);
+            HistoryCheck again(version, former, reader, observer, stop, atEnd);
+            again.setMemory(memory);
+            return again.run(some, open);
         };
 
         // Telling random values from changed ones takes three more passes.
@@ -547,7 +578,9 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
 
     report.effect.total = std::ssize(ids);
     report.obstacle = {obstacle.text, obstacle.blocked | check.blocked(),
-                       obstacle.unrecorded | check.unrecorded()};
+                       obstacle.unrecorded | check.unrecorded(),
+                       obstacle.receivers + check.receivers()};
+    report.obstacle.receivers.removeDuplicates();
     if (request.setup.recorded)
         report.recording = recording ? *recording : check.recording();
     if (!edits.empty() && check.hasImportedMessages())

@@ -334,7 +334,9 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
     return checkAgainstHistory(
         complete, ids, *reader, m_open, control.stop,
         [&](qint64 done) { control.report(done, qint64(ids.size())); },
-        baseline ? &*baseline : nullptr);
+        baseline ? &*baseline : nullptr,
+        m_previews.hasDeployedChannels() ? CheckMemory::SharedWithChannels
+                                         : CheckMemory::Unlimited);
 }
 
 } // namespace millrace
