@@ -28,9 +28,11 @@ millrace_add_module(millrace_message_jobs
         prune_scheduler.cpp
         repair_preview.cpp
         reprocess_decision.cpp
+        reprocess_job_run.cpp
         reprocess_job_store.cpp
         reprocess_jobs.cpp
         reprocess_planner.cpp
+        reprocess_results.cpp
         reprocess_selection.cpp
         take_out.cpp
 )

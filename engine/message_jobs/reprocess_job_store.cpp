@@ -213,6 +213,16 @@ Result<void> applyResults(SqlMessageStore &store, const StoredJob &job)
 
 } // namespace
 
+std::vector<ChannelId> StoredJob::channelIds() const
+{
+    std::vector<ChannelId> ids;
+    for (size_t request = 0; request < requests.size(); ++request) {
+        if (std::ranges::count(ids, channelOf(request)) == 0)
+            ids.push_back(channelOf(request));
+    }
+    return ids;
+}
+
 QString ReprocessJobStore::inputId(const StoredJob &job, qint64 index)
 {
     return inputIdOf(job.id, index, job.run);

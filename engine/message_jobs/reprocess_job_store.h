@@ -51,6 +51,8 @@ struct StoredJob
     {
         return requests[request].messages.query.channelId;
     }
+    /// Returns each channel once, in the order of the requests.
+    std::vector<ChannelId> channelIds() const;
     bool repairs() const { return requests.front().isRepair(); } ///< Repairs come first.
     bool resends() const { return !std::ranges::all_of(requests, &ReprocessRequest::isRepair); }
 };
