@@ -33,6 +33,7 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         message_table_model.cpp
         message_table_view.cpp
         messages_page.cpp
+        pending_selection.cpp
         people_row.cpp
         preview_comparison.cpp
         reprocess_form.cpp

@@ -69,11 +69,6 @@ namespace {
 
 constexpr int refreshPauseMillis = 250;
 
-QString idTerm(MessageId id)
-{
-    return u"id:%1"_s.arg(id);
-}
-
 // A search for what waits or has failed finds nothing once all is well, which is no fault of the
 // filter. Returns an empty string for any other search.
 QString textForNothingOpen(const QString &line)
@@ -588,8 +583,8 @@ void MessageBrowser::enterChannel(const ChannelId &id)
     if (config == m_searched.end())
         return;
     const bool isAnother = m_channelId != id;
-    if (isAnother) // IDs of the other channel mean nothing here.
-        m_shownBefore = m_toFollow = m_toKeep = 0;
+    if (isAnother)
+        m_pendingSelection.channelChanged();
     m_channelId = id;
     m_channel = *config;
     m_table->setChannel(m_channel);
@@ -687,7 +682,7 @@ void MessageBrowser::connectActions()
     connect(button, &QPushButton::clicked, reprocess, &QAction::trigger);
     connect(reprocess, &QAction::enabledChanged, button, &QWidget::setEnabled);
     m_searchBar->appendWidget(button);
-    connect(m_table, &QAbstractItemView::pressed, this, [this] { m_selectedFirst.clear(); });
+    connect(m_table, &QAbstractItemView::pressed, this, [this] { m_pendingSelection.rowChosen(); });
     m_searchBar->appendWidget(more);
 
     const auto openScript = [this](MetaDataId connector, const SourceLocation &location) {
@@ -699,7 +694,7 @@ void MessageBrowser::connectActions()
             });
     connect(m_table, &MessageTableView::ruleRequested, this, openScript);
     connect(m_actions, &MessageActions::messageCreated, this, [this](MessageId id) {
-        m_toFollow = id;
+        m_pendingSelection.follow(id);
         rowsArrived(); // Its row may be there already.
     });
     hideWhileMasked(m_filterLine, [this] {
@@ -1101,7 +1096,7 @@ JobScope MessageBrowser::jobScope()
     scope.capturedAt = QDateTime::currentMSecsSinceEpoch();
     if (const MessageSummary *newest = m_model->summary(m_model->index(0, 0)))
         scope.newestListed = newest->receivedDate;
-    scope.isSelectionAutomatic = scope.selected == m_selectedFirst;
+    scope.isSelectionAutomatic = m_pendingSelection.isAutomatic(scope.selected);
     scope.matching = m_queries;
     scope.hasSeveralChannels = m_hasSeveralChannels;
     scope.sameCause = sameCauseQuery();
@@ -1216,8 +1211,7 @@ void MessageBrowser::connectTable()
                     m_loader->reload();
             });
     connect(m_table, &MessageTableView::currentMessageChanged, this, [this](MessageId id) {
-        m_toFollow = m_toKeep = 0;
-        m_selectFirst = false;
+        m_pendingSelection.currentChanged();
         if (view() != View::List)
             return;
         if (m_table->currentChannel() != m_channelId)
@@ -1281,9 +1275,7 @@ void MessageBrowser::runFilter()
         m_actions->bar()->endResult();
     }
 
-    m_selectFirst = true;
-    m_toKeep = 0;
-    m_shownBefore = shownMessage();
+    m_pendingSelection.searchStarted(shownMessage());
     m_loader->clear({}); // A message that is still loading may not match the new filter.
     m_ranLine = m_filterLine->text().trimmed();
     m_status->start(m_queries);
@@ -1361,8 +1353,8 @@ void MessageBrowser::jobEnded()
         refresh();
     } else {
         // A refresh reads only new and visible rows, but a job can change which others match.
-        m_toKeep = view() == View::List ? m_table->currentMessage() : 0;
-        m_keptRow = std::max(0, rowOf(m_toKeep).row());
+        const MessageId current = view() == View::List ? m_table->currentMessage() : 0;
+        m_pendingSelection.keep(current, rowOf(current).row());
         m_model->setQueries(m_queries);
         m_people->setQueries(m_queries);
     }
@@ -1384,48 +1376,7 @@ void MessageBrowser::rowsArrived()
     if (view() != View::List)
         return;
 
-    if (rowOf(m_toFollow).isValid())
-        m_toSelect = std::exchange(m_toFollow, 0);
-    if (m_toSelect) {
-        const QModelIndex row = rowOf(m_toSelect);
-        if (row.isValid()) {
-            m_toSelect = 0;
-            m_selectFirst = false;
-            m_selectedFirst.clear();
-            m_table->setCurrentIndex(row);
-            m_table->scrollTo(row);
-        } else if (!m_model->isLoading()) {
-            // The message is shown even without a row, so the next refresh must not select another.
-            m_selectFirst = false;
-            const MessageId id = std::exchange(m_toSelect, 0);
-            if (m_ranLine.isEmpty()) { // Keep the user's filter.
-                m_filterLine->setText(idTerm(id));
-                runFilter();
-            }
-        }
-    } else if (m_toKeep && !m_model->isLoading()) {
-        if (const QModelIndex row = rowOf(std::exchange(m_toKeep, 0)); row.isValid())
-            m_table->setCurrentIndex(row);
-        else if (m_toFollow && m_model->rowCount() > 0) // The user has corrected it, and goes on.
-            m_table->setCurrentIndex(
-                m_model->index(std::min(m_keptRow, m_model->rowCount() - 1), 0));
-        else if (shownMessage())
-            dropShown();
-    } else if (m_selectFirst && m_model->rowCount() > 0) {
-        // Until several channels have been searched, a newer match can still come.
-        if (m_hasSeveralChannels && m_model->isLoading()) {
-            if (!m_status->isSlow()) // A quick search must not flash another patient's message.
-                return;
-            m_table->setCurrentIndex(m_model->index(0, 0));
-            m_selectFirst = true; // Only the user's choice ends this.
-            return;
-        }
-        m_selectFirst = false;
-        const QModelIndex shown = rowOf(shownMessage() ? shownMessage() : m_shownBefore);
-        m_table->setCurrentIndex(shown.isValid() && !m_hasSeveralChannels ? shown
-                                                                          : m_model->index(0, 0));
-        m_selectedFirst = m_table->selectionByChannel();
-    }
+    selectPendingRow();
 
     // After an automatic selection, the form starts with all matches.
     if (!m_model->isLoading() && std::exchange(m_reprocessesMatches, false)
@@ -1433,22 +1384,61 @@ void MessageBrowser::rowsArrived()
         m_actions->action(MessageActions::Command::Reprocess)->trigger();
 }
 
+void MessageBrowser::selectPendingRow()
+{
+    const PendingSelection::Step step = m_pendingSelection.takeStep(
+        {.rowOf = [this](MessageId id) { return rowOf(id).row(); },
+         .rowCount = m_model->rowCount(),
+         .isLoading = m_model->isLoading(),
+         .hasSeveralChannels = m_hasSeveralChannels,
+         .isSlow = m_status->isSlow(),
+         .shown = shownMessage()});
+
+    using Action = PendingSelection::Step::Action;
+    switch (step.action) {
+    case Action::None: break;
+    case Action::Reveal: revealRow(m_model->index(step.row, 0)); break;
+    case Action::Select: m_table->setCurrentIndex(m_model->index(step.row, 0)); break;
+    case Action::SelectAutomatically:
+        m_table->setCurrentIndex(m_model->index(step.row, 0));
+        m_pendingSelection.setAutomatic(m_table->selectionByChannel());
+        break;
+    case Action::SelectForNow:
+        m_table->setCurrentIndex(m_model->index(step.row, 0));
+        m_pendingSelection.awaitNewerMatch();
+        break;
+    case Action::SearchById:
+        if (m_ranLine.isEmpty()) // Keep the user's filter.
+            searchById(step.message);
+        break;
+    case Action::DropShown: dropShown(); break;
+    }
+}
+
+void MessageBrowser::revealRow(const QModelIndex &row)
+{
+    m_table->setCurrentIndex(row);
+    m_table->scrollTo(row);
+}
+
+void MessageBrowser::searchById(MessageId id)
+{
+    m_filterLine->setText(u"id:%1"_s.arg(id));
+    runFilter();
+}
+
 void MessageBrowser::showMessage(MessageId id)
 {
     m_actions->panel()->dismiss();
     setView(View::List);
-    const QModelIndex row = rowOf(id);
-    if (row.isValid()) {
-        m_selectedFirst.clear();
-        m_table->setCurrentIndex(row);
-        m_table->scrollTo(row);
+    if (const QModelIndex row = rowOf(id); row.isValid()) {
+        m_pendingSelection.rowChosen();
+        revealRow(row);
         return;
     }
-    m_toSelect = id;
-    if (!m_model->isLoading()) {
-        m_filterLine->setText(idTerm(id));
-        runFilter();
-    }
+    m_pendingSelection.request(id);
+    if (!m_model->isLoading())
+        searchById(id);
     loadMessage(id);
 }
 

@@ -12,6 +12,7 @@
 #include "engine/model/channel_config.h"
 #include "engine/model/message.h"
 #include "engine/model/source_location.h"
+#include "ui/messages/browser/pending_selection.h"
 
 #include <QSet>
 #include <QThreadPool>
@@ -44,11 +45,11 @@ class SearchStatus;
 /// The Message Browser: a filter, a live table of messages, and the stages of the selected message
 /// side by side. The table can give way to the errors by cause, or the page to field statistics.
 ///
-/// This class decides what is searched and selected. ListArea, SearchStatus, MessageReports and
-/// MessageLoader show the results, and updateState() derives the rest. A failed query or a deleted
-/// channel is reported in a message bar; a message that cannot be loaded is reported in the panes.
-/// Its QWidget::actions() are the commands of its page. The services must outlive the browser. UI
-/// thread only.
+/// This class decides what is searched, and PendingSelection what is selected. ListArea,
+/// SearchStatus, MessageReports and MessageLoader show the results, and updateState() derives the
+/// rest. A failed query or a deleted channel is reported in a message bar; a message that cannot be
+/// loaded is reported in the panes. Its QWidget::actions() are the commands of its page. The
+/// services must outlive the browser. UI thread only.
 class MessageBrowser : public QWidget
 {
     Q_OBJECT
@@ -164,6 +165,9 @@ private:
     void jobEnded();
     void dropShown();
     void rowsArrived();
+    void selectPendingRow();
+    void revealRow(const QModelIndex &row);
+    void searchById(MessageId id);
     void loadMessage(MessageId id);
     void restoreLayout();
     void restoreColumns();
@@ -184,16 +188,9 @@ private:
     QSet<ChannelId> m_changed; ///< Since the last refresh.
     ChannelId m_channelId;
     ChannelConfig m_channel;
-    MessageId m_shownBefore = 0; ///< Selected again if the new search finds it.
-    MessageId m_toSelect = 0; ///< Selected when its row arrives.
-    MessageId m_toFollow = 0; ///< Likewise, but without changing the filter to get that row.
+    PendingSelection m_pendingSelection;
     bool m_owesFiveStages = false; ///< Whether a form has switched the panes to Raw and Sent.
-    int m_keptRow = 0; ///< Where `m_toKeep` was.
-    MessageId m_toKeep = 0; ///< Selected again after a job, or else removed from the panes.
     int m_tableHeight = 0; ///< The most that the user wants it to take, or 0.
-    bool m_selectFirst = false; ///< Select the first result of the filter just run.
-    /// The selection that this has led to, until the user makes one.
-    std::map<ChannelId, std::vector<MessageId>> m_selectedFirst;
     bool m_refreshWaits = false;
     bool m_mayHaveOutdatedRows = false;
     QString m_formLine; ///< The filter with which the Reprocess form was opened.
