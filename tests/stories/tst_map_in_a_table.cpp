@@ -12,7 +12,7 @@
 #include "ui/document/field_rule.h"
 #include "ui/document/step_text.h"
 #include "ui/search/searched_fields.h"
-#include "ui/shell/channel_dialogs.h"
+#include "ui/shell/remedy_dialogs.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/steps/step_list_pane.h"
 #include "ui/widgets/message_bar.h"
@@ -352,7 +352,7 @@ private Q_SLOTS:
             PropertyTree &step = tree.find("sourceConnector/transformer/elements")->children.back();
             step.set("script", step.string("script").section(u'\n', 0, -2).toUtf8());
         }));
-        user->window()->findChild<ChannelDialogs *>()->applyRemedy(
+        user->window()->findChild<RemedyDialogs *>()->applyRemedy(
             m_channel, mapping::checkTables(document()->tree()).at(0));
         QVERIFY(waitForIdle());
         user->keepScreen("table-11-item");

@@ -47,6 +47,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         file_drops.cpp
         follow_up_notice.cpp
         hold_banner.cpp
+        import_dialogs.cpp
         keys_page.cpp
         locator.cpp
         locator_index.cpp
@@ -67,7 +68,9 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         phrase_match.cpp
         rail_groups.cpp
         recovery_notices.cpp
+        remedy_dialogs.cpp
         remove_examples_dialog.cpp
+        revision_watch.cpp
         stall_watchdog.cpp
         status_line.cpp
         tags_dialog.cpp

@@ -1,35 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/channel_dialogs.h"
 
-#include "engine/api/endpoint_service.h"
-#include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/java_settings.h"
-#include "engine/model/problem_groups.h"
 #include "ui/channel/bulk_storage_dialog.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/export_notice.h"
 #include "ui/core/write_file.h"
 #include "ui/dashboard/clear_statistics_dialog.h"
 #include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/send/send_dialog.h"
-#include "ui/preview/sample_setup.h"
-#include "ui/problems/problem_remedy.h"
 #include "ui/review/file_differences.h"
-#include "ui/review/import_review_dialog.h"
-#include "ui/widgets/engine_path.h"
+#include "ui/shell/revision_watch.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/text.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QInputDialog>
 
 #include <algorithm>
 
@@ -37,15 +27,13 @@ namespace millrace::ui {
 
 ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &channels,
                                ChannelCommands &commands, ChannelMaker &maker,
-                               ChannelDocuments &documents, Previews &previews, const Bars &bars,
-                               QWidget *window)
+                               ChannelDocuments &documents, Previews &previews, MessageBar *notice,
+                               MessageBar *question, QWidget *window)
     : QObject(window), m_channelService(services.channels), m_messageService(services.messages),
       m_configurationService(services.configuration), m_folderService(services.folder),
       m_monitorService(services.monitor), m_channels(channels), m_commands(commands),
-      m_documents(documents), m_previews(previews), m_endpointService(services.endpoints),
-      m_dataDir(services.dataDir), m_isolation(services.isolation),
-      m_importer(services.channels, window), m_notice(bars.notice), m_question(bars.question),
-      m_importQuestion(bars.importQuestion), m_window(window)
+      m_documents(documents), m_previews(previews), m_notice(notice), m_question(question),
+      m_window(window)
 {
     connect(&commands, &ChannelCommands::failed, this, &ChannelDialogs::showFailure);
     connect(&commands, &ChannelCommands::sendRequested, this, [this](const ChannelId &id) {
@@ -96,17 +84,6 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
     });
     connect(&commands, &ChannelCommands::deployAllRequested, this, &ChannelDialogs::askDeployAll);
     connect(&channels, &ChannelList::failed, this, &ChannelDialogs::showFailure);
-    connect(&m_importer, &Importer::known, this, &ChannelDialogs::confirmReplace);
-    connect(m_importQuestion, &MessageBar::dismissed, this, &ChannelDialogs::cancelImport);
-    connect(&m_importer, &Importer::progressed, this, [this](int number, int count) {
-        const QString lead = tr("Importing file %1 of %2…").arg(number).arg(count);
-        if (number == 1)
-            m_notice->announce(MessageBar::Kind::Info, lead);
-        else if (m_notice->kind() == MessageBar::Kind::Info)
-            m_notice->setLead(lead);
-    });
-
-    connect(&m_importer, &Importer::finished, this, &ChannelDialogs::showImport);
     connect(&maker, &ChannelMaker::failed, this, &ChannelDialogs::showFailure);
     connect(&maker, &ChannelMaker::made, this, [this](const QString &id) {
         m_channels.reload();
@@ -172,435 +149,6 @@ void ChannelDialogs::showMade(const ChannelId &id)
     limitNotice(id, hasStopped);
 }
 
-void ChannelDialogs::importFiles(const QStringList &files)
-{
-    const auto proceed = [this, files] { m_importer.importFiles(files); };
-    if (m_importGuard)
-        m_importGuard(files, proceed);
-    else
-        proceed();
-}
-
-void ChannelDialogs::chooseImport()
-{
-    const QStringList files = QFileDialog::getOpenFileNames(
-        m_window, tr("Import channels"), {}, tr("Channel files (*.xml);;All files (*)"));
-    if (!files.isEmpty())
-        importFiles(files);
-}
-
-void ChannelDialogs::chooseFolderImport()
-{
-    const QString folder = QFileDialog::getExistingDirectory(m_window, tr("Import a folder"));
-    if (!folder.isEmpty())
-        importFiles({folder});
-}
-
-void ChannelDialogs::openFiles(const QStringList &fileNames)
-{
-    QStringList channelFiles;
-    for (const QString &fileName : fileNames) {
-        if (QFileInfo(fileName).isDir()) {
-            channelFiles << fileName;
-            continue;
-        }
-        QFile file(fileName);
-        if (!file.open(QIODevice::ReadOnly)) {
-            showFailure(tr("%1 can't be read.").arg(QFileInfo(fileName).fileName()),
-                        file.errorString());
-            continue;
-        }
-        const QByteArray content = file.readAll();
-        if (fileKind(content) == FileKind::ChannelFile) {
-            channelFiles << fileName;
-        } else {
-            openSendDialog(m_commands.selection().empty() ? QString()
-                                                          : m_commands.selection().front());
-            m_sendDialog->setContent(content, QFileInfo(fileName).fileName());
-        }
-    }
-    if (!channelFiles.isEmpty())
-        importFiles(channelFiles);
-}
-
-void ChannelDialogs::confirmReplace(const std::vector<ChannelId> &ids)
-{
-    m_channels.reload();
-    QStringList names;
-    for (const ChannelId &id : ids)
-        names << m_channels.name(id);
-    const auto unsavedNow = [this, ids] {
-        QStringList unsavedNames;
-        for (const auto &document : m_documents.all()) {
-            if (std::find(ids.begin(), ids.end(), document->id()) == ids.end())
-                continue;
-            document->flush();
-            if (document->isModified())
-                unsavedNames << document->channel().name;
-        }
-        return unsavedNames;
-    };
-
-    const QStringList unsaved = unsavedNow();
-    constexpr qsizetype maxListedNames = 5;
-    const QString lead = ids.size() == 1
-        ? tr("%1 already exists in this workspace.").arg(names.front())
-        : tr("%n channels already exist in this workspace.", nullptr, int(ids.size()));
-    QStringList lines;
-    if (ids.size() > 1)
-        lines << names.mid(0, maxListedNames).join(tr(", "))
-                + (names.size() > maxListedNames ? tr(", …") : QString());
-    if (!unsaved.isEmpty())
-        lines << tr("Replacing discards unsaved edits of %1.").arg(unsaved.join(tr(", ")));
-    QStringList queued;
-    for (const ChannelId &id : ids) {
-        if (const ChannelSnapshot *channel = m_channels.find(id);
-            channel && channel->statistics.current.queued > 0)
-            queued << channel->name;
-    }
-
-    if (!queued.isEmpty())
-        lines << tr("The imported destinations would send the queued messages of %1.")
-                     .arg(queued.join(tr(", ")));
-    const std::function<bool()> isUnchanged = watchRevisions(ids);
-    const auto goOn = [this, ids, unsaved, unsavedNow, isUnchanged](Importer::Known choice) {
-        return [this, ids, unsaved, unsavedNow, isUnchanged, choice] {
-            m_importQuestion->dismiss();
-            if (choice == Importer::Known::Replace
-                && (!isUnchanged() || unsavedNow().size() > unsaved.size()))
-                confirmReplace(ids); // There are new edits that the question did not cover.
-            else
-                m_importer.goOn(choice);
-        };
-    };
-
-    m_importQuestion->ask(lead, lines.join(QLatin1Char('\n')),
-                          {{tr("Replace"), goOn(Importer::Known::Replace)},
-                           {tr("Import as copy"), goOn(Importer::Known::Copy)}});
-}
-
-void ChannelDialogs::importAndDeploy(const QStringList &files)
-{
-    m_deploysImport = true;
-    importFiles(files);
-}
-
-void ChannelDialogs::cancelImport()
-{
-    m_deploysImport = false;
-    m_notice->show(MessageBar::Kind::Info,
-                   tr("Not imported: %1.").arg(m_importer.cancel().join(tr(", "))));
-}
-
-void ChannelDialogs::showImport(const Importer::Outcome &outcome)
-{
-    m_channels.reload();
-    for (const auto &document : m_documents.all()) {
-        // The user chose to replace the channel. Deploying saves first and must not restore the old
-        // edits.
-        if (document->isModified()
-            && std::find(outcome.channels.begin(), outcome.channels.end(), document->id())
-                != outcome.channels.end())
-            document->reload();
-    }
-
-    QStringList names;
-    for (const ChannelId &id : outcome.channels)
-        names << m_channels.name(id);
-    if (names.isEmpty())
-        names = outcome.parts;
-    const QString lead = names.isEmpty() ? tr("Nothing was imported.")
-        : names.size() <= 3              ? tr("Imported %1.").arg(names.join(tr(", ")))
-        : outcome.channels.empty() ? tr("Imported %n workspace items.", nullptr, int(names.size()))
-                                   : tr("Imported %n channels.", nullptr, int(names.size()));
-    if (!outcome.channels.empty()) {
-        m_commands.setSelection({outcome.channels.front()});
-        Q_EMIT navigationRequested({PageId::Dashboard});
-        m_notice->announce(MessageBar::Kind::Info, lead, tr("Checking…"));
-    }
-    checkImport(outcome, lead, 0, {});
-}
-
-// Validates one channel at a time, from the one at `next` on.
-void ChannelDialogs::checkImport(const Importer::Outcome &outcome, const QString &lead, size_t next,
-                                 ProblemModel::Checklist problems)
-{
-    for (; next < outcome.channels.size(); ++next) {
-        const Result<ChannelConfig> channel = m_channelService.channelConfig(
-            outcome.channels[next]);
-        if (!channel)
-            continue;
-        whenReady(this, m_channelService.checkChannel(*channel),
-                  [this, outcome, lead, next, problems](const std::vector<ChannelProblem> &found) {
-                      ProblemModel::Checklist all = problems;
-                      for (const ChannelProblem &problem : found) {
-                          if (!isWorkspaceWarning(problem))
-                              all[outcome.channels[next]].push_back(problem);
-                      }
-                      checkImport(outcome, lead, next + 1, std::move(all));
-                  });
-        return;
-    }
-    showCheckedImport(outcome, lead, problems);
-}
-
-void ChannelDialogs::showCheckedImport(const Importer::Outcome &outcome, const QString &lead,
-                                       const ProblemModel::Checklist &problems)
-{
-    QStringList warnings = outcome.warnings;
-    std::vector<ChannelId> deployable = outcome.channels;
-    std::vector<CheckedChannel> checked;
-    for (const auto &[id, found] : problems) {
-        checked.push_back({id, m_channels.name(id), found});
-        for (const ChannelProblem &problem : found) {
-            if (problem.is("missing-plugin/connector"_code))
-                std::erase(deployable, id);
-        }
-    }
-
-    ProblemList::Count count;
-    ProblemModel::Checklist checklist;
-    for (const ProblemGroup &group : groupProblems(std::move(checked))) {
-        ++(group.isError ? count.errors : count.warnings);
-        checklist[group.channel.isEmpty() ? ProblemList::workspaceId : group.channel].push_back(
-            group.problem);
-    }
-
-    if (!problems.empty())
-        warnings.prepend(
-            tr("Problems lists %1 for this import.").arg(ProblemList::countText(count)));
-    std::vector<ChannelConfig> imported;
-    for (const ChannelId &id : outcome.channels) {
-        if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
-            imported.push_back(*channel);
-    }
-
-    const authoring::PathProposal paths = proposePaths(imported);
-    std::vector<MessageBar::Link> links;
-    if (!outcome.channels.empty()) {
-        if (!paths.mappings.isEmpty())
-            links.push_back({tr("Map Windows paths"),
-                             [this, paths, deployable] { mapPaths(paths, deployable); }});
-        if (!deployable.empty())
-            links.push_back(deployLink(deployable));
-    }
-
-    if (!outcome.migration.isEmpty()) {
-        links.push_back({tr("Migration report"), [this, report = outcome.migration] {
-                             showMigrationReport(report, m_window);
-                         }});
-    }
-
-    const MessageBar::Kind kind = !outcome.problems.isEmpty() ? MessageBar::Kind::Error
-        : !warnings.isEmpty() || !outcome.migration.isEmpty() ? MessageBar::Kind::Warning
-                                                              : MessageBar::Kind::Good;
-    const QString text = (outcome.problems + warnings).join(QLatin1Char('\n'));
-    if (kind == MessageBar::Kind::Warning && !outcome.migration.isEmpty()) // Only this leads to it.
-        m_notice->announce(kind, lead, text, std::move(links));
-    else
-        m_notice->show(kind, lead, text, std::move(links));
-    if (!problems.empty())
-        Q_EMIT problemsImported(checklist);
-
-    if (std::exchange(m_deploysImport, false) && !deployable.empty() && outcome.problems.isEmpty())
-        m_commands.runForAll(ChannelCommands::Command::Deploy, deployable);
-}
-
-void ChannelDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &problem)
-{
-    const ProblemRemedy remedy = ProblemRemedy::of(problem);
-    NavigationTarget target = ProblemList::targetFor(id, problem);
-    switch (remedy.kind) {
-    case ProblemRemedy::Kind::OpenLocation: break;
-    case ProblemRemedy::Kind::MapPaths:
-        if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id)) {
-            const authoring::PathProposal paths = proposePaths({*channel});
-            if (!paths.mappings.isEmpty())
-                return mapPaths(paths, {id});
-        }
-        target = {PageId::Endpoints};
-        break;
-    case ProblemRemedy::Kind::UpdateTable:
-        Q_EMIT navigationRequested(target);
-        return updateTable(id, problem.location, authoring::mapping::updateTable);
-    case ProblemRemedy::Kind::ChooseItem:
-        Q_EMIT navigationRequested(target);
-        return askMeantItem(id, problem);
-    case ProblemRemedy::Kind::RecordHeader:
-        Q_EMIT navigationRequested(target);
-        return askCsvHeader(id);
-    case ProblemRemedy::Kind::AddLibrary: return addLibraries(id);
-    case ProblemRemedy::Kind::AddDriver:
-        return copyJarFiles(QDir(m_dataDir).filePath(driverFolderName));
-    case ProblemRemedy::Kind::Deploy: return m_commands.run(ChannelCommands::Command::Deploy, id);
-    case ProblemRemedy::Kind::AddKey:
-        target = {PageId::ConfigurationMap, {}, ItemPlace{remedy.name}};
-        break;
-    case ProblemRemedy::Kind::ChooseLibraries:
-        target = {PageId::Channel, id, SummaryPlace{u"libraries"_s}};
-        break;
-    case ProblemRemedy::Kind::OpenTemplate: {
-        const auto templates = codeTemplatesOf(id, m_configurationService.codeTemplateLibraries());
-        if (const auto code = findItemBy(templates, &CodeTemplate::name, remedy.name))
-            target = {PageId::CodeTemplates, {}, ScriptPlace{code->id}};
-        break;
-    }
-    }
-    Q_EMIT navigationRequested(target);
-}
-
-MessageBar::Link ChannelDialogs::deployLink(const std::vector<ChannelId> &ids)
-{
-    return {tr("Deploy now"), [this, ids] {
-                m_notice->dismiss();
-                m_commands.runForAll(ChannelCommands::Command::Deploy, ids);
-            }};
-}
-
-void ChannelDialogs::updateTable(const ChannelId &id, const ProblemLocation &location,
-                                 const TableChange &change)
-{
-    const std::shared_ptr<ChannelDocument> document = m_documents.open(id);
-    if (!document)
-        return;
-
-    const char *name = location.part == ProblemPart::ResponseTransformer ? "responseTransformer"
-                                                                         : "transformer";
-    Result<void> updated;
-    const Result<void> done = document->edit(tr("Update the table"), [&](PropertyTree &tree) {
-        PropertyTree *connector = connectorElement(tree, *location.connector);
-        if (PropertyTree *transformer = connector ? connector->child(name) : nullptr)
-            updated = change(*transformer, *connector);
-    });
-    if (!updated || !done)
-        showFailure(tr("The table was not updated."), (updated ? done : updated).error().message);
-}
-
-void ChannelDialogs::askMeantItem(const ChannelId &id, const ChannelProblem &problem)
-{
-    using authoring::mapping::MeantItem;
-    const auto answer = [&](MeantItem meant) {
-        return [this, id, problem, meant] {
-            m_question->dismiss();
-            Q_EMIT navigationRequested(ProblemList::targetFor(id, problem));
-            updateTable(id, problem.location, [&](PropertyTree &transformer, const PropertyTree &) {
-                return confirmTarget(transformer, problem.diagnostic, meant);
-            });
-        };
-    };
-
-    std::vector<MessageBar::Link> links{{tr("Each matching item"), answer(MeantItem::Matching)}};
-    if (problem.is("ambiguous-target/first"_code))
-        links.push_back({tr("The first item"), answer(MeantItem::First)});
-    m_question->ask(tr("Which item should this row change?"), problem.diagnostic.arguments.value(0),
-                    std::move(links));
-    m_question->setFocus(Qt::OtherFocusReason);
-}
-
-// In an ordinary workspace, a JAR file moves all channels of its resource to the JVM, so the user
-// decides which resource gets it.
-void ChannelDialogs::addLibraries(const ChannelId &id)
-{
-    const Result<ChannelConfig> channel = m_channelService.channelConfig(id);
-    const std::vector<LibraryResource> resources = m_configurationService.resources();
-    for (const QString &resourceId :
-         channel ? channel->resourceIds : std::vector{defaultResourceId}) {
-        const LibraryResource *resource = findResource(
-            resources, resourceId, channel ? resourceName(*channel, resourceId) : QString());
-        const QString folder = resource
-            ? QDir::cleanPath(QDir(m_dataDir).filePath(resource->directory))
-            : QString();
-        if (m_isolation == Isolation::Isolated
-            && folder.startsWith(QDir::cleanPath(m_dataDir) + u'/'))
-            return copyJarFiles(folder);
-    }
-    Q_EMIT navigationRequested({PageId::Resources});
-}
-
-void ChannelDialogs::copyJarFiles(const QString &folder)
-{
-    if (const QString host = engineHost(*m_window); !host.isEmpty())
-        return m_notice->show(MessageBar::Kind::Info,
-                              tr("Copy the JAR file to %1 on %2.").arg(folder, host));
-
-    const QStringList files = QFileDialog::getOpenFileNames(m_window, tr("Add JAR files"), {},
-                                                            tr("Java libraries (*.jar)"));
-    if (files.isEmpty())
-        return;
-
-    QDir().mkpath(folder);
-    QStringList problems;
-    for (const QString &path : files) {
-        const QString name = QFileInfo(path).fileName();
-        if (QFile file(path); !file.copy(QDir(folder).filePath(name)))
-            problems << u"%1: %2"_s.arg(name, file.errorString());
-    }
-    Q_EMIT librariesAdded();
-    if (!problems.isEmpty())
-        return showFailure(tr("Not all JAR files were copied to %1.").arg(folder),
-                           problems.join(u'\n'));
-    m_notice->show(MessageBar::Kind::Good, tr("Copied to %1.").arg(folder),
-                   tr("Channels load the files when they are next deployed."));
-}
-
-// The Column names need not be the titles, and the stored messages no longer have their header.
-void ChannelDialogs::askCsvHeader(const ChannelId &id)
-{
-    const QString row = QInputDialog::getMultiLineText(
-        m_window, tr("Record the header"),
-        tr("Paste the header row of a file that the channel reads correctly:"));
-    const std::shared_ptr<ChannelDocument> document = m_documents.open(id);
-    if (row.isEmpty() || !document)
-        return;
-
-    Result<void> recorded;
-    const Result<void> done = document->edit(tr("Record the header"), [&](PropertyTree &tree) {
-        recorded = recordCsvHeader(tree, row.section(u'\n', 0, 0).toUtf8());
-    });
-    if (!recorded || !done)
-        showFailure(tr("The header was not recorded."),
-                    (recorded ? done : recorded).error().message);
-}
-
-authoring::PathProposal ChannelDialogs::proposePaths(
-    const std::vector<ChannelConfig> &channels) const
-{
-    if (m_isolation == Isolation::Isolated) // All of its folders are local.
-        return {};
-    const auto known = PathMap::parse(m_configurationService.workspaceSettings().pathMappings);
-    return authoring::proposePathMappings(channels, known ? *known : PathMap(), m_dataDir);
-}
-
-void ChannelDialogs::mapPaths(const authoring::PathProposal &proposal,
-                              const std::vector<ChannelId> &deployable, qsizetype done)
-{
-    const auto folder = [](const QString &path) {
-        return Endpoint::ofFolder(path, Endpoint::Role::Destination);
-    };
-    const auto next = [=, this](const auto &outcome) {
-        if (!outcome)
-            return showFailure(tr("Not all Windows paths were mapped."), outcome.error().message);
-        mapPaths(proposal, deployable, done + 1);
-    };
-
-    if (done < proposal.folders.size())
-        return whenReady(this, m_endpointService.createFolder(folder(proposal.folders[done])),
-                         next);
-    const QString mapping = proposal.mappings.value(done - proposal.folders.size());
-    if (!mapping.isEmpty()) {
-        const EndpointRule rule{folder(mapping.section(u'=', 0, 0)), mapping.section(u'=', 1)};
-        return whenReady(this, m_endpointService.saveRule(rule, WaitingMessages::Undecided), next);
-    }
-
-    std::vector<MessageBar::Link> links;
-    if (!deployable.empty())
-        links.push_back(deployLink(deployable));
-    links.push_back(
-        {tr("Show endpoints"), [this] { Q_EMIT navigationRequested({PageId::Endpoints}); }});
-    m_notice->show(MessageBar::Kind::Good, tr("The Windows paths are mapped."),
-                   proposal.mappings.join(u'\n').replace(u'=', u" → "_s), std::move(links));
-}
-
 void ChannelDialogs::openSendDialog(const ChannelId &channelId)
 {
     if (!m_sendDialog) {
@@ -616,6 +164,12 @@ void ChannelDialogs::openSendDialog(const ChannelId &channelId)
     m_sendDialog->show();
     m_sendDialog->raise();
     m_sendDialog->activateWindow();
+}
+
+void ChannelDialogs::offerToSend(const QByteArray &content, const QString &fileName)
+{
+    openSendDialog(m_commands.selection().empty() ? QString() : m_commands.selection().front());
+    m_sendDialog->setContent(content, fileName);
 }
 
 void ChannelDialogs::chooseExport(const std::vector<ChannelId> &ids)
@@ -711,27 +265,6 @@ void ChannelDialogs::askDeployAll(ChannelCommands::Command command)
     m_question->setFocus(Qt::OtherFocusReason);
 }
 
-std::function<bool()> ChannelDialogs::watchRevisions(const std::vector<ChannelId> &ids)
-{
-    std::map<ChannelId, int> seen;
-    for (const ChannelId &id : ids) {
-        if (const Result<ChannelConfig> channel = m_channelService.channelConfig(id))
-            seen[id] = channel->revision;
-    }
-    return [this, seen] {
-        for (const auto &[id, revision] : seen) {
-            const Result<ChannelConfig> now = m_channelService.channelConfig(id);
-            if (now && now->revision != revision) {
-                m_notice->show(
-                    MessageBar::Kind::Error,
-                    tr("%1 was changed elsewhere. Check that change first.").arg(now->name));
-                return false;
-            }
-        }
-        return true;
-    };
-}
-
 void ChannelDialogs::askRemove(const ChannelId &id)
 {
     const ChannelSnapshot *channel = m_channels.find(id);
@@ -750,9 +283,9 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     m_question->ask(tr("Delete %1?").arg(channel->name), lost,
                     {{tr("Export first"), [this, id] { chooseExport({id}); }},
                      {tr("Delete channel and messages"),
-                      [this, id, isUnchanged = watchRevisions({id})] {
+                      [this, id, revisions = RevisionWatch(m_channelService, {id})] {
                           m_question->dismiss();
-                          if (isUnchanged())
+                          if (revisions.checkUnchanged(*m_notice))
                               removeUnlessUndelivered(id);
                       }},
                      {tr("Keep channel"), [this] { m_question->dismiss(); }}});
@@ -784,15 +317,15 @@ void ChannelDialogs::removeUnlessUndelivered(const ChannelId &id)
             const QStringList lines = describeUndelivered(work, {id});
             if (lines.isEmpty())
                 return m_commands.remove(id);
-            m_question->ask(
-                tr("Discard the undelivered messages of %1?").arg(m_channels.name(id)),
-                lines.join(u'\n'),
-                {{tr("Keep channel"), [this] { m_question->dismiss(); }},
-                 {tr("Discard them and delete"), [this, id, isUnchanged = watchRevisions({id})] {
-                      m_question->dismiss();
-                      if (isUnchanged())
-                          m_commands.remove(id);
-                  }}});
+            m_question->ask(tr("Discard the undelivered messages of %1?").arg(m_channels.name(id)),
+                            lines.join(u'\n'),
+                            {{tr("Keep channel"), [this] { m_question->dismiss(); }},
+                             {tr("Discard them and delete"),
+                              [this, id, revisions = RevisionWatch(m_channelService, {id})] {
+                                  m_question->dismiss();
+                                  if (revisions.checkUnchanged(*m_notice))
+                                      m_commands.remove(id);
+                              }}});
         });
 }
 

@@ -25,6 +25,7 @@
 #include "ui/shell/file_drops.h"
 #include "ui/shell/follow_up_notice.h"
 #include "ui/shell/hold_banner.h"
+#include "ui/shell/import_dialogs.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/look_commands.h"
 #include "ui/shell/mask_command.h"
@@ -35,6 +36,7 @@
 #include "ui/shell/page_rail.h"
 #include "ui/shell/page_recovery.h"
 #include "ui/shell/recovery_notices.h"
+#include "ui/shell/remedy_dialogs.h"
 #include "ui/shell/remove_examples_dialog.h"
 #include "ui/shell/stall_watchdog.h"
 #include "ui/shell/status_line.h"
@@ -169,10 +171,14 @@ MainWindow::MainWindow(const EngineServices &services,
             });
 
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
-                                   m_previews, {m_notice, m_question, m_importQuestion}, this);
+                                   m_previews, m_notice, m_question, this);
+    m_remedies = new RemedyDialogs(services, m_commands, m_documents, m_notice, m_question, this);
+    m_imports = new ImportDialogs(services.channels, m_channels, m_commands, m_documents,
+                                  *m_remedies, m_notice, m_importQuestion, this);
+    connect(m_imports, &ImportDialogs::messageFileOpened, m_dialogs, &ChannelDialogs::offerToSend);
     auto *problems = m_bottom->findChild<ProblemsPanel *>();
-    connect(problems, &ProblemsPanel::remedyRequested, m_dialogs, &ChannelDialogs::applyRemedy);
-    connect(m_dialogs, &ChannelDialogs::problemsImported, problems,
+    connect(problems, &ProblemsPanel::remedyRequested, m_remedies, &RemedyDialogs::applyRemedy);
+    connect(m_imports, &ImportDialogs::problemsImported, problems,
             [this, problems](const ProblemModel::Checklist &checklist) {
                 m_bottom->setOpenPane(m_bottom->indexOf(problems));
                 problems->showChecklist(checklist);
@@ -235,7 +241,7 @@ void MainWindow::showWithinScreen()
 
 void MainWindow::openFiles(const QStringList &fileNames)
 {
-    m_dialogs->openFiles(fileNames);
+    m_imports->openFiles(fileNames);
 }
 
 void MainWindow::makeCentralWidget()
@@ -331,13 +337,13 @@ void MainWindow::makeCommands()
     m_registry->add(u"file.import"_s,
                     {tr("&Import channels…"), u"import"_s, u"Ctrl+I"_s,
                      tr("Import channel files from OIE or Mirth Connect")},
-                    [this] { m_dialogs->chooseImport(); });
+                    [this] { m_imports->chooseImport(); });
     m_registry->add(u"file.importFolder"_s,
                     {tr("Import a &folder…"),
                      {},
                      {},
                      tr("Import all exported files in a folder, or the files of mirthSync")},
-                    [this] { m_dialogs->chooseFolderImport(); });
+                    [this] { m_imports->chooseFolderImport(); });
     // After an isolated workspace, the program starts with that one.
     m_registry->add(u"file.openDefault"_s, {tr("Open the &default workspace"), {}, {}, {}}, [this] {
         confirmShutdown(tr("open the workspace"), [this] { Q_EMIT openWorkspaceRequested({}); });
@@ -737,6 +743,8 @@ void MainWindow::connectParts()
     m_commands.setDeployGuard(std::bind_front(&UnsavedEdits::whenUsedEditsAreSaved, m_unsaved));
     connect(m_pages->panes(), &PagePanes::splitChanged, this, &MainWindow::layOutColumns);
     connect(m_dialogs, &ChannelDialogs::navigationRequested, this, &MainWindow::navigateTo);
+    connect(m_imports, &ImportDialogs::navigationRequested, this, &MainWindow::navigateTo);
+    connect(m_remedies, &RemedyDialogs::navigationRequested, this, &MainWindow::navigateTo);
     connect(&m_previews, &Previews::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::navigationRequested, this, &MainWindow::navigateTo);
     connect(m_pages, &PageArea::currentChanged, this, &MainWindow::currentPageChanged);
@@ -817,12 +825,12 @@ void MainWindow::connectParts()
 
 void MainWindow::addIsolationQuestions()
 {
-    m_dialogs->setImportGuard(
+    m_imports->setImportGuard(
         [this](const QStringList &files, const std::function<void()> &proceed) {
             offerIsolation({files}, proceed);
         });
 
-    connect(m_dialogs, &ChannelDialogs::librariesAdded, this, [this] { m_problems.checkAll(); });
+    connect(m_remedies, &RemedyDialogs::librariesAdded, this, [this] { m_problems.checkAll(); });
     if (m_services.isolation == Isolation::Ordinary)
         return;
 
@@ -863,13 +871,13 @@ void MainWindow::offerIsolation(const PendingImport &import,
 
 void MainWindow::setFolderReader(FolderReader reader)
 {
-    m_dialogs->setFolderReader(std::move(reader));
+    m_imports->setFolderReader(std::move(reader));
 }
 
 void MainWindow::continueImport(const PendingImport &import)
 {
     if (!import.files.isEmpty())
-        return m_dialogs->importAndDeploy(import.files);
+        return m_imports->importAndDeploy(import.files);
 
     navigateTo({PageId::Servers});
     if (auto *page = qobject_cast<ServersPage *>(m_pages->current()))
