@@ -23,6 +23,7 @@ cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
 
 # The dependencies differ between releases, so the version names the release.
 version=$(cat "$build/generated/package_version")+$(. /etc/os-release && echo "$ID${VERSION_ID:-}")
+[[ $version == *~* ]] || require_translations # Only a prerelease may lack some.
 work=build/debian/millrace
 rm -rf build/debian
 mkdir -p "$work"

@@ -16,6 +16,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [ "$(id -u)" = 0 ] || fail "packaging/release.sh needs root, to create a Debian system"
 umask 022
 
+require_translations
 packaging/package.sh ${build:+"$build"}
 # Such as 1.1.0 or 1.1.0-dev.
 version=$(sed -e 's/+.*//' -e 's/~/-/' "${build:-build/package}/generated/package_version")

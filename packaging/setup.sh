@@ -91,3 +91,11 @@ check_warnings() {
     [ $status = 0 ] || say "The build has the warnings above"
     return $status
 }
+
+# Fails unless every text of the UI is translated. The tests do not require that, but a release does.
+require_translations() {
+    install_packages qt6-l10n-tools
+    packaging/translations.sh --complete && return
+    say "A release needs complete translations; see translations/README.md"
+    return 1
+}

@@ -5,8 +5,10 @@
 /// Reads Qt Linguist .ts files.
 
 #include <QFile>
+#include <QProcess>
 #include <QString>
 #include <QStringList>
+#include <QTemporaryDir>
 #include <QXmlStreamReader>
 
 #include <vector>
@@ -51,6 +53,21 @@ inline std::vector<Translation> readTranslations(const QString &fileName)
             all.back().texts += xml.readElementText();
         }
     }
+    return all;
+}
+
+/// Returns the German file as packaging/translations.sh would update it, with each text that is
+/// marked in the sources now. Those that nobody has translated yet are unfinished.
+inline const std::vector<Translation> &updatedGerman()
+{
+    static const std::vector<Translation> all = [] {
+        const QTemporaryDir folder;
+        if (QProcess::execute(QStringLiteral(MILLRACE_SOURCE_DIR "/packaging/translations.sh"),
+                              {QStringLiteral("--copy"), folder.path()})
+            != 0)
+            qFatal("packaging/translations.sh has failed");
+        return readTranslations(folder.filePath(QStringLiteral("millrace_de.ts")));
+    }();
     return all;
 }
 

@@ -45,27 +45,28 @@ QString plain(QString text)
     return text.remove(QLatin1Char('&'));
 }
 
-// English texts that German says otherwise.
+// English texts that German says otherwise, wherever they occur.
 const QSet<QString> &englishTexts()
 {
     static const QSet<QString> texts = [] {
         QSet<QString> english;
-        QSet<QString> german;
-        for (const Translation &one :
-             readTranslations(QStringLiteral(MILLRACE_SOURCE_DIR "/translations/millrace_de.ts"))) {
+        QSet<QString> expected;
+        for (const Translation &one : updatedGerman()) {
             if (!one.source.startsWith(QLatin1String(
                     "Ctrl+"))) // names of keys are Qt's, which may have no German here
                 english.insert(plain(one.source));
+            if (!one.isFinished)
+                expected.insert(plain(one.source));
             for (const QString &text : one.texts)
-                german.insert(plain(text));
+                expected.insert(plain(text));
         }
-        return english.subtract(german);
+        return english.subtract(expected);
     }();
     return texts;
 }
 
-// Observes lookups ahead of the real translator, to find texts that are missing from the
-// translation file under the requested context.
+// Observes lookups ahead of the real translator, to find texts that lupdate does not
+// find under the requested context, and that could therefore never be translated.
 class LookupWitness : public QTranslator
 {
 public:
@@ -91,8 +92,7 @@ private:
     {
         static const auto known = [] {
             QSet<std::pair<QString, QString>> all;
-            for (const Translation &one : readTranslations(
-                     QStringLiteral(MILLRACE_SOURCE_DIR "/translations/millrace_de.ts")))
+            for (const Translation &one : updatedGerman())
                 all.insert({one.context, one.source});
             return all;
         }();
@@ -109,7 +109,11 @@ class tst_German : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { useTheme(); }
+    void initTestCase()
+    {
+        useTheme();
+        updatedGerman(); // Otherwise the first lookup would wait for it.
+    }
     void init();
     void cleanup();
     void isChosenAndRemembered();

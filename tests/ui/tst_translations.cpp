@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Checks that translation files are complete and structurally consistent with their source texts.
-// packaging/translations.sh --check finds missing texts, and tst_german checks the translated UI.
+// Checks that translations have the placeholders and structure of their source texts. A text may be
+// untranslated until a release. tst_german checks the translated UI.
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
@@ -95,19 +95,19 @@ class tst_Translations : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void isWhole_data();
-    void isWhole();
-    void engineSettingsAreTranslated();
+    void matchesTheSource_data();
+    void matchesTheSource();
+    void engineSettingsAreMarked();
 };
 
-void tst_Translations::isWhole_data()
+void tst_Translations::matchesTheSource_data()
 {
     QTest::addColumn<QString>("language");
     QTest::newRow("German") << u"de"_s;
     QTest::newRow("English, plurals only") << u"en"_s;
 }
 
-void tst_Translations::isWhole()
+void tst_Translations::matchesTheSource()
 {
     QFETCH(QString, language);
     const std::vector<Translation> all = readTranslations(
@@ -115,8 +115,9 @@ void tst_Translations::isWhole()
     QVERIFY(!all.empty());
     QStringList flaws;
     for (const Translation &one : all) {
-        if (!one.isFinished)
-            flaws << u"%1 “%2”: is not translated"_s.arg(one.context, one.source);
+        // An unfinished translation is shown too, unless it is empty.
+        if (!one.isFinished && one.texts.join(QString()).isEmpty())
+            continue;
         if (one.texts.size() != (one.isPlural ? 2 : 1))
             flaws << u"%1 “%2”: has %3 forms"_s.arg(one.context, one.source).arg(one.texts.size());
         for (const QString &text : one.texts) {
@@ -130,11 +131,11 @@ void tst_Translations::isWhole()
 }
 
 // lupdate finds only the texts that are marked with SpecText::tr().
-void tst_Translations::engineSettingsAreTranslated()
+void tst_Translations::engineSettingsAreMarked()
 {
     QStringList missing = specTexts();
     QVERIFY(!missing.isEmpty());
-    for (const Translation &one : readTranslations(sourceFile(u"translations/millrace_de.ts"_s))) {
+    for (const Translation &one : updatedGerman()) {
         if (one.context == u"PropertySpec"_s)
             missing.removeAll(one.source);
     }
