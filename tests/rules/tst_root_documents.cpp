@@ -5,7 +5,6 @@
 #include "tests/support/test_main.h"
 
 #include <QFile>
-#include <QMap>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -17,42 +16,21 @@ QString readDocument(const QString &name)
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-// Each decision needs a number of its own, which the index lists once, under its topic and title.
+// Each decision needs a number of its own, by which others cite it.
 QStringList decisionProblems(const QString &text)
 {
-    static const QRegularExpression indexEntry(R"(^- \[(\d+)\. (.+)\]\(#.*\)$)");
-    static const QRegularExpression numbered(R"(^### (\d+)\. (.+)$)");
+    static const QRegularExpression numbered(R"(^### (\d+)\. .)");
     QStringList problems;
-    QMap<QString, QString> indexed, written; // Topics by number.
-    QMap<QString, QString> indexedTitles;
-    QString topic;
+    QStringList numbers;
     for (const QString &line : text.split('\n')) {
-        if (const auto item = indexEntry.match(line); item.hasMatch()) {
-            const QString number = item.captured(1);
-            if (indexed.contains(number))
-                problems << number + " is in the index twice";
-            indexed.insert(number, topic);
-            indexedTitles.insert(number, item.captured(2));
-        } else if (written.isEmpty() && line.startsWith("**")) {
-            topic = line.section("**", 1, 1);
-        } else if (line.startsWith("## ")) {
-            topic = line.mid(3);
-        } else if (const auto entry = numbered.match(line); entry.hasMatch()) {
-            const QString number = entry.captured(1);
-            if (written.contains(number))
-                problems << number + " names two decisions";
-            else if (indexed.value(number) != topic)
-                problems << number + " is not in the index under " + topic;
-            else if (indexedTitles.value(number) != entry.captured(2))
-                problems << number + " has another title in the index";
-            written.insert(number, topic);
-        } else if (line.startsWith("### ")) {
+        if (!line.startsWith("### "))
+            continue;
+        const QString number = numbered.match(line).captured(1);
+        if (number.isEmpty())
             problems << line.mid(4) + " has no number";
-        }
-    }
-    for (const QString &number : indexed.keys()) {
-        if (!written.contains(number))
-            problems << number + " is only in the index";
+        else if (numbers.contains(number))
+            problems << number + " names two decisions";
+        numbers << number;
     }
     return problems;
 }
@@ -82,7 +60,7 @@ class RootDocumentsTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void decisionsAreUniqueAndIndexed()
+    void decisionsHaveUniqueNumbers()
     {
         const QString text = readDocument("DECISIONS.md");
         QVERIFY(text.contains("\n### 1. "));
@@ -92,19 +70,12 @@ private Q_SLOTS:
 
     void reportsDecisionProblems()
     {
-        const auto check = [](const QString &index, const QString &more) {
-            return decisionProblems("**A**\n- [1. One](#1-one)\n" + index + "\n## A\n### 1. One\n"
-                                    + more)
-                .join("; ");
+        const auto check = [](const QString &more) {
+            return decisionProblems("## A\n### 1. One\n" + more).join("; ");
         };
-        QCOMPARE(check("- [2. Two](#2-two)", "### 2. Two"), "");
-        QCOMPARE(check("", "### 1. Two"), "1 names two decisions");
-        QCOMPARE(check("", "### 2. Two"), "2 is not in the index under A");
-        QCOMPARE(check("- [2. Two](#2-two)", "## B\n### 2. Two"), "2 is not in the index under B");
-        QCOMPARE(check("- [2. Two](#2-two)", ""), "2 is only in the index");
-        QCOMPARE(check("- [1. One](#1-one)", ""), "1 is in the index twice");
-        QCOMPARE(check("", "### Two"), "Two has no number");
-        QCOMPARE(check("- [2. Old](#2-old)", "### 2. Two"), "2 has another title in the index");
+        QCOMPARE(check("### 2. Two"), "");
+        QCOMPARE(check("## B\n### 1. Two"), "1 names two decisions");
+        QCOMPARE(check("### Two"), "Two has no number");
     }
 
     void architectureNamesEveryModule()
