@@ -5,6 +5,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/channel_tests/assumptions.h"
 #include "engine/channel_tests/message_results.h"
+#include "engine/model/outside_call.h"
 #include "engine/preview/channel_preview.h"
 
 #include <QDateTime>
@@ -67,26 +68,54 @@ QStringList clockValues(const TestResults &results, const ChannelConfig &channel
     return paths;
 }
 
-// The call and the content of a write.
-using TestWrite = std::pair<QByteArray, QByteArray>;
+struct TestWrite
+{
+    QByteArray call; // See OutsideCall::name(). A saved test has only this text.
+    QByteArray content;
+};
 
 std::vector<TestWrite> takeWrites(TestResults &parts)
 {
     std::vector<TestWrite> writes;
-    for (QString prefix; parts.contains(
-             (prefix = writePartPrefix + QString::number(writes.size() + 1)) + u"/call"_s);)
-        writes.emplace_back(parts.take(prefix + u"/call"_s), parts.take(prefix + u"/content"_s));
-    return writes;
+    for (size_t number = 1;; ++number) {
+        const QString prefix = writePartPrefix + QString::number(number);
+        if (!parts.contains(prefix + u"/call"_s))
+            return writes;
+        writes.push_back({parts.take(prefix + u"/call"_s), parts.take(prefix + u"/content"_s)});
+    }
 }
 
+SideEffect sideEffectOf(OutsideCall::Kind kind)
+{
+    using enum OutsideCall::Kind;
+    switch (kind) {
+    case Route:
+    case Publish:
+    case Control: return SideEffect::Channels;
+    case Query:
+    case Update:
+    case Rollback:
+    case Http:
+    case Mail: return SideEffect::Network;
+    case Read:
+    case Exists:
+    case List:
+    case Write:
+    case Append:
+    case MakeFolder:
+    case Delete:
+    case Move:
+    case Copy:
+    case Touch: break;
+    }
+    return SideEffect::Files;
+}
+
+// An expected call can be edited by hand, and then may be of no known kind.
 SideEffect sideEffectOf(const TestWrite &write)
 {
-    const QByteArray kind = write.first.split(' ').first();
-    if (kind == "route" || kind == "publish" || kind == "control")
-        return SideEffect::Channels;
-    const bool isRemote = kind == "update" || kind == "rollback" || kind == "http"
-        || kind == "mail";
-    return isRemote ? SideEffect::Network : SideEffect::Files;
+    const std::optional<OutsideCall::Kind> kind = callKindOfName(QString::fromUtf8(write.call));
+    return kind ? sideEffectOf(*kind) : SideEffect::Files;
 }
 
 // Makes the writes in `results` equal to the expected ones where they must not count as different.
@@ -103,12 +132,12 @@ void alignWrites(TestResults &results, TestResults expectedParts, SideEffects al
         const auto &[call, content] = expected[at];
         if (allowed.testFlag(sideEffectOf(expected[at]))) // It really happens, and is not listed.
             actual.insert(actual.begin() + qsizetype(at), expected[at]);
-        else if (at < actual.size() && matchesPattern(call, actual[at].first)
-                 && matchesPattern(content, actual[at].second))
+        else if (at < actual.size() && matchesPattern(call, actual[at].call)
+                 && matchesPattern(content, actual[at].content))
             actual[at] = expected[at];
     }
     for (size_t at = 0; at < actual.size(); ++at)
-        addWrite(results, at + 1, actual[at].first, actual[at].second);
+        addWrite(results, at + 1, actual[at].call, actual[at].content);
 }
 
 // A clock that fixClockAndZone() has just set counts as the present, so that the test gets the

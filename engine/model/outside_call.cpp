@@ -87,6 +87,17 @@ QString callKindName(OutsideCall::Kind kind)
     return {};
 }
 
+std::optional<OutsideCall::Kind> callKindOfName(const QString &name)
+{
+    using Kind = OutsideCall::Kind;
+    const QString word = name.section(u' ', 0, 0);
+    for (int kind = 0; kind <= int(Kind::Control); ++kind) {
+        if (callKindName(Kind(kind)) == word)
+            return Kind(kind);
+    }
+    return std::nullopt;
+}
+
 QString OutsideCall::name() const
 {
     return QString(callKindName(kind) + u' ' + comparableTarget(*this)).trimmed();

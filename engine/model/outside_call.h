@@ -46,7 +46,7 @@ struct OutsideCall
         Rollback,
         Mail,
         Publish,
-        Control, ///< A ChannelUtil method that changes a channel.
+        Control, ///< A ChannelUtil method that changes a channel. It must stay the last.
     };
 
     Kind kind = Kind::Query;
@@ -72,6 +72,8 @@ struct OutsideCall
 
 /// Returns the word for `kind` in files and lists, such as "query".
 QString callKindName(OutsideCall::Kind kind);
+/// Returns the kind of the call whose OutsideCall::name() is `name`, or nothing if it has none.
+std::optional<OutsideCall::Kind> callKindOfName(const QString &name);
 
 /// Returns the parameters of an SQL statement as a JSON array of texts and nulls. They have no
 /// types, so that a recording that is written by hand matches both 5 and "5".
