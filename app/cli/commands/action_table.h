@@ -118,7 +118,7 @@ struct ActionTable
             Call call(services, ActionArguments(arguments, input));
             return (*action)->run(call);
         });
-        return printAnswer(line, answer);
+        return printAnswer(line, answer, layout);
     }
     /// Checks the name of an action and the number of its arguments. Fails with Invalid.
     Result<const Action *> find(const QStringList &arguments) const
@@ -145,6 +145,7 @@ struct ActionTable
 
     QString command;
     std::vector<Action> actions;
+    RecordLayout layout = {}; ///< For the answers that are not printed as tables.
 };
 
 } // namespace millrace::commands

@@ -261,7 +261,8 @@ const ActionTable<As4Call> &as4Actions()
              [](As4Call &c) { return c.call(&S::remove, c.number()); }},
             {"retry", "Make all retries and pull requests due now", RunningEngine,
              [](As4Call &c) { return c.call(&S::retryNow); }},
-        }};
+        },
+        {{u"time"_s, MemberFormat::Time}}};
     return table;
 }
 

@@ -187,7 +187,11 @@ const ActionTable<BrokerCall> &brokerActions()
          [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); }},
     };
 
-    static const ActionTable<BrokerCall> table{u"broker"_s, actions};
+    static const ActionTable<BrokerCall> table{u"broker"_s,
+                                               actions,
+                                               {{u"settings"_s, MemberFormat::UserData},
+                                                {u"properties"_s, MemberFormat::UserData},
+                                                {u"arrival"_s, MemberFormat::Time}}};
     return table;
 }
 

@@ -82,10 +82,11 @@ void printJsonLine(const QJsonObject &object)
     printOut(line);
 }
 
-void printRecord(const CommandLine &line, const QJsonObject &record, JsonPrinter jsonPrinter)
+void printRecord(const CommandLine &line, const QJsonObject &record, JsonPrinter jsonPrinter,
+                 const RecordLayout &layout)
 {
     if (printsText(line))
-        printOut(recordLines(record).join(u'\n').toUtf8());
+        printOut(recordLines(record, layout).join(u'\n').toUtf8());
     else
         jsonPrinter(record);
 }
@@ -132,7 +133,8 @@ ExitCode misused(const Error &error)
     return ExitCode::Usage;
 }
 
-ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
+ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
+                     const RecordLayout &layout)
 {
     if (!answer)
         return failed(answer.error());
@@ -146,7 +148,7 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer)
         printOut("(none)");
         return ExitCode::Done;
     }
-    Listing listing(line);
+    Listing listing(line, printJsonLine, layout);
     if (answer->isObject())
         listing.print(answer->toObject());
     for (const QJsonValueRef &item : answer->toArray())

@@ -6,6 +6,7 @@
 /// checks stdout before it exits. A terminal gets all output through escapedLinesForTerminal().
 
 #include "app/cli/command_line.h"
+#include "app/cli/commands/record_layout.h"
 #include "engine/base/log.h"
 
 #include <QJsonObject>
@@ -33,7 +34,7 @@ void printJsonLine(const QJsonObject &object);
 using JsonPrinter = void (*)(const QJsonObject &);
 /// Prints the recordLines() of `record` if printsText(), and otherwise its JSON.
 void printRecord(const CommandLine &line, const QJsonObject &record,
-                 JsonPrinter jsonPrinter = printJsonLine);
+                 JsonPrinter jsonPrinter = printJsonLine, const RecordLayout &layout = {});
 /// Prints a line such as "Deleted 3 messages" if printsText(), and otherwise {"done":3}.
 void printDone(const CommandLine &line, const QString &verb, qint64 count, const QString &noun);
 /// Writes `bytes` to stdout, unchanged unless that is a terminal. Fails with Io.
@@ -46,7 +47,8 @@ ExitCode failed(const Error &error);
 ExitCode misused(const Error &error);
 
 /// Prints an error, objects as a Listing, or the content that a string holds in Base64.
-ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer);
+ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
+                     const RecordLayout &layout = {});
 /// Returns ExitCode::Done, or what failed() returns.
 ExitCode exitCodeOf(const Result<void> &result);
 /// Returns an import's warnings, and one for each change that it held back. Values are omitted

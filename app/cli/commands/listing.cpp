@@ -8,8 +8,8 @@
 
 namespace millrace::commands {
 
-Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter)
-    : m_line(line), m_jsonPrinter(jsonPrinter)
+Listing::Listing(const CommandLine &line, JsonPrinter jsonPrinter, RecordLayout paragraphLayout)
+    : m_line(line), m_jsonPrinter(jsonPrinter), m_paragraphLayout(std::move(paragraphLayout))
 {
     if (!printsText(line))
         return;
@@ -32,7 +32,7 @@ void Listing::print(const QJsonObject &record)
     if (m_tables.empty()) {
         if (printsText(m_line) && std::exchange(m_hasParagraph, true))
             printOut({});
-        return printRecord(m_line, record, m_jsonPrinter);
+        return printRecord(m_line, record, m_jsonPrinter, m_paragraphLayout);
     }
     for (TextTable &table : m_tables)
         table.add(record);

@@ -12,7 +12,8 @@ class Listing
 {
 public:
     /// `line` must outlive the listing.
-    explicit Listing(const CommandLine &line, JsonPrinter jsonPrinter = printJsonLine);
+    explicit Listing(const CommandLine &line, JsonPrinter jsonPrinter = printJsonLine,
+                     RecordLayout paragraphLayout = {});
     /// Prints the remaining rows.
     ~Listing();
     Q_DISABLE_COPY_MOVE(Listing)
@@ -29,6 +30,7 @@ private:
     bool m_isEmpty = true;
     bool m_hasParagraph = false;
     const JsonPrinter m_jsonPrinter;
+    const RecordLayout m_paragraphLayout;
     std::vector<TextTable> m_tables;
     const TextTable *m_lastPrinted = nullptr;
 };

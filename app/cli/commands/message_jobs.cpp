@@ -132,7 +132,7 @@ Result<QString> archivePassword(const CommandLine &line)
 Result<ExitCode> finishJob(const CommandLine &line, const QFuture<Result<JobOutcome>> &job)
 {
     ASSIGN_OR_RETURN(const auto outcome, awaitResult(job));
-    printRecord(line, jobJson(outcome), printJson);
+    printRecord(line, jobJson(outcome), printJson, {{u"job"_s, MemberFormat::OptionalId}});
     return outcome.failed == 0 && outcome.abortReason.isEmpty() ? ExitCode::Done : ExitCode::Failed;
 }
 
@@ -485,7 +485,8 @@ Result<ExitCode> reprocess(const CommandLine &line, EngineAccess &engine)
     const std::vector<ChannelSnapshot> channels = services.channels.snapshots();
     warnOfVersions(request, plans, channels);
     if (onlyPlans) {
-        printRecord(line, reprocessPlansJson(plans, request.way), printJson);
+        printRecord(line, reprocessPlansJson(plans, request.way), printJson,
+                    reprocessPlansLayout());
         return ExitCode::Done;
     }
 
@@ -662,7 +663,9 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
 
     if (line.has(u"--dry-run"_s)) {
         ASSIGN_OR_RETURN(const ConnectorCounts counts, countUndelivered(line, services, request));
-        printRecord(line, dryRunJson(counts), printJson);
+        printRecord(
+            line, dryRunJson(counts), printJson,
+            {{u"undelivered"_s, MemberFormat::ListOrNone}, {u"exact"_s, MemberFormat::Hidden}});
         return ExitCode::Done;
     }
 

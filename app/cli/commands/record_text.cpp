@@ -12,11 +12,9 @@ namespace millrace::commands {
 
 namespace {
 
-// The names and values in a map or in settings are what the user types, and are printed as they
-// are.
 enum class RecordPart { Own, UserData };
 
-QStringList valueLines(const QJsonValue &value, RecordPart part);
+QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part);
 
 // Turns "channelId" into "Channel ID".
 QString labelOfKey(QString key)
@@ -58,52 +56,53 @@ QStringList keysForReader(const QJsonObject &object)
     return keys;
 }
 
-QJsonValue withLocalTime(const QString &key, const QJsonValue &value)
+QJsonValue asLocalTime(const QJsonValue &value)
 {
-    const bool isTime = key == u"time" || key == u"arrival" || key.endsWith(u"Date");
-    const QDateTime time = isTime ? QDateTime::fromString(value.toString(), Qt::ISODateWithMs)
-                                  : QDateTime();
+    const QDateTime time = QDateTime::fromString(value.toString(), Qt::ISODateWithMs);
     return time.isValid() ? time.toLocalTime().toString(u"yyyy-MM-dd HH:mm:ss.zzz") : value;
 }
 
-// Returns null for what would only bury the rest, such as the many zeros of a repair's plan.
-QJsonValue valueForReader(const QString &key, const QJsonValue &value)
+QJsonObject withoutZeros(QJsonObject counts)
 {
-    static const QStringList internal{u"chainId"_s, u"orderId"_s, u"errorCode"_s, u"exact"_s};
-    static const QStringList countsByName{u"groups"_s, u"skipped"_s};
-    const bool isEmptyGroup = value[u"count"] == 0;
-    if (internal.contains(key) || isEmptyGroup || (key == u"job" && value == 0))
-        return {};
-    if (key == u"undelivered" && isEmptyArray(value))
-        return u"none"_s;
-
-    if (const QJsonValue text = value[u"text"];
-        text.isString() && !value[u"dataType"].isUndefined())
-        return text;
-
-    if (countsByName.contains(key) && value.isObject()) {
-        QJsonObject counts = value.toObject();
-        for (const QString &name : counts.keys()) {
-            if (counts.value(name) == 0)
-                counts.remove(name);
-        }
-        return counts;
+    for (const QString &name : counts.keys()) {
+        if (counts.value(name) == 0)
+            counts.remove(name);
     }
-    return withLocalTime(key, value);
+    return counts;
 }
 
-QStringList objectLines(const QJsonObject &object, RecordPart part)
+// Returns null for what would only bury the rest.
+QJsonValue valueForReader(const QJsonValue &value, MemberFormat format)
 {
-    static const QStringList maps{u"maps"_s, u"metaData"_s, u"properties"_s, u"attributes"_s,
-                                  u"settings"_s};
-    const bool isOwn = part == RecordPart::Own;
+    switch (format) {
+    case MemberFormat::Plain:
+    case MemberFormat::UserData: break;
+    case MemberFormat::Hidden: return {};
+    case MemberFormat::Time: return asLocalTime(value);
+    case MemberFormat::Content: return value[u"text"].isString() ? value[u"text"] : value;
+    case MemberFormat::Counts: return withoutZeros(value.toObject());
+    case MemberFormat::Group: return value[u"count"] == 0 ? QJsonValue() : value;
+    case MemberFormat::OptionalId: return value == 0 ? QJsonValue() : value;
+    case MemberFormat::ListOrNone: return isEmptyArray(value) ? u"none"_s : value;
+    }
+    return value;
+}
 
+MemberFormat formatOfMember(const QString &key, const RecordLayout &layout)
+{
+    const auto declared = layout.find(key);
+    return declared == layout.end() ? MemberFormat::Plain : declared->second;
+}
+
+QStringList objectLines(const QJsonObject &object, const RecordLayout &layout, RecordPart part)
+{
+    const bool isOwn = part == RecordPart::Own;
     QStringList lines;
     for (const QString &key : isOwn ? keysForReader(object) : object.keys()) {
-        const QJsonValue value = isOwn && !maps.contains(key) ? valueForReader(key, object[key])
-                                                              : object[key];
-        const QStringList inner = valueLines(value,
-                                             maps.contains(key) ? RecordPart::UserData : part);
+        const MemberFormat format = isOwn ? formatOfMember(key, layout) : MemberFormat::UserData;
+        const QJsonValue value = valueForReader(object[key], format);
+        const QStringList inner = valueLines(
+            value, layout, format == MemberFormat::UserData ? RecordPart::UserData : part);
         const QString label = escapedForTerminal(isOwn ? labelOfKey(key) : key) + u':';
         if (inner.size() == 1 && !value.isObject() && !value.isArray())
             lines << label + u' ' + inner.first();
@@ -113,21 +112,21 @@ QStringList objectLines(const QJsonObject &object, RecordPart part)
     return lines;
 }
 
-QStringList valueLines(const QJsonValue &value, RecordPart part)
+QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part)
 {
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     // That a variable is set but empty can be just what the user is looking for.
     if (part == RecordPart::UserData && (value.isNull() || value == u""_s || isEmptyArray(value)))
         return {value.isNull() ? u"(null)"_s : u"(empty)"_s};
     if (value.isObject())
-        return objectLines(value.toObject(), part);
+        return objectLines(value.toObject(), layout, part);
     if (value.isBool() && part == RecordPart::Own)
         return {value.toBool() ? u"yes"_s : u"no"_s};
 
     QStringList lines;
     if (value.isArray()) {
         for (const QJsonValue &item : value.toArray()) {
-            QStringList inner = indentedLines(valueLines(item, part));
+            QStringList inner = indentedLines(valueLines(item, layout, part));
             if (!inner.isEmpty())
                 inner.first()[0] = u'-';
             lines << inner;
@@ -150,7 +149,7 @@ QStringList tracedMessageLines(const QJsonObject &trace, int index)
     // By connector. A sender's row may have been deleted, or the postprocessor may have routed.
     std::map<int, QStringList> below;
     for (const QJsonValue &connector : message[u"connectors"].toArray()) {
-        const QString time = withLocalTime(u"time"_s, connector[u"receivedDate"]).toString();
+        const QString time = asLocalTime(connector[u"receivedDate"]).toString();
         below[connector[u"metaDataId"].toInt()] << escapedForTerminal(u"%1: %2  %3"_s.arg(
             connector[u"connectorName"].toString(), connector[u"status"].toString(), time));
     }
@@ -182,9 +181,9 @@ bool isEmptyArray(const QJsonValue &value)
     return value.isArray() && value.toArray().isEmpty();
 }
 
-QStringList recordLines(const QJsonObject &record)
+QStringList recordLines(const QJsonObject &record, const RecordLayout &layout)
 {
-    const QStringList lines = objectLines(record, RecordPart::Own);
+    const QStringList lines = objectLines(record, layout, RecordPart::Own);
     return lines.isEmpty() ? QStringList(u"(none)"_s) : lines;
 }
 

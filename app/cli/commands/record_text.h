@@ -5,13 +5,15 @@
 /// Formats the JSON of a command for a reader. Nothing is shortened, what is empty is left out, and
 /// the lines are safe to print on a terminal.
 
+#include "app/cli/commands/record_layout.h"
+
 #include <QJsonObject>
 
 namespace millrace::commands {
 
 /// Returns a line such as "Freed bytes: 4096" for each value, with nested ones indented. A message
 /// of messageToJson() lists its stages in their order.
-QStringList recordLines(const QJsonObject &record);
+QStringList recordLines(const QJsonObject &record, const RecordLayout &layout);
 
 /// Returns the messages of traceJson(), each indented below the connector that has sent it.
 QStringList traceLines(const QJsonObject &trace);

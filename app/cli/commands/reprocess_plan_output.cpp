@@ -272,6 +272,15 @@ QJsonObject reprocessPlansJson(const std::vector<ReprocessPlan> &plans,
     return json;
 }
 
+RecordLayout reprocessPlansLayout()
+{
+    using enum MemberFormat;
+    return {{u"groups"_s, Counts},         {u"skipped"_s, Counts},
+            {u"alreadyResent"_s, Group},   {u"impossible"_s, Group},
+            {u"scriptsRunAgain"_s, Group}, {u"corrected"_s, Group},
+            {u"possiblyReplaced"_s, Group}};
+}
+
 QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,
                          const std::vector<ChannelSnapshot> &channels)
 {

@@ -4,6 +4,7 @@
 /// \file
 /// Presents the plans of the command `reprocess`. Warnings go to standard error.
 
+#include "app/cli/commands/record_layout.h"
 #include "engine/api/channel_service.h"
 #include "engine/model/message_jobs.h"
 
@@ -14,6 +15,8 @@ namespace millrace::commands {
 /// Returns the output of --dry-run. `way` is unset if the user has yet to choose one.
 QJsonObject reprocessPlansJson(const std::vector<ReprocessPlan> &plans,
                                std::optional<ReprocessWay> way);
+/// Returns how that output is printed on a terminal, where its many zeros are left out.
+RecordLayout reprocessPlansLayout();
 
 /// Returns the facts that speak against `way`, as sentences without a final period.
 QStringList factsAgainst(ReprocessWay way, const ReprocessPlan &plan,

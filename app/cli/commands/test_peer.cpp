@@ -51,7 +51,7 @@ void printExchange(const CommandLine &line, const TestExchange &exchange)
         part.remove(u"bytes"); // The content once more, in Base64.
         json[key] = part;
     }
-    printRecord(line, json);
+    printRecord(line, json, printJsonLine, {{u"time"_s, MemberFormat::Time}});
     printOut({});
 }
 

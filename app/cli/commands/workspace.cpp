@@ -54,6 +54,27 @@ void describeRequests(const Message &message, QJsonObject &json)
     json[u"connectorMessages"] = rows;
 }
 
+// Returns the layout for messageToJson().
+RecordLayout storedMessageLayout()
+{
+    using enum MemberFormat;
+    return {{u"chainId"_s, Hidden},
+            {u"orderId"_s, Hidden},
+            {u"errorCode"_s, Hidden},
+            {u"receivedDate"_s, Time},
+            {u"sendDate"_s, Time},
+            {u"responseDate"_s, Time},
+            {u"time"_s, Time},
+            {u"raw"_s, Content},
+            {u"processedRaw"_s, Content},
+            {u"transformed"_s, Content},
+            {u"encoded"_s, Content},
+            {u"sent"_s, Content},
+            {u"responseTransformed"_s, Content},
+            {u"maps"_s, UserData},
+            {u"metaData"_s, UserData}};
+}
+
 MessageSummary summaryWithId(MessageId id)
 {
     MessageSummary summary;
@@ -299,7 +320,7 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
     }
     std::optional<Listing> listing;
     if (!line.has(u"--csv"_s))
-        listing.emplace(line);
+        listing.emplace(line, printJsonLine, storedMessageLayout());
 
     Result<void> printed;
     if (!listing) {
