@@ -56,16 +56,23 @@ Result<void> OutputLocations::record()
             RETURN_IF_ERROR(m_store.saveSetting(outputLocationsCategory, location, u"true"_s));
     }
     oldList.remove();
+
+    m_recorded = known + locations;
+    m_recorded.removeDuplicates();
     return {};
 }
 
 Result<FormerOutput> OutputLocations::findFormer() const
 {
     FormerOutput found{m_present};
-    ASSIGN_OR_RETURN(const QStringList locations, m_store.settingNames(outputLocationsCategory));
+    QStringList locations = m_recorded;
+    if (locations.isEmpty()) {
+        ASSIGN_OR_RETURN(locations, m_store.settingNames(outputLocationsCategory));
+    }
+
     const PathMap paths = m_workspace.pathMap();
     QStringList outdated;
-    for (const QString &location : locations) {
+    for (const QString &location : std::as_const(locations)) {
         // A mapping that was made after an earlier move leads to a former location too.
         const Result<QString> used = paths.toLocal(location);
         if (used && locations.contains(*used) && !isInSameWorkspace(*used, m_present))

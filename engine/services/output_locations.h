@@ -22,7 +22,7 @@ public:
                     const ChannelRepository &channels, const DeployedVersions &deployed,
                     const WorkspaceRepository &workspace);
 
-    /// Adds the present location.
+    /// Adds the present location. Call it before any other thread uses this object.
     Result<void> record();
     /// Implements EndpointService::formerOutput().
     Result<FormerOutput> findFormer() const;
@@ -33,6 +33,8 @@ private:
     const ChannelRepository &m_channels;
     const DeployedVersions &m_deployed;
     const WorkspaceRepository &m_workspace;
+    /// All locations, after record(). So `status` need not wait for a database that is down.
+    QStringList m_recorded;
 };
 
 } // namespace millrace

@@ -135,7 +135,9 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
                 printOut("This workspace was restored from a backup. Nothing runs until: millrace "
                          "release\n");
         }
-        const Result<FormerOutput> output = awaitResult(services.endpoints.formerOutput());
+        const Result<FormerOutput> output = problem.isEmpty()
+            ? awaitResult(services.endpoints.formerOutput())
+            : FormerOutput();
         if (output && !output->channels.empty()) {
             json.insert(
                 u"formerOutput"_s,
