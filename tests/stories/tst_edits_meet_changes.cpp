@@ -12,6 +12,7 @@
 #include "ui/scripts/global_scripts_page.h"
 
 #include <QLineEdit>
+#include <QPointer>
 #include <QRegularExpression>
 #include <QTableWidget>
 
@@ -610,6 +611,152 @@ private Q_SLOTS:
         QVERIFY(desk.clickLink(u"Overwrite"_s));
         const QString other = item.use == Item::Use::Channel ? u"old1"_s : u"theirs"_s;
         QCOMPARE(item.storedWords(desk), (QStringList{u"mine"_s, other}));
+    }
+
+    void typingGoesOnInACell_data()
+    {
+        QTest::addColumn<int>("itemIndex");
+        QTest::addColumn<QByteArray>("table");
+        QTest::addColumn<int>("column");
+        QTest::addColumn<int>("theirPart");
+        QTest::addColumn<bool>("pressesEnter");
+        for (const bool enter : {true, false}) {
+            const auto add = [enter](int item, QByteArray table, int column, int part) {
+                QTest::addRow("%s, %s, part %d, %s", items()[item].name, table.data(), part,
+                              enter ? "Enter" : "Save")
+                    << item << table << column << part << enter;
+            };
+            for (const int part : {0, 1}) {
+                add(5, "configurationTable", 1, part);
+                add(6, "codeTable", 1, part);
+            }
+            add(0, "metaDataColumns", 0, 1);
+            add(8, "metaDataColumns", 0, 1);
+            add(6, "lookupTableList", 0, 2);
+        }
+    }
+
+    void typingGoesOnInACell()
+    {
+        QFETCH(int, itemIndex);
+        QFETCH(QByteArray, table);
+        QFETCH(int, column);
+        QFETCH(int, theirPart);
+        QFETCH(bool, pressesEnter);
+        const Item &item = items()[itemIndex];
+        Desk desk;
+        QVERIFY(item.store(desk, 0, u"old0"_s) && item.store(desk, 1, u"old1"_s));
+        QVERIFY(desk.openWindow() && desk.open(item.editor));
+        if (item.editor == PageId::Channel) {
+            desk.window->navigateTo({PageId::Channel, desk.id, SummaryPlace{}});
+            QVERIFY(waitForIdle());
+        }
+        auto *view = desk.find<QAbstractItemView>(table);
+        if (table == "metaDataColumns") {
+            QVERIFY(desk.click(desk.find("addMetaDataColumn")));
+            view = desk.find<QAbstractItemView>(table);
+        } else {
+            view->setFocus();
+            view->setCurrentIndex(view->model()->index(0, column));
+            view->edit(view->currentIndex());
+        }
+        const int row = view->currentIndex().row();
+        const QPointer<QLineEdit> editor = qobject_cast<QLineEdit *>(QApplication::focusWidget());
+        QVERIFY(editor);
+        QTest::keyClicks(editor, u"MI"_s);
+        if (theirPart == 2) // This table comes first.
+            QVERIFY(await(desk.shared().saveLookupTables(
+                {{u"A"_s}, await(desk.shared().lookupTables())->front()}, Unconditional())));
+        else
+            QVERIFY(item.store(desk, theirPart, u"theirs"_s));
+        QVERIFY(waitForIdle());
+        QVERIFY(editor && editor == QApplication::focusWidget());
+        QTest::keyClicks(editor, u"NE"_s);
+        if (pressesEnter) {
+            QTest::keyClick(editor, Qt::Key_Return);
+            QVERIFY(waitForIdle());
+            QCOMPARE(desk.says(u"changed elsewhere"), theirPart == 0);
+        }
+        QVERIFY(desk.run("file.save"));
+
+        QCOMPARE(desk.hasEdits(), theirPart == 0);
+        QCOMPARE(desk.says(u"changed elsewhere"), theirPart == 0);
+        if (theirPart == 2) {
+            const LookupTables tables = *await(desk.shared().lookupTables());
+            QCOMPARE(tables.size(), 2u);
+            QCOMPARE(tables.back().name, u"MINE"_s);
+            QCOMPARE(tables.back().values.size(), 2);
+            return;
+        }
+        QCOMPARE(view->model()->index(row, column).data().toString(), u"MINE"_s);
+        QCOMPARE(wordIn(item.read(desk, theirPart)), u"theirs"_s);
+    }
+
+    void aMergeLeavesTheCursorInItsCell_data()
+    {
+        QTest::addColumn<int>("itemIndex");
+        QTest::addColumn<QByteArray>("table");
+        QTest::newRow("configuration map") << 5 << QByteArray("configurationTable");
+        QTest::newRow("lookup table") << 6 << QByteArray("codeTable");
+    }
+
+    void aMergeLeavesTheCursorInItsCell()
+    {
+        QFETCH(int, itemIndex);
+        QFETCH(QByteArray, table);
+        Desk desk;
+        QVERIFY(beginEditing(desk, items()[itemIndex]));
+        auto *view = desk.find<QAbstractItemView>(table);
+        view->setCurrentIndex(view->model()->index(1, 1));
+        QVERIFY(items()[itemIndex].store(desk, 2, u"theirs"_s) && waitForIdle());
+        QCOMPARE(view->currentIndex().data().toString(), u"old1"_s);
+    }
+
+    void typingGoesOnInALine_data()
+    {
+        QTest::addColumn<int>("itemIndex");
+        QTest::addColumn<QByteArray>("field");
+        QTest::newRow("alert") << 7 << QByteArray("alertSubject");
+        QTest::newRow("setting") << 8 << QByteArray("smtpFrom");
+        QTest::newRow("lookup table") << 6 << QByteArray("lookupDescription");
+    }
+
+    void typingGoesOnInALine()
+    {
+        QFETCH(int, itemIndex);
+        QFETCH(QByteArray, field);
+        Desk desk;
+        QVERIFY(beginEditing(desk, items()[itemIndex]));
+        auto *line = desk.find<QLineEdit>(field);
+        QVERIFY(line);
+        line->setFocus();
+        QVERIFY(typeInto(desk, field, u"half !"_s));
+        QTest::keyClick(line, Qt::Key_Left);
+        QVERIFY(items()[itemIndex].store(desk, 1, u"theirs"_s) && waitForIdle());
+        QTest::keyClicks(QApplication::focusWidget(), u"rest"_s);
+        QCOMPARE(line->text(), u"half rest!"_s);
+    }
+
+    void theNoticeListsOnlyWhatIsStillUnsaved()
+    {
+        Desk desk;
+        QVERIFY(beginEditing(desk, globalScripts()));
+        QVERIFY(channelScripts().edit(desk, desk.open(PageId::Channel)));
+        QVERIFY(settings().edit(desk, desk.open(PageId::Settings)));
+        desk.crash();
+        QVERIFY(desk.openWindow());
+        const auto *notice = desk.window->findChild<MessageBar *>(u"recovery"_s);
+        QVERIFY(notice->text().contains(u"Feed") && notice->text().contains(u"Settings"));
+        QVERIFY(desk.open(PageId::Channel) && desk.run("file.save"));
+        QVERIFY(desk.open(PageId::Settings) && desk.clickLink(u"Discard…"_s)
+                && desk.clickLink(u"Discard"_s));
+        QVERIFY2(notice->text().contains(u"recovered: Global scripts."),
+                 qPrintable(notice->text()));
+
+        // A new edit was not recovered.
+        QVERIFY(settings().edit(desk, desk.open(PageId::Settings)));
+        QVERIFY(desk.open(PageId::GlobalScripts) && desk.run("file.save"));
+        QVERIFY(!notice->hasMessage());
     }
 
     void aSafeStartOpensNoEdits()

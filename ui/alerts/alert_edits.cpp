@@ -3,6 +3,7 @@
 
 #include "engine/authoring/alerts.h"
 #include "engine/base/when_ready.h"
+#include "ui/widgets/cell_editing.h"
 
 #include <QJsonArray>
 
@@ -72,7 +73,13 @@ private:
 AlertEdits::AlertEdits(ConfigurationService &service, QObject *parent)
     : QObject(parent), m_service(service), m_undo(new QUndoStack(this)), m_stored(service.alerts())
 {
-    connect(&service, &ConfigurationService::workspaceChanged, this, [this] { reload({}); });
+    connect(&service, &ConfigurationService::workspaceChanged, this, &AlertEdits::followStored);
+}
+
+void AlertEdits::followStored()
+{
+    if (!postponeWhileCellIsEdited(this, [this] { followStored(); }))
+        reload({});
 }
 
 std::vector<Alert> AlertEdits::alerts() const

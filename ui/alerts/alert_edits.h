@@ -62,6 +62,7 @@ private:
     using Edit = std::pair<QString, std::optional<Alert>>;
 
     void apply(const QString &id, const std::optional<Alert> &alert);
+    void followStored();
     void reload(const QString &editedId);
     QStringList conflictingIds() const;
     void saveNext(std::vector<Edit> edits);

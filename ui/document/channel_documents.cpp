@@ -5,6 +5,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
+#include "ui/widgets/cell_editing.h"
 
 #include <QDir>
 #include <QFile>
@@ -20,6 +21,12 @@ namespace {
 
 // In a recovery copy, this last child of the channel has Draft::stored and Draft::saved.
 constexpr char recoveryBaseName[] = "recoveryBase";
+
+void followStoredChannel(ChannelDocument *document)
+{
+    if (!postponeWhileCellIsEdited(document, [document] { followStoredChannel(document); }))
+        document->compareWithStored();
+}
 
 } // namespace
 
@@ -87,7 +94,7 @@ void ChannelDocuments::follow(const std::vector<ChannelSnapshot> &channels)
         if (isNew || std::exchange(known->second, seen) == seen)
             continue;
         if (const auto document = m_documents[channel.id].lock())
-            document->compareWithStored();
+            followStoredChannel(document.get());
     }
 }
 

@@ -9,6 +9,7 @@
 #include "ui/core/write_file.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/cell_editing.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/filter_edit.h"
@@ -28,6 +29,7 @@
 #include <QListWidget>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QTableWidget>
 #include <QUndoStack>
 
 namespace millrace::ui {
@@ -574,6 +576,10 @@ void LookupTablesPage::reload(const std::function<void()> &then)
         return;
 
     const auto take = [this](const Result<LookupTables> &stored) {
+        // Until then, m_stored stays outdated, so that a save meets the other change.
+        if (stored && m_stored != *stored && postponeWhileCellIsEdited(this, [this] { reload(); }))
+            return;
+
         const std::function<void()> next = std::exchange(m_afterReading, {});
         if (!stored) {
             return m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
@@ -607,6 +613,7 @@ LookupTablesPage::Drafts LookupTablesPage::storedDrafts() const
 void LookupTablesPage::follow(OnConflict choice)
 {
     commitEditors();
+    const CurrentCellKeeper cursor(*m_editor->findChild<QTableWidget *>());
     const Drafts stored = storedDrafts();
     EditMerge merge;
     const Drafts merged = merge.list<Draft>({&Draft::name, &Draft::name, &Draft::hasSameContent,

@@ -8,6 +8,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegates.h"
+#include "ui/widgets/cell_editing.h"
 #include "ui/widgets/compact_row.h"
 #include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/elided_label.h"
@@ -410,8 +411,12 @@ void ConfigurationPage::follow(OnConflict choice)
     const ConfigurationMap stored = m_configurationService.configurationMap();
     if (stored == m_base)
         return m_conflict->setConflicts({});
+    if (choice == OnConflict::Ask
+        && postponeWhileCellIsEdited(this, [this] { follow(OnConflict::Ask); }))
+        return;
 
     commitEditor(); // Its row may move.
+    const CurrentCellKeeper cursor(*m_view);
     EditMerge merge;
     const ConfigurationMap merged = merge.list<ConfigurationEntry>(
         {&ConfigurationEntry::key, &ConfigurationEntry::key, std::equal_to()}, m_base,

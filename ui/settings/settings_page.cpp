@@ -16,6 +16,7 @@
 #include "ui/settings/storage_panel.h"
 #include "ui/settings/warning_levels_list.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/cell_editing.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/conflict_notice.h"
 #include "ui/widgets/error_line.h"
@@ -794,7 +795,8 @@ void SettingsPage::reload(const std::function<void()> &then)
                       m_bar->show(MessageBar::Kind::Error,
                                   tr("The Data Pruner's settings can't be read."),
                                   pruner.error().message);
-                  follow(OnConflict::Ask);
+                  if (then || !postponeWhileCellIsEdited(this, [this] { reload(); }))
+                      follow(OnConflict::Ask);
                   if (then)
                       then();
               });

@@ -9,6 +9,8 @@
 #include "ui/shell/page_recovery.h"
 #include "ui/widgets/message_bar.h"
 
+#include <QPointer>
+
 namespace millrace::ui {
 
 RecoveryNotices::RecoveryNotices(PageArea &pages, PageRecovery &copies, QWidget *owner)
@@ -48,18 +50,33 @@ void RecoveryNotices::openEditors()
             m_pages.open({page});
     }
 
-    QStringList titles;
-    for (const Page *page : m_pages.modifiedPages())
-        titles << page->title();
-    if (titles.isEmpty())
+    const QList<Page *> modified = m_pages.modifiedPages();
+    if (modified.isEmpty())
         return;
-    m_notice->announce(MessageBar::Kind::Info,
-                       tr("Unsaved edits were recovered: %1.").arg(titles.join(u", "_s)),
-                       tr("You can save or discard them there."));
-    connect(&m_pages, &PageArea::currentTextChanged, m_notice, [this] {
-        if (m_notice->hasMessage() && m_pages.modifiedPages().isEmpty())
+    const auto recovered = std::make_shared<QList<QPointer<Page>>>(modified.begin(),
+                                                                   modified.end());
+    const auto lead = [recovered] {
+        QStringList titles;
+        for (const Page *page : *recovered)
+            titles << page->title();
+        return tr("Unsaved edits were recovered: %1.").arg(titles.join(u", "_s));
+    };
+    m_notice->announce(MessageBar::Kind::Info, lead(), tr("You can save or discard them there."));
+
+    const auto dropSettled = [this, recovered, lead] {
+        const auto isSettled = [](const Page *page) { return !page || !page->isModified(); };
+        if (recovered->removeIf(isSettled) == 0 || !m_notice->hasMessage())
+            return;
+        if (recovered->isEmpty())
             m_notice->dismiss();
-    });
+        else
+            m_notice->setLead(lead());
+    };
+    // Queued, because a page has no edits for a moment while it merges them.
+    for (const Page *page : modified) {
+        connect(page, &Page::titleChanged, m_notice, dropSettled, Qt::QueuedConnection);
+        connect(page, &QObject::destroyed, m_notice, dropSettled, Qt::QueuedConnection);
+    }
 }
 
 void RecoveryNotices::nameEditors()

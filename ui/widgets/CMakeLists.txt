@@ -9,6 +9,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         after_typing.cpp
         caret.cpp
         cell_delegates.cpp
+        cell_editing.cpp
         code_table_editor.cpp
         color_label.cpp
         compact_row.cpp

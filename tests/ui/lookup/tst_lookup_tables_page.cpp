@@ -156,8 +156,9 @@ private Q_SLOTS:
         QTest::keyClicks(QApplication::focusWidget(), u"m"_s);
         QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
                 && waitForIdle());
-        QCOMPARE(names()->count(), 2);
+        QCOMPARE(names()->count(), 1); // The change waits for the cell.
         QVERIFY(save());
+        QCOMPARE(names()->count(), 2);
         QCOMPARE(stored().front().values.last(), u"m"_s);
     }
 
