@@ -333,6 +333,7 @@ CallSession::Options ChannelPreview::loadRecordings(const PreviewSetup &setup)
     options.published = m_published;
     // A test depends on nothing but its own recording.
     options.readsRedirected = setup.savedCalls == SavedCalls::Replayed;
+    options.routedStatus = m_workspace.routedStatus;
     options.secrets = m_workspace.services.scriptLimits.access.gate().secretValues();
     return options;
 }

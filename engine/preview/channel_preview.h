@@ -40,6 +40,7 @@ public:
         std::vector<SavedRecording> recordings = {};
         /// If set, such a preview answers the messages that are routed to its channel.
         OpenUndeployed openUndeployed = {};
+        CallSession::RoutedStatus routedStatus = {};
     };
     /// How closely the scripts are followed.
     struct Observation

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/preview_runner.h"
 
+#include "engine/channel/connector_host.h"
+#include "engine/channel/response_selector.h"
 #include "engine/model/diagnostics/diagnostic_levels.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/channel_deployer.h"
@@ -11,7 +13,57 @@
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
 
+#include <mutex>
+
 namespace millrace {
+
+namespace {
+
+std::optional<MessageStatus> statusOfAnswerFrom(const ChannelConfig &channel)
+{
+    const SourceSettings settings = SourceSettings::from(channel.source.properties);
+    if (!sendsResponses(settings))
+        return std::nullopt;
+    switch (responseKind(settings)) {
+    case ResponseKind::Receipt: return MessageStatus::Received;
+    case ResponseKind::SourceStatus: return MessageStatus::Transformed;
+    default: return MessageStatus::Sent;
+    }
+}
+
+// A channel that is not deployed answers as it would once it is. Each target is looked up only
+// once, because a check against history routes many messages.
+CallSession::RoutedStatus routedStatusFor(const ChannelConfig &sender, const ConnectorHost &host,
+                                          const ChannelRepository &channels,
+                                          const ChannelDeployer &deployer)
+{
+    const auto lookUp = [&host, &channels, &deployer, ownId = sender.id, ownName = sender.name,
+                         ownStatus = statusOfAnswerFrom(sender)](
+                            const QString &target, bool isById) -> std::optional<MessageStatus> {
+        if (target == (isById ? ownId : ownName))
+            return ownStatus;
+        const ChannelId id = isById ? target : host.channelIdByName(target);
+        if (const auto deployed = deployer.deployedVersion(id); deployed && *deployed)
+            return statusOfAnswerFrom((*deployed)->channel);
+        const auto saved = channels.find(id);
+        return saved ? statusOfAnswerFrom(*saved) : MessageStatus::Error;
+    };
+
+    struct Cache
+    {
+        std::mutex mutex;
+        std::map<std::pair<QString, bool>, std::optional<MessageStatus>> statuses;
+    };
+    return [lookUp, cache = std::make_shared<Cache>()](const QString &target, bool isById) {
+        const std::lock_guard lock(cache->mutex);
+        const auto [entry, isNew] = cache->statuses.try_emplace({target, isById});
+        if (isNew)
+            entry->second = lookUp(target, isById);
+        return entry->second;
+    };
+}
+
+} // namespace
 
 std::unique_ptr<ChannelPreview> PreviewRunner::openUndeployed(const ChannelId &id,
                                                               const PreviewSetup &sender, int depth,
@@ -63,6 +115,9 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
             return openUndeployed(id, setup, depth + 1, stop);
         };
     }
+
+    workspace.routedStatus = routedStatusFor(setup.channel, workspace.services.host, m_channels,
+                                             m_deployer);
 
     if (setup.maps == PreviewMaps::Empty)
         return workspace;

@@ -409,10 +409,14 @@ JSValue routeInPreview(JSContext *context, RouterCall call)
             : newResponseObject(context, RouterCall::responseIn(*answer));
     }
 
+    const auto listed = listSkippedWrite(context, call.outsideCall());
+    const std::optional<MessageStatus> status = calls.routedStatus(call.channel, call.isById);
+    if (!status)
+        return JS_NULL;
+
     call.message.sourceMap = unsharedData(call.message.sourceMap);
-    const auto fetch = [call, records, listed = listSkippedWrite(context, call.outsideCall()),
-                        isReported = false](JSContext *user,
-                                            ResponseUse use) mutable -> std::optional<Response> {
+    const auto fetch = [call, records, listed, isReported = false](
+                           JSContext *user, ResponseUse use) mutable -> std::optional<Response> {
         if (use == ResponseUse::Passed && !records) {
             if (!std::exchange(isReported, true))
                 reportAssumedAnswer(user, SideEffect::Channels, call.outsideCall());
@@ -424,8 +428,7 @@ JSValue routeInPreview(JSContext *context, RouterCall call)
         return answer ? std::optional(RouterCall::responseIn(*answer)) : std::nullopt;
     };
 
-    return newDeferredResponse(context, {MessageStatus::Sent, {}, u"Skipped in a preview"_s, {}},
-                               fetch);
+    return newDeferredResponse(context, {*status, {}, u"Skipped in a preview"_s, {}}, fetch);
 }
 
 // route(byId, channel, parts of a RawMessage): hands a message to another channel and waits for its

@@ -3,9 +3,11 @@
 
 #include "engine/model/call_recording.h"
 #include "engine/model/preview.h"
+#include "engine/model/response.h"
 #include "engine/script/trace/call_credentials.h"
 #include "engine/script/trace/configuration_references.h"
 
+#include <functional>
 #include <mutex>
 
 namespace millrace {
@@ -17,6 +19,9 @@ namespace millrace {
 class CallSession
 {
 public:
+    /// Returns the status with which a channel, given by name or by ID, would answer a message that
+    /// it has processed without an error. Returns nothing if it never answers.
+    using RoutedStatus = std::function<std::optional<MessageStatus>(const QString &, bool isById)>;
     struct Options
     {
         SideEffects allowed = {}; ///< See PreviewSetup.
@@ -29,6 +34,7 @@ public:
         QStringList secrets = {}; ///< Further values to mask.
         /// Whether a query without a recording goes to a database that is redirected.
         bool readsRedirected = false;
+        RoutedStatus routedStatus = {}; ///< Without it, the status is SENT.
     };
 
     explicit CallSession(Options options);
@@ -41,6 +47,12 @@ public:
     /// Returns whether reads are replayed or recorded, rather than made as in a deployed channel.
     bool intercepts(SideEffect effect) const { return skipsWrites(effect) || records(effect); }
     bool readsRedirected() const { return m_options.readsRedirected; }
+    /// See RoutedStatus.
+    std::optional<MessageStatus> routedStatus(const QString &target, bool isById) const
+    {
+        return m_options.routedStatus ? m_options.routedStatus(target, isById)
+                                      : MessageStatus::Sent;
+    }
     /// Returns whether any call can really happen.
     bool hasRealEffects() const { return m_options.allowed || m_options.recorded; }
 

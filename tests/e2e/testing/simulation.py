@@ -4,6 +4,7 @@
 for what the simulation has caused."""
 
 import contextlib
+import json
 import pathlib
 import sqlite3
 import sys
@@ -292,6 +293,36 @@ def the_status_of_a_routed_message_needs_no_recording(box):
     (calls,) = box.files(['{"calls": [{"route": "parts", "status": "ERROR"}]}'])
     assert '"ERROR"' in preview(box, splitter(1), "--calls", calls)[0]
     expect(peer.received, [b"a0", b"a1"])
+
+
+@check
+def a_skipped_routing_answers_as_its_target_does(box):
+    def answering(name, response):
+        return box.channel(name, settings={SOURCE + "properties//responseVariable": response})
+
+    responses = {
+        "silent": "None",
+        "before": "Auto-generate (Before processing)",
+        "after": "Auto-generate (After source transformer)",
+        "completed": "Auto-generate (Destinations completed)",
+    }
+    targets = [answering(name, response) for name, response in responses.items()]
+    targets += [with_hl7(answering("hl7" + name, response)) for name, response in responses.items()]
+    names = [*responses, *("hl7" + name for name in responses), "missing"]
+    step = f"""
+        msg = 'answers:' + {names}.map(function (name) {{
+            var response = router.routeMessage(name, {json.dumps(ADMISSION)});
+            return response === null ? 'null' : String(response.getStatus());
+        }}).join() + ';';
+    """
+    peer = Peer(box, Http, reply(200))
+    sender = box.channel("lab", step=step, destination=http_sender(peer))
+    box.serve(sender, *targets)
+    box.send_all("lab", ["a"])
+    (real,) = peer.received
+    assert real.startswith(b"answers:null,") and real.endswith(b",ERROR;"), real
+    previewed = preview(box, sender)[0]
+    assert real.decode() in previewed, (real, previewed)
 
 
 sys.exit(main(__doc__))
