@@ -138,7 +138,14 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.services.messages, context.services.configuration,
                                   context.documents, context.channels, location.subject, parent);
     page->browser()->setSearchKey(context.services.recoveryKey);
-    page->browser()->messageActions()->setUnsavedEditsCheck(context.hasUnsavedEdits);
+    page->browser()->messageActions()->setUnsavedEditsCheck([page](const ChannelId &id) {
+        QStringList titles;
+        for (const Page *editor : page->window()->findChild<PageArea *>()->modifiedPages()) {
+            if (editor->location().subject == id || editor->hasEditsUsedBy(id))
+                titles << editor->title();
+        }
+        return titles;
+    });
     connectSaveAsTest(context, page);
     page->browser()->setPreviewService(context.services.preview, context.services.history);
     MessagePanes *panes = page->browser()->panes();

@@ -90,7 +90,9 @@ private Q_SLOTS:
         QVERIFY(window.run(u"messages.reprocess"_s) && waitForIdle());
         window.find<QAbstractButton>("group-delivered")->click();
         QVERIFY(waitForIdle());
-        QVERIFY(window.find<QLabel>("jobMeaning")->text().endsWith(u"without the changes."));
+        QVERIFY(window.find<QLabel>("jobMeaning")
+                    ->text()
+                    .endsWith(u"without the unsaved edits in: Code templates."));
         QVERIFY(window.click(window.find("jobStart")) && waitForIdle());
 
         QCOMPARE(window->pages()->modifiedPages().size(), 1);

@@ -26,7 +26,7 @@ struct JobChannel
     bool isRunning = false; ///< Whether the channel is deployed and not stopped.
     bool isStopped = false; ///< Whether it is deployed, and can be started.
     bool isOutdated = false; ///< Whether it runs something other than its saved version.
-    bool hasUnsavedEdits = false; ///< In the channel, or in code that it uses.
+    QStringList unsavedEditors = {}; ///< Those of the channel, and of what it uses.
 };
 
 /// The messages that a job can apply to, captured when its form opens.

@@ -124,9 +124,10 @@ void MessageActions::update(Message message)
 JobScope MessageActions::currentScope() const
 {
     JobScope scope = m_scope();
-    scope.channel = [saved = scope.channel, hasEdits = m_hasUnsavedEdits](const ChannelId &id) {
+    scope.channel = [saved = scope.channel, unsaved = m_unsavedEditors](const ChannelId &id) {
         JobChannel channel = saved(id);
-        channel.hasUnsavedEdits = hasEdits && hasEdits(id);
+        if (unsaved)
+            channel.unsavedEditors = unsaved(id);
         return channel;
     };
     return scope;

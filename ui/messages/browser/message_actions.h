@@ -58,9 +58,9 @@ public:
     MessageBar *bar() const { return m_bar; }
     /// Sets the channel that exports, imports and deletions apply to.
     void setChannel(const ChannelId &channel) { m_channel = channel; }
-    /// Returns whether the window has unsaved edits in a channel, or in code that it uses.
-    using HasUnsavedEdits = std::function<bool(const ChannelId &channel)>;
-    void setUnsavedEditsCheck(HasUnsavedEdits check) { m_hasUnsavedEdits = std::move(check); }
+    /// Returns the titles of the editors with unsaved edits of a channel, or of what it uses.
+    using UnsavedEditors = std::function<QStringList(const ChannelId &channel)>;
+    void setUnsavedEditsCheck(UnsavedEditors check) { m_unsavedEditors = std::move(check); }
     /// Resumes a stored job, and shows its progress and result.
     void resumeJob(qint64 jobId);
     /// Whether the browser is showing a message.
@@ -130,7 +130,7 @@ private:
     MessageService &m_messageService;
     ChannelId m_channel;
     const std::function<JobScope()> m_scope;
-    HasUnsavedEdits m_hasUnsavedEdits;
+    UnsavedEditors m_unsavedEditors;
     QWidget *m_browser;
     std::array<QAction *, commandCount> m_actions{};
     JobPanel *m_panel;

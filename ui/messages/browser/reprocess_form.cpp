@@ -688,9 +688,13 @@ QString ReprocessForm::summary() const
             lines += tr("“%1” is not started: start it first.").arg(channel.config.name);
         else if (!channel.isRunning)
             lines += tr("“%1” is not started: deploy it first.").arg(channel.config.name);
-        else if (channel.isOutdated || channel.hasUnsavedEdits)
-            lines +=
-                tr("“%1” runs as it was deployed, without the changes.").arg(channel.config.name);
+        else if (channel.isOutdated)
+            lines += tr("“%1” runs as it was deployed, without the changes that were saved since.")
+                         .arg(channel.config.name);
+        if (channel.isRunning && !channel.unsavedEditors.isEmpty()) {
+            lines += tr("“%1” runs without the unsaved edits in: %2.")
+                         .arg(channel.config.name, channel.unsavedEditors.join(u", "_s));
+        }
     }
     return lines.join(u'\n');
 }
