@@ -18,6 +18,7 @@
 #include "engine/workspace_files/isolation_mark.h"
 #include "engine/workspace_files/project_folder.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QCryptographicHash>
@@ -406,30 +407,45 @@ Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
 }
 
 // Windows must not offer or delete each other's copies of unsaved edits, so each locks a folder:
-// `first` or one in it. A folder in which a window has left copies is preferred.
+// `first` or one in it. A folder in which a window has left copies is preferred, and also gets
+// those of the other windows that have ended.
 QString Application::claimLocalFolder(const QString &first)
 {
     const auto folderOf = [&first](int number) {
         return number == 1 ? first : first + u"/windows/%1"_s.arg(number);
     };
-
-    const auto claim = [this, &first](int number) {
-        const QString lock = controlSocketPath(controlSocketFolder(), first)
-            + u".window%1"_s.arg(number);
-        m_localFolderLock.emplace(lock).setStaleLockTime(0);
-        return m_localFolderLock->tryLock()
-            || m_localFolderLock->error() != QLockFile::LockFailedError;
+    const auto copiesOf = [&folderOf](int number) {
+        return QDir(folderOf(number) + u"/recovery"_s);
+    };
+    const auto claim = [&first](int number, std::optional<QLockFile> &lock) {
+        lock.emplace(controlSocketPath(controlSocketFolder(), first) + u".window%1"_s.arg(number))
+            .setStaleLockTime(0);
+        return lock->tryLock() || lock->error() != QLockFile::LockFailedError;
     };
 
+    int own = 0;
+    m_hasOtherEdits = false;
     for (const QString &name : QStringList(u"1"_s)
              + QDir(first + u"/windows"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         const int number = name.toInt();
-        if (!QDir(folderOf(number) + u"/recovery"_s).isEmpty() && claim(number))
-            return folderOf(number);
+        const QDir copies = copiesOf(number);
+        if (number < 1 || copies.isEmpty())
+            continue;
+        if (own == 0) {
+            own = claim(number, m_localFolderLock) ? number : 0;
+        } else if (std::optional<QLockFile> lock; claim(number, lock) && lock->isLocked()) {
+            // A copy stays where it is if both windows have edited the same item.
+            for (const QString &file : copies.entryList({u"*.xml"_s, u"*.page"_s}, QDir::Files)) {
+                if (!QFile::rename(copies.filePath(file), copiesOf(own).filePath(file)))
+                    m_hasOtherEdits = true;
+            }
+        }
     }
+    if (own != 0)
+        return folderOf(own);
 
     int number = 1;
-    while (!claim(number))
+    while (!claim(number, m_localFolderLock))
         ++number;
     return folderOf(number);
 }
@@ -459,6 +475,13 @@ void Application::showWindow()
             &Application::openIsolated, Qt::QueuedConnection);
     connect(m_window.get(), &ui::MainWindow::rebuildRequested, this, &Application::showWindow,
             Qt::QueuedConnection);
+    if (std::exchange(m_hasOtherEdits, false)) {
+        (new ui::MessageBar(m_window->centralWidget()))
+            ->announce(ui::MessageBar::Kind::Warning,
+                       tr("Another window has left its own edits of a recovered item."),
+                       tr("To get them back, save or discard the recovered edits, and restart "
+                          "Millrace."));
+    }
     m_window->showWithinScreen();
     QGuiApplication::setQuitOnLastWindowClosed(quits);
 }

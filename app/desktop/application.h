@@ -74,6 +74,7 @@ private:
     std::function<void()> m_retryLogin; ///< Set while that problem is a refused login.
     QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
+    bool m_hasOtherEdits = false; ///< Whether copies of unsaved edits remain in another folder.
     bool m_isSafeStart = false;
     std::unique_ptr<QTimer> m_startTimer; ///< Set for a normal start of an own engine.
     std::unique_ptr<ui::MainWindow> m_window;

@@ -5,6 +5,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -46,6 +47,38 @@ private Q_SLOTS:
             auto *window = qobject_cast<ui::MainWindow *>(widget);
             return window && window->documents().recoveries().size() == 1;
         }));
+    }
+
+    void recoversTheEditsOfAllWindows()
+    {
+        TestWorkspace workspace;
+        ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
+        workspace.save(sampleChannel("a", "A"));
+        workspace.save(sampleChannel("b", "B"));
+        const auto leaveEdit = [&workspace](const QString &folder, const QString &channel) {
+            ui::ChannelDocuments documents(workspace->channels(), workspace.path(folder),
+                                           workspace->services().recoveryKey);
+            const auto document = documents.open(channel);
+            QVERIFY(document->edit(
+                {}, [&folder](PropertyTree &tree) { tree.set("description", folder.toUtf8()); }));
+            documents.writeRecoveryCopies();
+        };
+        leaveEdit(u"data"_s, u"a"_s);
+        leaveEdit(u"data/windows/2"_s, u"a"_s);
+        leaveEdit(u"data/windows/2"_s, u"b"_s);
+        workspace.close();
+
+        Application application;
+        QVERIFY(application.openWorkspace(workspace.path(u"data"_s)));
+        QString notices;
+        for (const QWidget *window : QApplication::topLevelWidgets()) {
+            for (const auto *bar : window->findChildren<ui::MessageBar *>())
+                notices += bar->hasMessage() ? bar->text() : QString();
+        }
+        QVERIFY2(notices.contains(u"recovered: A, B.") && notices.contains(u"Another window"),
+                 qPrintable(notices));
+        QCOMPARE(QDir(workspace.path(u"data/windows/2/recovery"_s)).entryList(QDir::Files),
+                 QStringList(u"a.xml"_s));
     }
 
     void asksForAMissingKeyAndKeepsIt()
