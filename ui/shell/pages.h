@@ -39,7 +39,7 @@ struct PageContext
     CommandRegistry &registry; ///< For links that trigger a command.
     ProblemList &problems;
     Previews &previews;
-    /// See MessageActions::HasUnsavedEdits.
+    /// Returns whether the window has unsaved edits in a channel, or in code that it uses.
     std::function<bool(const ChannelId &channel)> hasUnsavedEdits = {};
     /// Adds the commands that rename, export and delete a group of channels.
     std::function<void(QMenu *menu, const QString &groupId)> fillGroupMenu = {};
