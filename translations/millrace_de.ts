@@ -6607,6 +6607,14 @@
         <source>No workspace was created.</source>
         <translation>Es wurde kein Arbeitsbereich angelegt.</translation>
     </message>
+    <message>
+        <source>Another window has left its own edits of a recovered item.</source>
+        <translation>Ein anderes Fenster hat eigene Änderungen an einem wiederhergestellten Element hinterlassen.</translation>
+    </message>
+    <message>
+        <source>To get them back, save or discard the recovered edits, and restart Millrace.</source>
+        <translation>Um sie zurückzuholen, speichern oder verwerfen Sie die wiederhergestellten Änderungen und starten Sie Millrace neu.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::authoring::SampleTraits</name>
@@ -9011,34 +9019,6 @@
         <translation>Nachricht senden</translation>
     </message>
     <message>
-        <source>Import channels</source>
-        <translation>Kanäle importieren</translation>
-    </message>
-    <message>
-        <source>Channel files (*.xml);;All files (*)</source>
-        <translation>Kanaldateien (*.xml);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>%1 can&apos;t be read.</source>
-        <translation>%1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
-        <source>Nothing was imported.</source>
-        <translation>Es wurde nichts importiert.</translation>
-    </message>
-    <message>
-        <source>Imported %1.</source>
-        <translation>%1 importiert.</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
-    </message>
-    <message>
-        <source>Deploy now</source>
-        <translation>Jetzt bereitstellen</translation>
-    </message>
-    <message>
         <source>Export %1</source>
         <translation>%1 exportieren</translation>
     </message>
@@ -9075,20 +9055,6 @@
         <translation>Behalten</translation>
     </message>
     <message numerus="yes">
-        <source>Imported %n workspace items.</source>
-        <translation>
-            <numerusform>%n Teil eines Arbeitsbereichs importiert.</numerusform>
-            <numerusform>%n Teile eines Arbeitsbereichs importiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Imported %n channels.</source>
-        <translation>
-            <numerusform>%n Kanal importiert.</numerusform>
-            <numerusform>%n Kanäle importiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n channels</source>
         <translation>
             <numerusform>%n Kanal</numerusform>
@@ -9116,37 +9082,6 @@
         <translation>Behalten</translation>
     </message>
     <message>
-        <source>%1 already exists in this workspace.</source>
-        <translation>%1 ist schon in diesem Arbeitsbereich.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n channels already exist in this workspace.</source>
-        <translation>
-            <numerusform>%n Kanal ist schon in diesem Arbeitsbereich.</numerusform>
-            <numerusform>%n Kanäle sind schon in diesem Arbeitsbereich.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>, …</source>
-        <translation>, …</translation>
-    </message>
-    <message>
-        <source>Replacing discards unsaved edits of %1.</source>
-        <translation>Ersetzen verwirft nicht gespeicherte Änderungen an %1.</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
-        <source>Import as copy</source>
-        <translation>Als Kopie importieren</translation>
-    </message>
-    <message>
-        <source>Not imported: %1.</source>
-        <translation>Nicht importiert: %1.</translation>
-    </message>
-    <message>
         <source>Only %1 of %2 channels were exported.</source>
         <translation>Nur %1 von %2 Kanälen wurden exportiert.</translation>
     </message>
@@ -9165,10 +9100,6 @@
     <message>
         <source>Keep the old address</source>
         <translation>Alte Adresse beibehalten</translation>
-    </message>
-    <message>
-        <source>Migration report</source>
-        <translation>Migrationsbericht</translation>
     </message>
     <message>
         <source>All channels are undeployed, and the enabled ones are deployed again.</source>
@@ -9207,18 +9138,6 @@
         <translation>Kanal und Nachrichten löschen</translation>
     </message>
     <message>
-        <source>Map Windows paths</source>
-        <translation>Windows-Pfade zuordnen</translation>
-    </message>
-    <message>
-        <source>The Windows paths are mapped.</source>
-        <translation>Die Windows-Pfade sind zugeordnet.</translation>
-    </message>
-    <message>
-        <source>The imported destinations would send the queued messages of %1.</source>
-        <translation>Die importierten Ziele würden die wartenden Nachrichten von %1 senden.</translation>
-    </message>
-    <message>
         <source>%1: %2 undelivered</source>
         <translation>%1: %2 nicht zugestellt</translation>
     </message>
@@ -9239,96 +9158,12 @@
         <translation>Verwerfen und löschen</translation>
     </message>
     <message>
-        <source>Importing file %1 of %2…</source>
-        <translation>Datei %1 von %2 wird importiert…</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>Wird geprüft…</translation>
-    </message>
-    <message>
-        <source>Problems lists %1 for this import.</source>
-        <translation>Unter „Probleme“ zu diesem Import: %1.</translation>
-    </message>
-    <message>
-        <source>The table was not updated.</source>
-        <translation>Die Tabelle wurde nicht aktualisiert.</translation>
-    </message>
-    <message>
-        <source>%1 was changed elsewhere. Check that change first.</source>
-        <translation>%1 wurde anderswo geändert. Prüfen Sie zuerst diese Änderung.</translation>
-    </message>
-    <message>
-        <source>Record the header</source>
-        <translation>Kopfzeile festhalten</translation>
-    </message>
-    <message>
-        <source>Paste the header row of a file that the channel reads correctly:</source>
-        <translation>Fügen Sie die Kopfzeile einer Datei ein, die der Kanal richtig liest:</translation>
-    </message>
-    <message>
-        <source>The header was not recorded.</source>
-        <translation>Die Kopfzeile wurde nicht festgehalten.</translation>
-    </message>
-    <message>
-        <source>Update the table</source>
-        <translation>Tabelle aktualisieren</translation>
-    </message>
-    <message>
-        <source>Each matching item</source>
-        <translation>Jedes passende Element</translation>
-    </message>
-    <message>
-        <source>The first item</source>
-        <translation>Das erste Element</translation>
-    </message>
-    <message>
-        <source>Which item should this row change?</source>
-        <translation>Welches Element soll diese Zeile ändern?</translation>
-    </message>
-    <message>
-        <source>Not all Windows paths were mapped.</source>
-        <translation>Nicht alle Windows-Pfade wurden zugeordnet.</translation>
-    </message>
-    <message>
-        <source>Show endpoints</source>
-        <translation>Endpunkte anzeigen</translation>
-    </message>
-    <message>
         <source>Enable the channel</source>
         <translation>Kanal aktivieren</translation>
     </message>
     <message>
         <source>Take the broker offline and click Publish 20 to watch the outbound store fill.</source>
         <translation>Nehmen Sie den Broker offline und klicken Sie auf „20 veröffentlichen“, damit sich der Ausgangsspeicher füllt.</translation>
-    </message>
-    <message>
-        <source>Import a folder</source>
-        <translation>Ordner importieren</translation>
-    </message>
-    <message>
-        <source>Copy the JAR file to %1 on %2.</source>
-        <translation>Kopieren Sie die JAR-Datei auf %2 nach %1.</translation>
-    </message>
-    <message>
-        <source>Add JAR files</source>
-        <translation>JAR-Dateien hinzufügen</translation>
-    </message>
-    <message>
-        <source>Java libraries (*.jar)</source>
-        <translation>Java-Bibliotheken (*.jar)</translation>
-    </message>
-    <message>
-        <source>Not all JAR files were copied to %1.</source>
-        <translation>Nicht alle JAR-Dateien wurden nach %1 kopiert.</translation>
-    </message>
-    <message>
-        <source>Copied to %1.</source>
-        <translation>Nach %1 kopiert.</translation>
-    </message>
-    <message>
-        <source>Channels load the files when they are next deployed.</source>
-        <translation>Kanäle laden die Dateien bei ihrer nächsten Bereitstellung.</translation>
     </message>
     <message>
         <source>Its unsaved edits are discarded.</source>
@@ -14171,6 +14006,106 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>The workspace was released, but not all channels have started.</source>
         <translation>Der Arbeitsbereich wurde freigegeben, aber nicht alle Kanäle sind gestartet.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ImportDialogs</name>
+    <message>
+        <source>Importing file %1 of %2…</source>
+        <translation>Datei %1 von %2 wird importiert…</translation>
+    </message>
+    <message>
+        <source>Import channels</source>
+        <translation>Kanäle importieren</translation>
+    </message>
+    <message>
+        <source>Channel files (*.xml);;All files (*)</source>
+        <translation>Kanaldateien (*.xml);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Import a folder</source>
+        <translation>Ordner importieren</translation>
+    </message>
+    <message>
+        <source>%1 can&apos;t be read.</source>
+        <translation>%1 lässt sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>%1 already exists in this workspace.</source>
+        <translation>%1 ist schon in diesem Arbeitsbereich.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n channels already exist in this workspace.</source>
+        <translation>
+            <numerusform>%n Kanal ist schon in diesem Arbeitsbereich.</numerusform>
+            <numerusform>%n Kanäle sind schon in diesem Arbeitsbereich.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>, …</source>
+        <translation>, …</translation>
+    </message>
+    <message>
+        <source>Replacing discards unsaved edits of %1.</source>
+        <translation>Ersetzen verwirft nicht gespeicherte Änderungen an %1.</translation>
+    </message>
+    <message>
+        <source>The imported destinations would send the queued messages of %1.</source>
+        <translation>Die importierten Ziele würden die wartenden Nachrichten von %1 senden.</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Import as copy</source>
+        <translation>Als Kopie importieren</translation>
+    </message>
+    <message>
+        <source>Not imported: %1.</source>
+        <translation>Nicht importiert: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing was imported.</source>
+        <translation>Es wurde nichts importiert.</translation>
+    </message>
+    <message>
+        <source>Imported %1.</source>
+        <translation>%1 importiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %n workspace items.</source>
+        <translation>
+            <numerusform>%n Teil eines Arbeitsbereichs importiert.</numerusform>
+            <numerusform>%n Teile eines Arbeitsbereichs importiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %n channels.</source>
+        <translation>
+            <numerusform>%n Kanal importiert.</numerusform>
+            <numerusform>%n Kanäle importiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Problems lists %1 for this import.</source>
+        <translation>Unter „Probleme“ zu diesem Import: %1.</translation>
+    </message>
+    <message>
+        <source>Map Windows paths</source>
+        <translation>Windows-Pfade zuordnen</translation>
+    </message>
+    <message>
+        <source>Migration report</source>
+        <translation>Migrationsbericht</translation>
     </message>
 </context>
 <context>
@@ -19586,6 +19521,81 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::RemedyDialogs</name>
+    <message>
+        <source>Deploy now</source>
+        <translation>Jetzt bereitstellen</translation>
+    </message>
+    <message>
+        <source>Update the table</source>
+        <translation>Tabelle aktualisieren</translation>
+    </message>
+    <message>
+        <source>The table was not updated.</source>
+        <translation>Die Tabelle wurde nicht aktualisiert.</translation>
+    </message>
+    <message>
+        <source>Each matching item</source>
+        <translation>Jedes passende Element</translation>
+    </message>
+    <message>
+        <source>The first item</source>
+        <translation>Das erste Element</translation>
+    </message>
+    <message>
+        <source>Which item should this row change?</source>
+        <translation>Welches Element soll diese Zeile ändern?</translation>
+    </message>
+    <message>
+        <source>Copy the JAR file to %1 on %2.</source>
+        <translation>Kopieren Sie die JAR-Datei auf %2 nach %1.</translation>
+    </message>
+    <message>
+        <source>Add JAR files</source>
+        <translation>JAR-Dateien hinzufügen</translation>
+    </message>
+    <message>
+        <source>Java libraries (*.jar)</source>
+        <translation>Java-Bibliotheken (*.jar)</translation>
+    </message>
+    <message>
+        <source>Not all JAR files were copied to %1.</source>
+        <translation>Nicht alle JAR-Dateien wurden nach %1 kopiert.</translation>
+    </message>
+    <message>
+        <source>Copied to %1.</source>
+        <translation>Nach %1 kopiert.</translation>
+    </message>
+    <message>
+        <source>Channels load the files when they are next deployed.</source>
+        <translation>Kanäle laden die Dateien bei ihrer nächsten Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>Record the header</source>
+        <translation>Kopfzeile festhalten</translation>
+    </message>
+    <message>
+        <source>Paste the header row of a file that the channel reads correctly:</source>
+        <translation>Fügen Sie die Kopfzeile einer Datei ein, die der Kanal richtig liest:</translation>
+    </message>
+    <message>
+        <source>The header was not recorded.</source>
+        <translation>Die Kopfzeile wurde nicht festgehalten.</translation>
+    </message>
+    <message>
+        <source>Not all Windows paths were mapped.</source>
+        <translation>Nicht alle Windows-Pfade wurden zugeordnet.</translation>
+    </message>
+    <message>
+        <source>Show endpoints</source>
+        <translation>Endpunkte anzeigen</translation>
+    </message>
+    <message>
+        <source>The Windows paths are mapped.</source>
+        <translation>Die Windows-Pfade sind zugeordnet.</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RemoteFolderField</name>
     <message>
         <source>Directory</source>
@@ -19748,10 +19758,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>„%1“ ist nicht gestartet: Stellen Sie den Kanal zuerst bereit.</translation>
     </message>
     <message>
-        <source>“%1” runs as it was deployed, without the changes.</source>
-        <translation>„%1“ läuft wie bereitgestellt, ohne die Änderungen.</translation>
-    </message>
-    <message>
         <source>For messages that have failed in a later channel (%1), the filtered destinations and the postprocessor of “%2” do not run again.</source>
         <translation>Für Nachrichten, die in einem späteren Kanal fehlgeschlagen sind (%1), laufen die gefilterten Ziele und der Postprocessor von „%2“ nicht erneut.</translation>
     </message>
@@ -19850,6 +19856,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, mark the failures as resolved, and then send copies.</source>
         <translation>„%1“ verarbeitet neu, was der Kanal empfangen hat. Um eine Änderung vor diesem Kanal anzuwenden, die Fehler als erledigt markieren und dann Kopien senden.</translation>
+    </message>
+    <message>
+        <source>“%1” runs as it was deployed, without the changes that were saved since.</source>
+        <translation>„%1“ läuft wie bereitgestellt, ohne die seither gespeicherten Änderungen.</translation>
+    </message>
+    <message>
+        <source>“%1” runs without the unsaved edits in: %2.</source>
+        <translation>„%1“ läuft ohne die ungespeicherten Änderungen in: %2.</translation>
     </message>
 </context>
 <context>
@@ -20589,6 +20603,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 has no value here, but may have one on the server.</source>
         <translation>%1 hat hier keinen Wert, auf dem Server aber vielleicht schon.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RevisionWatch</name>
+    <message>
+        <source>%1 was changed elsewhere. Check that change first.</source>
+        <translation>%1 wurde anderswo geändert. Prüfen Sie zuerst diese Änderung.</translation>
     </message>
 </context>
 <context>

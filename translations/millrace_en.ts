@@ -72,31 +72,10 @@
 <context>
     <name>millrace::ui::ChannelDialogs</name>
     <message numerus="yes">
-        <source>Imported %n workspace items.</source>
-        <translation>
-            <numerusform>Imported %n workspace item.</numerusform>
-            <numerusform>Imported %n workspace items.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Imported %n channels.</source>
-        <translation>
-            <numerusform>Imported %n channel.</numerusform>
-            <numerusform>Imported %n channels.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n channels</source>
         <translation>
             <numerusform>%n channel</numerusform>
             <numerusform>%n channels</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n channels already exist in this workspace.</source>
-        <translation>
-            <numerusform>%n channel already exists in this workspace.</numerusform>
-            <numerusform>%n channels already exist in this workspace.</numerusform>
         </translation>
     </message>
 </context>
@@ -144,6 +123,30 @@
         <translation>
             <numerusform>%n replaced</numerusform>
             <numerusform>%n replaced</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ImportDialogs</name>
+    <message numerus="yes">
+        <source>%n channels already exist in this workspace.</source>
+        <translation>
+            <numerusform>%n channel already exists in this workspace.</numerusform>
+            <numerusform>%n channels already exist in this workspace.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %n workspace items.</source>
+        <translation>
+            <numerusform>Imported %n workspace item.</numerusform>
+            <numerusform>Imported %n workspace items.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Imported %n channels.</source>
+        <translation>
+            <numerusform>Imported %n channel.</numerusform>
+            <numerusform>Imported %n channels.</numerusform>
         </translation>
     </message>
 </context>
