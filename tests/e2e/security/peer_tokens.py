@@ -100,7 +100,7 @@ def text_survives_queue_restart_and_reprocessing(box):
         run(box, "reprocess", name, "--id", "1", "--resend")
         box.wait_for(name, queued=0)
         expect([output(box, name + number) for number in "12"], [content] * 2)
-        expect(outcomes(box, name), [("SENT", int(name != "entire"))] * 2)
+        expect(outcomes(box, name), [("SENT", 1)] * 2)
 
 
 @check
