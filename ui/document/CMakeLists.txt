@@ -6,7 +6,6 @@ millrace_add_module(millrace_ui_document AUTOMOC COLD
         millrace_authoring
         millrace_api
         millrace_settings
-        millrace_ui_widgets
         Qt6::Widgets
     SOURCES
         change_location.cpp

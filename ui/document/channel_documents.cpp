@@ -5,11 +5,11 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
-#include "ui/widgets/cell_editing.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QPointer>
 
 #include <chrono>
 
@@ -21,12 +21,6 @@ namespace {
 
 // In a recovery copy, this last child of the channel has Draft::stored and Draft::saved.
 constexpr char recoveryBaseName[] = "recoveryBase";
-
-void followStoredChannel(ChannelDocument *document)
-{
-    if (!postponeWhileCellIsEdited(document, [document] { followStoredChannel(document); }))
-        document->compareWithStored();
-}
 
 } // namespace
 
@@ -94,8 +88,18 @@ void ChannelDocuments::follow(const std::vector<ChannelSnapshot> &channels)
         if (isNew || std::exchange(known->second, seen) == seen)
             continue;
         if (const auto document = m_documents[channel.id].lock())
-            followStoredChannel(document.get());
+            followStored(document.get());
     }
+}
+
+void ChannelDocuments::followStored(ChannelDocument *document)
+{
+    const auto retry = [self = QPointer(this), document] {
+        if (self)
+            self->followStored(document);
+    };
+    if (!m_postpone || !m_postpone(document, retry))
+        document->compareWithStored();
 }
 
 std::vector<std::shared_ptr<ChannelDocument>> ChannelDocuments::all() const

@@ -7,6 +7,7 @@
 
 #include <QTimer>
 
+#include <functional>
 #include <map>
 #include <memory>
 
@@ -25,6 +26,12 @@ public:
     /// `key` encrypts the recovery copies, which contain passwords.
     ChannelDocuments(ChannelService &channelService, const QString &dataDir, SecretKey key,
                      QObject *parent = nullptr);
+
+    /// Returns true if a change from elsewhere would interrupt the user now. It must then call
+    /// `retry` later, unless `document` is destroyed first.
+    using Postponer = std::function<bool(QObject *document, std::function<void()> retry)>;
+    /// Without a postponer, documents follow the stored channels at once.
+    void setPostponer(Postponer postpone) { m_postpone = std::move(postpone); }
 
     /// Returns the channel's document, or null if the channel does not exist.
     std::shared_ptr<ChannelDocument> open(const ChannelId &id);
@@ -61,6 +68,7 @@ Q_SIGNALS:
 private:
     void watch(const std::shared_ptr<ChannelDocument> &document);
     void follow(const std::vector<ChannelSnapshot> &channels);
+    void followStored(ChannelDocument *document);
     QString recoveryFile(const ChannelId &id) const;
     Result<ChannelDocument::Draft> readCopy(const QString &fileName) const;
     void removeCopy(const ChannelId &id);
@@ -73,6 +81,7 @@ private:
     /// Revision and enabled flag, to detect saves.
     std::map<ChannelId, std::pair<int, bool>> m_seen;
     QTimer m_recoveryTimer;
+    Postponer m_postpone;
 };
 
 } // namespace millrace::ui

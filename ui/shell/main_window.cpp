@@ -49,6 +49,7 @@
 #include "ui/start/start_page.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/cell_editing.h"
 #include "ui/widgets/engine_path.h"
 #include "ui/widgets/focus_target.h"
 #include "ui/widgets/mask_switch.h"
@@ -133,6 +134,7 @@ MainWindow::MainWindow(const EngineServices &services,
         setEngineHost(*this, attached->host);
     if (services.isolation == Isolation::Isolated)
         markAsIsolated(*this);
+    m_documents.setPostponer(postponeWhileCellIsEdited);
     m_commands.setDocuments(&m_documents);
     addMaskCommand(*m_registry, *statusBar());
     makeCentralWidget();
