@@ -9,12 +9,13 @@ namespace millrace::rules {
 
 namespace {
 
-// A module, named by the start of its files' paths. A file belongs to the first row that fits.
+// A module, named by the start of its files' paths. A file belongs to the longest one that fits.
 struct Module
 {
     QString path;
     QStringList mayInclude; // starts of paths, besides the module itself
     QStringList qtModules;
+    QStringList uiFolders = {}; // See uiModule().
 };
 
 const QStringList foundation = {"engine/base/",  "engine/jvm/",      "engine/text/",  "engine/xml/",
@@ -44,13 +45,12 @@ Module engineModule(const QString &name, const QString &dependencies)
     return {"engine/" + name + '/', mayInclude, {"QtCore"}};
 }
 
-// A UI module that may include the UI modules named in `dependencies`.
+// A UI module that may include the UI modules in `dependencies`, which names only their last
+// folder.
 Module uiModule(const QString &name, const QString &dependencies)
 {
-    QStringList mayInclude = publicEngine;
-    for (const QString &dependency : dependencies.split(' ', Qt::SkipEmptyParts))
-        mayInclude << "ui/" + dependency + '/';
-    return {"ui/" + name + '/', mayInclude, uiQtModules};
+    return {"ui/" + name + '/', publicEngine, uiQtModules,
+            dependencies.split(' ', Qt::SkipEmptyParts)};
 }
 
 // Lowest layer first. A module never includes one that follows it, so there can be no cycle.
@@ -139,8 +139,8 @@ const std::vector<Module> modules = {
     uiModule("forms", "theme widgets core document code"),
     uiModule("problems", "theme widgets core document commands"),
     uiModule("messages/filter", "theme widgets core"),
-    uiModule("viewer", "theme widgets hl7 core messages/filter"),
-    uiModule("messages/browser", "theme widgets hl7 core review messages/filter viewer"),
+    uiModule("viewer", "theme widgets hl7 core filter"),
+    uiModule("messages/browser", "theme widgets hl7 core review filter viewer"),
     uiModule("effects", "theme widgets core review viewer"),
     uiModule("preview", "theme widgets hl7 core document commands code problems viewer effects"),
     uiModule("messages/send", "theme widgets core commands preview"),
@@ -155,13 +155,13 @@ const std::vector<Module> modules = {
     uiModule("dashboard", "theme widgets core commands viewer map"),
     uiModule("settings", "theme widgets core review code forms"),
     uiModule("alerts", "theme widgets core forms"),
-    uiModule("monitor", "theme widgets core commands messages/filter viewer messages/browser"),
+    uiModule("monitor", "theme widgets core commands filter viewer browser"),
     uiModule("test_peer", "theme widgets core commands viewer"),
     uiModule("admin", "theme widgets core viewer"),
     uiModule("broker", "theme widgets core viewer admin"),
     uiModule("as4",
              "theme widgets core review commands viewer "
-             "messages/browser admin"),
+             "browser admin"),
     uiModule("servers", "theme widgets core review admin effects"),
     uiModule("endpoints", "theme widgets core viewer admin"),
     uiModule("history", "theme widgets core document review"),
@@ -231,17 +231,40 @@ const QRegularExpression connectorName("\"(TCP|HTTP|File|Channel|Database|JavaSc
 // These see only the calling process, which need not be the engine's.
 const QRegularExpression processLocalCall("Log::(after|setLevel)|ThreadName::all");
 
-bool startsWithAny(const QString &path, const QStringList &starts)
-{
-    return std::any_of(starts.begin(), starts.end(),
-                       [&](const QString &start) { return path.startsWith(start); });
-}
+// These folders have rules of their own, but whoever may include the folder around them may include
+// them too. Any other module inside a module's folder must be named.
+const QStringList partsOfModules = {"engine/as4/ebms/",         "engine/channel/spi/",
+                                    "engine/connectors/as4/",   "engine/connectors/database/",
+                                    "engine/connectors/dicom/", "engine/connectors/file/"};
 
 const Module *moduleOf(const QString &path)
 {
-    const auto module = std::find_if(modules.begin(), modules.end(),
-                                     [&](const Module &r) { return path.startsWith(r.path); });
-    return module == modules.end() ? nullptr : &*module;
+    const Module *longest = nullptr;
+    for (const Module &module : modules) {
+        if (path.startsWith(module.path) && (!longest || module.path.size() > longest->path.size()))
+            longest = &module;
+    }
+    return longest;
+}
+
+// Returns whether `path` is what a rule means by `start`. So "engine/base/" does not stand for
+// engine/base/jvm/, which is another module, but "ui/" stands for all of its modules.
+bool isMeantBy(const QString &start, const QString &path)
+{
+    if (!path.startsWith(start))
+        return false;
+    const Module *named = moduleOf(start);
+    const Module *actual = moduleOf(path);
+    return !named || named == actual || partsOfModules.contains(actual->path);
+}
+
+bool mayInclude(const Module &module, const Module &included, const QString &header)
+{
+    const bool isNamed = std::ranges::any_of(
+        module.mayInclude, [&header](const QString &start) { return isMeantBy(start, header); });
+    return isNamed
+        || (included.path.startsWith("ui/")
+            && module.uiFolders.contains(included.path.section('/', -2, -2)));
 }
 
 // "engine/connectors/tcp/" for a file in a connector's own folder, else empty.
@@ -282,7 +305,7 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
     if (!header.contains('/'))
         return "is not included by its path from the top";
     if (header == "engine/net/curl_session.h"
-        && !(from.startsWith("engine/net/") && from.endsWith(".cpp")))
+        && !(isMeantBy("engine/net/", from) && from.endsWith(".cpp")))
         return "only engine/net/ sources may include it";
     if (const QString theirs = connectorFolder(header); !theirs.isEmpty()) {
         const QString ours = connectorFolder(from);
@@ -291,11 +314,11 @@ QString projectIncludeBreach(const Module &module, const QString &from, const QS
     }
     if (from.startsWith("engine/connectors/") && header.startsWith("engine/connectors/"))
         return {}; // Also for a connector that has a row of its own.
-    if (from.startsWith(scriptModule) && header.startsWith(scriptModule))
+    if (isMeantBy(scriptModule, from) && isMeantBy(scriptModule, header))
         return scriptLayerBreach(from.mid(scriptModule.size()), header.mid(scriptModule.size()));
     const Module *included = moduleOf(header);
     const bool isBelow = included && included < &module;
-    if (header.startsWith(module.path) || (isBelow && startsWithAny(header, module.mayInclude)))
+    if (isMeantBy(module.path, header) || (isBelow && mayInclude(module, *included, header)))
         return {};
     return module.path + " may not include it";
 }
@@ -304,7 +327,7 @@ QString systemIncludeBreach(const Module &module, const QString &from, const QSt
                             const QtModuleOf &qtModuleOf)
 {
     for (const Owned &owned : ownedHeaders) {
-        if (owned.header.match(header).hasMatch() && !from.startsWith(owned.owner))
+        if (owned.header.match(header).hasMatch() && !isMeantBy(owned.owner, from))
             return "only " + owned.owner + " may include it";
     }
     if (from.startsWith("engine/") && qtThreading.match(header).hasMatch())
@@ -354,7 +377,7 @@ QStringList breaches(const std::vector<SourceFile> &files, const QtModuleOf &qtM
         const QStringList lines = withoutComments(file.text).split('\n');
         for (qsizetype i = 0; i < lines.size(); ++i) {
             const QString at = QString("%1:%2: ").arg(file.path).arg(i + 1);
-            if (file.path.startsWith("engine/channel/")) {
+            if (isMeantBy("engine/channel/", file.path)) {
                 if (const auto name = connectorName.match(lines[i]); name.hasMatch())
                     found << at + name.captured() + ": channel/ knows no connector by name";
             }
