@@ -23,37 +23,37 @@ millrace_add_module(millrace_channel
         batch.cpp
         channel.cpp
         channel_builder.cpp
-        channel_connector_context.cpp
         channel_dispatch.cpp
-        channel_inputs.cpp
         channel_tasks.cpp
-        connector_actions.cpp
-        connector_endpoints.cpp
         content_removal.cpp
-        crash_counts.cpp
-        crash_limit.cpp
-        deferred_connector.cpp
         destination.cpp
         destination_chain.cpp
         destination_processor.cpp
         destination_sender.cpp
-        error_events.cpp
+        faults/crash_counts.cpp
+        faults/crash_limit.cpp
+        faults/error_events.cpp
+        faults/recovery.cpp
+        faults/store_outage.cpp
+        faults/unfinished_message.cpp
         filter_transformer.cpp
-        global_script.cpp
-        isolated_connectors.cpp
+        hosting/channel_connector_context.cpp
+        hosting/connector_actions.cpp
+        hosting/deferred_connector.cpp
+        hosting/source_switch.cpp
+        isolation/connector_endpoints.cpp
+        isolation/isolated_connectors.cpp
+        isolation/simulated_destination.cpp
         java/java_needs.cpp
         java/java_plan.cpp
         java/literal_needs.cpp
         java/resource_files.cpp
-        late_warnings.cpp
         message_processor.cpp
         message_recovery.cpp
-        message_warnings.cpp
         metadata_columns.cpp
-        outgoing_properties.cpp
+        monitoring/timings.cpp
+        monitoring/work_list.cpp
         pending_commits.cpp
-        predecessors.cpp
-        processing_scripts.cpp
         queue/destination_queue.cpp
         queue/give_up_limit.cpp
         queue/queue_addresses.cpp
@@ -64,22 +64,24 @@ millrace_add_module(millrace_channel
         queue/queued_rows.cpp
         queue/source_queue.cpp
         queue/thread_assignment.cpp
-        recovery.cpp
+        reprocessing/channel_inputs.cpp
         reprocessing/kept_runs.cpp
         reprocessing/map_contribution.cpp
+        reprocessing/predecessors.cpp
         reprocessing/repair_guard.cpp
         reprocessing/stored_content.cpp
         reprocessing/stored_content_sender.cpp
         reprocessing/takeover.cpp
         response_selector.cpp
-        script_clock.cpp
-        script_contexts.cpp
-        script_data_types.cpp
-        script_splitter.cpp
-        send_checks.cpp
-        setting_variables.cpp
-        simulated_destination.cpp
-        source_switch.cpp
+        scripts/global_script.cpp
+        scripts/processing_scripts.cpp
+        scripts/script_clock.cpp
+        scripts/script_contexts.cpp
+        scripts/script_data_types.cpp
+        scripts/script_splitter.cpp
+        settings/outgoing_properties.cpp
+        settings/setting_variables.cpp
+        settings/username_token.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
         spi/encoded_text.cpp
@@ -91,11 +93,6 @@ millrace_add_module(millrace_channel
         spi/sql_template.cpp
         spi/template_text.cpp
         spi/template_values.cpp
-        split_segments.cpp
-        store_outage.cpp
-        timings.cpp
-        unfinished_message.cpp
-        username_token.cpp
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/channel_scripts.cpp
@@ -112,5 +109,8 @@ millrace_add_module(millrace_channel
         validation/template_index.cpp
         validation/variable_uses.cpp
         wait_graph.cpp
-        work_list.cpp
+        warnings/late_warnings.cpp
+        warnings/message_warnings.cpp
+        warnings/send_checks.cpp
+        warnings/split_segments.cpp
 )

@@ -4,13 +4,13 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/crash_counts.h"
-#include "engine/channel/error_events.h"
-#include "engine/channel/message_warnings.h"
+#include "engine/channel/faults/crash_counts.h"
+#include "engine/channel/faults/error_events.h"
 #include "engine/channel/response_selector.h"
-#include "engine/channel/script_contexts.h"
-#include "engine/channel/script_splitter.h"
+#include "engine/channel/scripts/script_contexts.h"
+#include "engine/channel/scripts/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "engine/text/byte_order_mark.h"
 
 #include <QDateTime>

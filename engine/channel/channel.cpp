@@ -7,13 +7,13 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/channel_builder.h"
-#include "engine/channel/crash_counts.h"
 #include "engine/channel/destination.h"
-#include "engine/channel/error_events.h"
+#include "engine/channel/faults/crash_counts.h"
+#include "engine/channel/faults/error_events.h"
+#include "engine/channel/faults/recovery.h"
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/queue/queue_addresses.h"
-#include "engine/channel/recovery.h"
-#include "engine/channel/script_contexts.h"
+#include "engine/channel/scripts/script_contexts.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

@@ -4,11 +4,11 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/worker_pool.h"
 #include "engine/channel/channel_builder.h"
+#include "engine/channel/faults/store_outage.h"
+#include "engine/channel/hosting/source_switch.h"
+#include "engine/channel/monitoring/published_state.h"
 #include "engine/channel/processing_context.h"
-#include "engine/channel/published_state.h"
 #include "engine/channel/queue/source_queue.h"
-#include "engine/channel/source_switch.h"
-#include "engine/channel/store_outage.h"
 #include "engine/model/channel_state.h"
 
 #include <atomic>

@@ -8,14 +8,14 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/batch.h"
-#include "engine/channel/crash_counts.h"
 #include "engine/channel/destination.h"
+#include "engine/channel/faults/crash_counts.h"
+#include "engine/channel/faults/unfinished_message.h"
 #include "engine/channel/message_processor.h"
-#include "engine/channel/message_warnings.h"
 #include "engine/channel/reprocessing/repair_guard.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
-#include "engine/channel/unfinished_message.h"
+#include "engine/channel/warnings/message_warnings.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

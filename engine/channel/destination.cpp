@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/compiled_channel.h"
-#include "engine/channel/crash_limit.h"
+#include "engine/channel/faults/crash_limit.h"
 #include "engine/channel/queue/queued_attempt.h"
 
 #include <algorithm>

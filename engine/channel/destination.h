@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/channel/filter_transformer.h"
-#include "engine/channel/outgoing_properties.h"
 #include "engine/channel/queue/destination_queue.h"
+#include "engine/channel/settings/outgoing_properties.h"
 #include "engine/channel/spi/connector_registry.h"
 
 #include <chrono>

@@ -3,8 +3,8 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/channel/message_warnings.h"
-#include "engine/channel/split_segments.h"
+#include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/split_segments.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
 #include "engine/datatype/json/json_keys.h"
 #include "engine/datatype/json/json_numbers.h"

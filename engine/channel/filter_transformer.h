@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/timings.h"
+#include "engine/channel/monitoring/timings.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/output_check.h"
 #include "engine/model/channel_config.h"

@@ -5,9 +5,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/destination.h"
-#include "engine/channel/error_events.h"
-#include "engine/channel/message_warnings.h"
-#include "engine/channel/unfinished_message.h"
+#include "engine/channel/faults/error_events.h"
+#include "engine/channel/faults/unfinished_message.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "engine/model/run_record.h"
 
 #include <algorithm>

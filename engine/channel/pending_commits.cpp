@@ -3,7 +3,7 @@
 
 #include "engine/base/check.h"
 #include "engine/channel/compiled_channel.h"
-#include "engine/channel/store_outage.h"
+#include "engine/channel/faults/store_outage.h"
 
 #include <mutex>
 

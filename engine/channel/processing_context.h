@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/channel/late_warnings.h"
 #include "engine/channel/message_trail.h"
 #include "engine/channel/pending_commits.h"
-#include "engine/channel/script_clock.h"
+#include "engine/channel/scripts/script_clock.h"
+#include "engine/channel/warnings/late_warnings.h"
 #include "engine/model/message.h"
 #include "engine/store/message_store.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/response_selector.h"
 
-#include "engine/channel/script_contexts.h"
+#include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/spi/template_series.h"
 
 #include <array>

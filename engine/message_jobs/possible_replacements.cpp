@@ -2,7 +2,7 @@
 #include "engine/message_jobs/possible_replacements.h"
 
 #include "engine/channel/attachment/token_text.h"
-#include "engine/channel/predecessors.h"
+#include "engine/channel/reprocessing/predecessors.h"
 #include "engine/channel/response_selector.h"
 #include "engine/store/message_relatives.h"
 

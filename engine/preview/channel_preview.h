@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
-#include "engine/channel/global_script.h"
+#include "engine/channel/scripts/global_script.h"
 #include "engine/preview/simulation_gaps.h"
 #include "engine/script/trace/global_copies.h"
 #include "engine/script/trace/script_trace.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/channel/simulated_destination.h"
+#include "engine/channel/isolation/simulated_destination.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/preview.h"

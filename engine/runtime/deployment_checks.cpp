@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/outgoing_properties.h"
+#include "engine/channel/settings/outgoing_properties.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/pending_changes.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/endpoint_list.h"
 
-#include "engine/channel/connector_endpoints.h"
+#include "engine/channel/isolation/connector_endpoints.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
 

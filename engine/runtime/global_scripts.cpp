@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stop_source.h"
-#include "engine/channel/global_script.h"
+#include "engine/channel/scripts/global_script.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/model/script_text.h"
 #include "engine/runtime/monitoring/abandoned_scripts.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/stop_source.h"
-#include "engine/channel/connector_host.h"
+#include "engine/channel/hosting/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/original.h"

@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/error_events.h"
+#include "engine/channel/faults/error_events.h"
 #include "engine/runtime/channel_transitions.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/deployment_record.h"

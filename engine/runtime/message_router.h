@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
-#include "engine/channel/connector_host.h"
+#include "engine/channel/hosting/connector_host.h"
 
 namespace millrace {
 

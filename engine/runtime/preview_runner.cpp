@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/preview_runner.h"
 
-#include "engine/channel/connector_host.h"
+#include "engine/channel/hosting/connector_host.h"
 #include "engine/channel/response_selector.h"
 #include "engine/model/diagnostics/diagnostic_levels.h"
 #include "engine/runtime/channel_compiler.h"

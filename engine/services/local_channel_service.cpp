@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/target_file.h"
-#include "engine/channel/connector_actions.h"
+#include "engine/channel/hosting/connector_actions.h"
 #include "engine/message_jobs/prune_scheduler.h"
 #include "engine/net/socket.h"
 #include "engine/oie/server_records.h"

@@ -3,9 +3,9 @@
 
 #include "engine/api/deployment_service.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/isolation/simulated_destination.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/java/resource_files.h"
-#include "engine/channel/simulated_destination.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/model/script_text.h"
 #include "engine/net/socket.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/literals.h"
-#include "engine/channel/connector_host.h"
+#include "engine/channel/hosting/connector_host.h"
 #include "engine/channel/spi/connector_context.h"
 
 #include <list>

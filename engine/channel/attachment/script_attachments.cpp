@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/compiled_channel.h"
-#include "engine/channel/message_warnings.h"
-#include "engine/channel/store_outage.h"
+#include "engine/channel/faults/store_outage.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "engine/model/run_record.h"
 #include "engine/store/message_relatives.h"
 

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/base/stop_source.h"
+#include "engine/channel/monitoring/work_list.h"
 #include "engine/channel/queue/give_up_limit.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
-#include "engine/channel/work_list.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/retry_settings.h"
 

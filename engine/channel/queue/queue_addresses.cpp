@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/reprocessing/stored_content.h"
-#include "engine/channel/script_contexts.h"
+#include "engine/channel/scripts/script_contexts.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 #include "engine/channel/content_removal.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/destination_processor.h"
-#include "engine/channel/store_outage.h"
+#include "engine/channel/faults/store_outage.h"
 
 namespace millrace {
 

@@ -7,11 +7,11 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/crash_limit.h"
-#include "engine/channel/error_events.h"
+#include "engine/channel/faults/crash_limit.h"
+#include "engine/channel/faults/error_events.h"
+#include "engine/channel/faults/store_outage.h"
+#include "engine/channel/faults/unfinished_message.h"
 #include "engine/channel/message_processor.h"
-#include "engine/channel/store_outage.h"
-#include "engine/channel/unfinished_message.h"
 
 #include <system_error>
 

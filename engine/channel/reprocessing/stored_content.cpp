@@ -2,7 +2,7 @@
 #include "engine/channel/reprocessing/stored_content.h"
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/channel/message_warnings.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/earlier_runs.h"
 #include "engine/model/script_text.h"

@@ -5,9 +5,9 @@
 /// Says whether the Sent content of a failure can be sent again, and what speaks against that. Only
 /// recorded facts are used; no script is searched. Thread-safe.
 
-#include "engine/channel/channel_inputs.h"
-#include "engine/channel/message_warnings.h"
-#include "engine/channel/outgoing_properties.h"
+#include "engine/channel/reprocessing/channel_inputs.h"
+#include "engine/channel/settings/outgoing_properties.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "engine/model/channel_config.h"
 #include "engine/model/message_jobs.h"
 #include "engine/model/run_record.h"

@@ -5,11 +5,11 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/content_removal.h"
 #include "engine/channel/destination_chain.h"
+#include "engine/channel/faults/unfinished_message.h"
 #include "engine/channel/reprocessing/kept_runs.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
-#include "engine/channel/script_contexts.h"
-#include "engine/channel/unfinished_message.h"
+#include "engine/channel/scripts/script_contexts.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/log.h"
 #include "engine/channel/destination_chain.h"
-#include "engine/channel/predecessors.h"
+#include "engine/channel/reprocessing/predecessors.h"
 #include "engine/model/as4_summary.h"
 
 namespace millrace {

@@ -3,8 +3,8 @@
 
 #include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
-#include "engine/channel/deferred_connector.h"
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/hosting/deferred_connector.h"
 #include "engine/channel/response_selector.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"

@@ -3,7 +3,7 @@
 // check gives up on computed keys, maps passed as values and sources with arbitrary source map
 // keys.
 #include "engine/base/literals.h"
-#include "engine/channel/setting_variables.h"
+#include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/spi/template_values.h"
 #include "engine/channel/validation/analysis_cache.h"

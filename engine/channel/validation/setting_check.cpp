@@ -2,7 +2,7 @@
 #include "engine/channel/validation/setting_check.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/setting_variables.h"
+#include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/datatype/data_type.h"
 #include "engine/script/analysis/element_check.h"

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/channel/connector_host.h"
+#include "engine/channel/hosting/connector_host.h"
 #include "engine/events/event_bus.h"
 #include "engine/workspace/channel_repository.h"
 

@@ -6,7 +6,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/channel.h"
-#include "engine/channel/error_events.h"
+#include "engine/channel/faults/error_events.h"
 #include "engine/db/statement_list.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/store/sql_message_store.h"

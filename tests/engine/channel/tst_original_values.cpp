@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that what the strict HL7 parser cannot show to a script does not outlive the visible value.
 #include "engine/channel/filter_transformer.h"
-#include "engine/channel/script_data_types.h"
+#include "engine/channel/scripts/script_data_types.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests SerializerFactory, ACKGenerator and replacer from scripts.
 #include "engine/base/literals.h"
-#include "engine/channel/script_data_types.h"
+#include "engine/channel/scripts/script_data_types.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/dicom_samples.h"
 #include "tests/support/test_main.h"

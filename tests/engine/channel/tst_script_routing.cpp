@@ -2,7 +2,7 @@
 // Tests the router of scripts that run before a message is stored, and how its failures show.
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/message_warnings.h"
+#include "engine/channel/warnings/message_warnings.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/channel/outgoing_properties.h"
+#include "engine/channel/settings/outgoing_properties.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/model/script_array.h"
 #include "tests/support/test_main.h"

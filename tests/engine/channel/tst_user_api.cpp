@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests OIE's user API, in scripts and in templates.
-#include "engine/channel/script_data_types.h"
+#include "engine/channel/scripts/script_data_types.h"
 #include "engine/channel/spi/template_text.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"

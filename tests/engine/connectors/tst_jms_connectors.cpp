@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/channel/connector_actions.h"
+#include "engine/channel/hosting/connector_actions.h"
 #include "engine/connectors/connector_portability.h"
 #include "engine/connectors/jms/jms_listener.h"
 #include "engine/connectors/jms/jms_sender.h"

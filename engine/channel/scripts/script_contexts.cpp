@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/scripts/script_contexts.h"
+
+#include "engine/base/literals.h"
+#include "engine/base/log.h"
+#include "engine/base/wall_clock.h"
+#include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/attachment/script_attachments.h"
+#include "engine/channel/faults/crash_counts.h"
+#include "engine/channel/faults/error_events.h"
+#include "engine/channel/spi/template_text.h"
+#include "engine/channel/warnings/message_warnings.h"
+#include "engine/datatype/json/json_numbers.h"
+#include "engine/model/run_record.h"
+
+#include <QRegularExpression>
+
+namespace millrace {
+
+namespace {
+
+// The script that routes a message.
+struct Sender
+{
+    ScriptPool &scripts;
+    std::stop_token halted;
+    QString channelName; // Empty for a global script.
+    ConnectorMessage *message; // Null if the script has none.
+};
+
+// Warnings are logged, so this quotes neither a target that may be message data, as in
+// routeMessage(msg, 'Lab'), nor the error of another channel's script.
+Diagnostic routingWarning(const QString &target, const Error &error)
+{
+    static const QRegularExpression plainName(uR"(^[\w .()-]{1,80}$)"_s,
+                                              QRegularExpression::UseUnicodePropertiesOption);
+    const QString reason = error.code == ErrorCode::NotFound ? u"There is no such channel"_s
+        : Log::reason(error).isConfidential                  ? u"It refused the message"_s
+                                                             : error.message;
+    return target.contains(plainName) ? diagnostic("routing-failed"_code, {target, reason})
+                                      : diagnostic("routing-failed/unnamed"_code, {reason});
+}
+
+// Few scripts look at the response, so the failure is also logged and stored with the message.
+Response routingFailed(const Sender &sender, const QString &target, const Error &error)
+{
+    const Diagnostic warning = routingWarning(target, error);
+    if (sender.halted.stop_requested()) {
+        // A halt reaches scripts a moment after it ends waits. A script must not carry on in
+        // between. Recovery routes its message again.
+        sender.scripts.requestStop();
+    } else {
+        Log::error("channel", warning.text(),
+                   {{"channel", sender.channelName},
+                    {"message",
+                     sender.message && sender.message->messageId != 0
+                         ? QString::number(sender.message->messageId)
+                         : QString()}});
+        if (sender.message) {
+            sender.message->addWarning(scriptWarning(warning));
+            sender.message->addUnconfirmedReason(UnconfirmedReason::FailedRouting);
+        }
+    }
+    return {MessageStatus::Error, {}, warning.text(), error.message, ResponseCheck::None};
+}
+
+std::optional<Response> route(ConnectorHost &host, const Sender &sender, const QString &target,
+                              bool byId, RawMessage message)
+{
+    const ChannelId id = byId ? target : host.channelIdByName(target);
+    if (id.isEmpty() && !byId) {
+        Response response = routingFailed(
+            sender, target,
+            {ErrorCode::NotFound, u"There is no channel named \"%1\""_s.arg(target)});
+        response.statusMessage = u""_s; // As in OIE, this failure is explained in the message.
+        response.message = "Could not find channel to route to for channel name: "
+            + target.toUtf8();
+        return response;
+    }
+    message.duringOutage = DuringOutage::Wait;
+    const bool isLinked = sender.message && message.origin && message.origin->messageId > 0;
+    const auto outcome = host.routeMessage(id, std::move(message));
+    if (!outcome)
+        return routingFailed(sender, target, outcome.error());
+    if (isLinked)
+        ++sender.message->routes;
+    return *outcome;
+}
+
+using UniqueTime = std::function<Timestamp()>;
+
+UniqueTime uniqueTimeFor(const CompiledChannel &compiled,
+                         std::shared_ptr<ScriptClock::Reservation> own)
+{
+    if (compiled.execution == Execution::Preview) // Its clock may stand still.
+        return {};
+    return [&compiled, own = std::move(own)] { return compiled.scriptClock->read(*own); };
+}
+
+Result<RenderedText> traceWithUniqueTime(const UniqueTime &uniqueTime, const QByteArray &text,
+                                         TemplateScope scope)
+{
+    const bool showsMilliseconds = text.contains("SYSTIME") || text.contains("$DATE")
+        || text.contains("{DATE}") || hasMillisecondPattern(text);
+    if (!uniqueTime || !showsMilliseconds)
+        return traceForScript(text, scope);
+
+    scope.time = uniqueTime();
+    const ClockScope clock(std::make_shared<SimulatedClock>(*scope.time));
+    return traceForScript(text, scope);
+}
+
+// The text may be message data, and warnings are logged, so this one quotes only a plain name.
+// `current` receives it, and may be null.
+Result<QByteArray> replaceValuesAndWarn(ConnectorMessage *current, const UniqueTime &uniqueTime,
+                                        const QByteArray &text, const ConnectorMessage *message,
+                                        const ScriptMaps &maps, const ValueMap &variables)
+{
+    static const QRegularExpression plainName(uR"(^\$\{[A-Za-z_][\w-]{0,63}\}$)"_s);
+    ASSIGN_OR_RETURN(RenderedText replaced,
+                     traceWithUniqueTime(uniqueTime, text, {message, maps, &variables}));
+    QByteArrayList missing = replaced.missingValues();
+    missing.removeIf(hasAttachmentTokens);
+    if (current && !missing.isEmpty()) {
+        const QString first = QString::fromUtf8(missing.first());
+        current->addWarning(scriptWarning("unset-variable/replacer"_code,
+                                          {first.contains(plainName) ? first : u"A variable"_s}));
+    }
+    return std::move(replaced.text);
+}
+
+// Only a transformer has a result that shows whether the number was used.
+void warnOfRoundedJson(ConnectorMessage &message, const QByteArray &json)
+{
+    RoundedJsonNumbers rounded;
+    rounded.collect(json);
+    if (!rounded.isEmpty())
+        message.addWarning(scriptWarning("rounded-number"_code));
+}
+
+bool syncForScript(const CompiledChannel &compiled, PendingCommits &pending)
+{
+    const bool isSynced = pending.sync().ok();
+    if (!isSynced) // The channel is halted, which reaches scripts a moment later.
+        compiled.scripts->requestStop();
+    return isSynced;
+}
+
+ScriptContext channelScriptContext(const CompiledChannel &compiled)
+{
+    ScriptContext context;
+    context.channelId = compiled.config.id;
+    context.channelName = compiled.config.name;
+    context.maps = sharedMaps(compiled);
+    context.destinations = compiled.destinationNames;
+    context.services = compiled.scriptServices;
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, compiled.storage, nullptr,
+                                                               nullptr);
+    context.report = [&compiled](ErrorEventType type, const QString &error) {
+        publishError(compiled, type, error);
+    };
+    return context;
+}
+
+} // namespace
+
+ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
+                          std::shared_ptr<const MessageTrail> trail, const QString &channelName,
+                          ConnectorMessage *unstored)
+{
+    const Sender sender{scripts, trail->halted, channelName, unstored};
+    return [host, sender, trail = std::move(trail)](const QString &target, bool byId,
+                                                    RawMessage message) {
+        message.outputDurability = Durability::Durable; // The script may delete its input next.
+        message.trail = trail;
+        if (!trail->channelId.isEmpty())
+            message.origin = MessageOrigin{trail->channelId};
+        return route(*host, sender, target, byId, std::move(message));
+    };
+}
+
+ScriptMaps sharedMaps(const CompiledChannel &compiled)
+{
+    ScriptMaps maps;
+    maps.globalChannel = compiled.globalChannelMap;
+    maps.global = compiled.globalMap;
+    maps.configuration = compiled.configurationMap->current();
+    maps.serverId = compiled.scriptServices.serverId;
+    maps.hasBridgeLinkNames = compiled.isFromBridgeLink;
+    return maps;
+}
+
+void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
+                       const ProcessingContext &processing, MetaDataId connector)
+{
+    if (compiled.execution == Execution::Preview || !processing.storage.enabled)
+        return;
+    context.warnLater = [&compiled, &processing, connector] {
+        const MessageOrigin message{compiled.config.id, processing.messageId, connector};
+        return [warnings = processing.lateWarnings, store = compiled.store,
+                storage = processing.storage, policy = compiled.warningPolicy,
+                message](const Diagnostic &warning) {
+            if (!policy.isOff(warning))
+                warnings->add({store, storage, message, scriptWarning(warning)});
+        };
+    };
+}
+
+ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
+                            const ProcessingContext &processing, PendingCommits &pending)
+{
+    ScriptContext context = channelScriptContext(compiled);
+    context.maps.source = &message.sourceMap;
+    context.maps.connector = &message.connectorMap;
+    context.maps.channel = &message.channelMap;
+    context.maps.response = &message.responseMap;
+    context.connectorMessage = &message;
+    context.fileDurability = processing.outputDurability;
+    context.attachments = std::make_shared<ChannelAttachments>(compiled, processing.storage,
+                                                               &message, &pending, processing.stop);
+    context.uniqueTime = uniqueTimeFor(compiled, processing.millisecond);
+    context.replacer = std::bind_front(replaceValuesAndWarn, &message, context.uniqueTime);
+    context.warn = [&message](const Diagnostic &warning) {
+        message.addWarning(scriptWarning(warning));
+    };
+    allowLateWarnings(context, compiled, processing, message.metaDataId);
+    context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
+    context.noteSimulatedSend = [&message] {
+        if (message.doubt == UnconfirmedReason::None)
+            message.doubt = UnconfirmedReason::SimulatedReceiver;
+    };
+    context.report = [&compiled, &message](ErrorEventType type, const QString &error) {
+        publishError(compiled, message, type, error);
+    };
+
+    context.beforeEffect = [&compiled, &pending, &processing, &message] {
+        // The results of earlier sends may not have been awaited. The source stage has none.
+        const bool isSourceStage = message.isSource() && message.status == MessageStatus::Received;
+        if (processing.storage.durable && !isSourceStage && !pending.waitUntilWritten()
+            && processing.stop.stop_requested()) {
+            compiled.scripts->requestStop();
+            return false;
+        }
+        return syncForScript(compiled, pending);
+    };
+
+    // The message is being worked on for as long as this context exists, except while routing.
+    std::shared_ptr<CrashCount::Scope> work;
+    if (processing.trail->crashCount)
+        work = std::make_shared<CrashCount::Scope>(processing.trail->crashCount,
+                                                   CrashCount::Scope::Work);
+    const auto earlierRoutes = earlierRoutesOf(message, EarlierRoutes::Sender::Script);
+    context.router = [&compiled, &pending, &processing, &message, earlierRoutes,
+                      work](const QString &target, bool byId,
+                            RawMessage raw) -> std::optional<Response> {
+        const CrashCount::Scope pause(processing.trail->crashCount, CrashCount::Scope::Pause);
+        const Sender sender{*compiled.scripts, processing.stop, compiled.config.name, &message};
+        if (const auto settled = pending.waitUntilWritten(); !settled)
+            return routingFailed(sender, target, settled.error());
+        if (processing.trail->defersSync)
+            pending.followOthers();
+        raw.outputDurability = processing.outputDurability;
+        raw.trail = processing.trail;
+        raw.origin = MessageOrigin{compiled.config.id,
+                                   processing.storage.enabled ? processing.messageId : 0,
+                                   message.metaDataId};
+        raw.earlierRoutes = earlierRoutes;
+        if (raw.sourceMap.contains(MapKey::sourceMessageId))
+            raw.run = std::make_shared<const RunRecord>(RunRecord{.imitatesChannelWriter = true});
+        return route(*compiled.host, sender, target, byId, std::move(raw));
+    };
+    return context;
+}
+
+ScriptContext scriptContext(const CompiledChannel &compiled,
+                            std::shared_ptr<const MessageTrail> sender, ConnectorMessage *unstored)
+{
+    ScriptContext context = channelScriptContext(compiled);
+    context.uniqueTime = uniqueTimeFor(compiled, std::make_shared<ScriptClock::Reservation>());
+    context.replacer = std::bind_front(replaceValuesAndWarn, nullptr, context.uniqueTime);
+    context.router = scriptRouter(compiled.host, *compiled.scripts, sender, compiled.config.name,
+                                  unstored);
+    context.warn = [&compiled, unstored](const Diagnostic &warning) {
+        if (unstored)
+            unstored->addWarning(scriptWarning(warning));
+        const bool mayGetNoMessage = !unstored || unstored->messageId == 0;
+        if (mayGetNoMessage && !compiled.warningPolicy.isOff(warning)
+            && compiled.loggedWarnings->admit(sourceMetaDataId, warning.text()))
+            Log::warning("channel", warning.text(), {{"channel", compiled.config.name}});
+    };
+
+    if (unstored)
+        context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(*unstored));
+    // Only attachment and batch scripts have such a trail.
+    if (sender->defersSync || (sender->previous && sender->previous->defersSync)) {
+        const auto pending = std::make_shared<PendingCommits>(compiled, sender->halted);
+        pending->followOthers();
+        context.beforeEffect = [&compiled, pending] { return syncForScript(compiled, *pending); };
+        context.router = [pending, router = context.router](const QString &target, bool byId,
+                                                            RawMessage message) {
+            pending->followOthers();
+            return router(target, byId, std::move(message));
+        };
+    }
+    return context;
+}
+
+ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,
+                                  ConnectorMessage *unstored)
+{
+    return scriptContext(
+        compiled, std::make_shared<MessageTrail>(MessageTrail{compiled.config.id, 0, halted}),
+        unstored);
+}
+
+ScriptContext lifecycleScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)
+{
+    return scriptContext(
+        compiled,
+        std::make_shared<MessageTrail>(MessageTrail{
+            .channelId = compiled.config.id, .halted = halted, .isLifecycleScript = true}));
+}
+
+} // namespace millrace

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/warnings/message_warnings.h"
+
+#include "engine/datatype/delimited/delimited_header.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
+
+namespace millrace {
+
+namespace {
+
+// The source map tells, because it is all that remains of the request when it is reprocessed.
+bool isRequestWithoutBody(const RawMessage &raw)
+{
+    const QString method = raw.sourceMap.value(u"method"_s).toText();
+    return method == u"GET" || method == u"HEAD" || method == u"DELETE" || method == u"OPTIONS";
+}
+
+} // namespace
+
+bool hasUndecodableBytes(const QByteArray &text)
+{
+    // Searching for one byte is much faster. Connectors that build XML write a reference.
+    return !text.isValidUtf8() || (text.contains('\xef') && text.contains("\ufffd"))
+        || (text.startsWith('<') && text.contains("&#65533;"));
+}
+
+Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles)
+{
+    Diagnostics warnings;
+    for (const Diagnostic &warning : raw.warnings) {
+        if (!warnings.contains(warning))
+            warnings += warning;
+    }
+
+    if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
+        warnings += diagnostic("empty-message"_code);
+    else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
+        warnings += diagnostic("invalid-bytes"_code);
+
+    if (const auto moved = movedColumnWarning(raw.sourceMap, mappedTitles))
+        warnings.prepend(*moved);
+    return warnings;
+}
+
+Diagnostic scriptWarning(Diagnostic warning)
+{
+    warning.origin = Diagnostic::Origin::Script;
+    return warning;
+}
+
+Diagnostic scriptWarning(DiagnosticCode code, QStringList arguments)
+{
+    return scriptWarning(diagnostic(code, std::move(arguments)));
+}
+
+bool isRoutingWarning(const Diagnostic &warning)
+{
+    return warning.is("routing-failed"_code);
+}
+
+void removeOutdated(Diagnostics &warnings, WarningLifetime repeated)
+{
+    warnings.removeIf([repeated](const Diagnostic &warning) {
+        const WarningLifetime least = warning.origin == Diagnostic::Origin::Script
+            ? WarningLifetime::Transformation
+            : WarningLifetime::Attempt;
+        return std::max(least, warning.type().lifetime) <= repeated;
+    });
+}
+
+bool WarningPolicy::isOff(const Diagnostic &warning) const
+{
+    return levels().levelOf(warning) == DiagnosticLevel::Off;
+}
+
+void WarningPolicy::removeSilenced(Diagnostics &warnings, const Diagnostics &stored) const
+{
+    warnings.removeIf(
+        [&](const Diagnostic &each) { return !stored.contains(each) && isOff(each); });
+}
+
+Result<void> WarningPolicy::check(const Diagnostics &warnings) const
+{
+    if (warnings.isEmpty())
+        return {};
+
+    const DiagnosticLevels current = levels();
+    Diagnostics failing = warnings;
+    failing.removeIf(
+        [&](const Diagnostic &each) { return current.levelOf(each) != DiagnosticLevel::Fail; });
+    if (failing.isEmpty())
+        return {};
+
+    const bool failsByItself = DiagnosticLevels{current.chosen}.levelOf(failing.first())
+        == DiagnosticLevel::Fail;
+    const QString reason = failsByItself
+        ? u"the level of %1 is Fail"_s.arg(QString::fromUtf8(failing.first().code))
+        : u"warnings are errors (warningsAsErrors)"_s;
+    return Error{ErrorCode::Invalid,
+                 u"Not sent, because %1: %2"_s.arg(reason, textsOf(failing).join(u' '))};
+}
+
+bool LoggedWarnings::admit(MetaDataId connector, const QString &warning)
+{
+    const std::lock_guard lock(m_mutex);
+    if (const auto time = std::chrono::steady_clock::now(); time >= m_expiry) {
+        m_logged.clear();
+        m_expiry = time + std::chrono::minutes(1);
+    }
+    return m_logged.emplace(connector, warning).second;
+}
+
+} // namespace millrace
