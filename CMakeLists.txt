@@ -55,7 +55,7 @@ include(CompilerChecks)
 include(EmbedJava)
 include(Modules)
 
-# Headers are included by their full path ("engine/model/message.h"), which shows their module.
+# Headers are included by their full path ("engine/model/message/message.h"), which shows their module.
 include_directories("${PROJECT_SOURCE_DIR}")
 # Qt 6.4 is the oldest supported version. It may lack replacements for later deprecations.
 add_compile_definitions(

@@ -42,7 +42,7 @@ update() {
     [ $status = 0 ] && ! grep -qE 'lacks Q_OBJECT|without context' <<<"$output"
 }
 
-# The engine marks its property labels with SpecText::tr(); see engine/model/property_spec.h.
+# The engine marks its property labels with SpecText::tr(); see engine/model/config/property_spec.h.
 update -tr-function-alias Q_DECLARE_TR_FUNCTIONS+=MILLRACE_DECLARE_TR_NOOP \
     ui app engine/model engine/search engine/settings engine/connectors engine/datatype engine/authoring -ts "$folder/millrace_de.ts"
 update -pluralonly ui app -ts "$folder/millrace_en.ts"

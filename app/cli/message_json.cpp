@@ -2,10 +2,10 @@
 #include "app/cli/message_json.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/earlier_runs.h"
-#include "engine/model/error_text.h"
-#include "engine/model/message_jobs.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/errors/warning_state.h"
+#include "engine/model/message/earlier_runs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <QDateTime>
 #include <QJsonArray>

@@ -5,8 +5,8 @@
 /// The JSON that `millrace messages` prints; see docs/reference/command_line.md. It is meant for
 /// reading and cannot be imported. The functions are reentrant and cannot fail.
 
-#include "engine/model/message.h"
-#include "engine/model/message_query.h"
+#include "engine/model/message/message.h"
+#include "engine/model/queries/message_query.h"
 
 #include <QJsonObject>
 

@@ -7,7 +7,7 @@
 /// message that names it.
 
 #include "app/cli/command_line.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <QJsonObject>
 

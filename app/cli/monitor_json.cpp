@@ -3,7 +3,7 @@
 
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 
 #include <algorithm>
 

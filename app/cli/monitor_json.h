@@ -6,11 +6,11 @@
 /// are thread-safe.
 
 #include "engine/api/endpoint_service.h"
-#include "engine/model/attention.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/engine_state.h"
-#include "engine/model/message_trace.h"
-#include "engine/model/thread_activity.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/monitoring/engine_state.h"
+#include "engine/model/monitoring/thread_activity.h"
+#include "engine/model/queries/message_trace.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

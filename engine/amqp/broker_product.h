@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/broker.h"
+#include "engine/model/messaging/broker.h"
 
 namespace millrace::amqp {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/broker.h"
-#include "engine/model/endpoint_gate.h"
+#include "engine/model/messaging/broker.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/socket.h"
 
 #include <functional>

@@ -6,7 +6,7 @@
 /// accept untrusted input. They fail with Invalid, naming the section but quoting no content.
 
 #include "engine/base/result.h"
-#include "engine/model/amqp_message.h"
+#include "engine/model/messaging/amqp_message.h"
 
 namespace millrace::amqp {
 

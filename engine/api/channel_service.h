@@ -2,14 +2,14 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/connector_action.h"
-#include "engine/model/import_review.h"
-#include "engine/model/java_settings.h"
-#include "engine/model/original.h"
-#include "engine/model/workspace_names.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/connector_action.h"
+#include "engine/model/errors/channel_problem.h"
+#include "engine/model/message/original.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/workspace/import_review.h"
+#include "engine/model/workspace/java_settings.h"
+#include "engine/model/workspace/workspace_names.h"
 
 #include <QFuture>
 #include <QObject>

@@ -2,14 +2,14 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/alert.h"
-#include "engine/model/certificate.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/code_template.h"
-#include "engine/model/java_settings.h"
-#include "engine/model/lookup_table.h"
-#include "engine/model/original.h"
-#include "engine/model/workspace.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/message/original.h"
+#include "engine/model/monitoring/alert.h"
+#include "engine/model/secrets/certificate.h"
+#include "engine/model/workspace/java_settings.h"
+#include "engine/model/workspace/lookup_table.h"
+#include "engine/model/workspace/workspace.h"
 
 #include <QFuture>
 #include <QObject>

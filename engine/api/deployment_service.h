@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/deployment_review.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/workspace/deployment_review.h"
 
 #include <QFuture>
 

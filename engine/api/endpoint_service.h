@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/endpoint.h"
+#include "engine/model/workspace/endpoint.h"
 
 #include <QFuture>
 

@@ -13,7 +13,7 @@
 #include "engine/api/test_peer_service.h"
 #include "engine/api/test_service.h"
 #include "engine/base/secret_key.h"
-#include "engine/model/endpoint.h"
+#include "engine/model/workspace/endpoint.h"
 
 namespace millrace {
 

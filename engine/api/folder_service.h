@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/folder_status.h"
+#include "engine/model/workspace/folder_status.h"
 
 #include <QFuture>
 #include <QObject>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/history.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/workspace/history.h"
 
 #include <QFuture>
 

@@ -6,7 +6,7 @@
 /// rules.
 
 #include "engine/base/result.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <functional>
 #include <map>

@@ -2,15 +2,15 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message.h"
-#include "engine/model/message_jobs.h"
-#include "engine/model/message_query.h"
-#include "engine/model/message_reports.h"
-#include "engine/model/original.h"
-#include "engine/model/person.h"
-#include "engine/model/pruner_settings.h"
-#include "engine/model/search_gap.h"
-#include "engine/model/statistics.h"
+#include "engine/model/message/message.h"
+#include "engine/model/message/original.h"
+#include "engine/model/monitoring/statistics.h"
+#include "engine/model/queries/message_jobs.h"
+#include "engine/model/queries/message_query.h"
+#include "engine/model/queries/message_reports.h"
+#include "engine/model/queries/person.h"
+#include "engine/model/queries/search_gap.h"
+#include "engine/model/workspace/pruner_settings.h"
 
 #include <QFuture>
 #include <QObject>

@@ -4,13 +4,13 @@
 #include "engine/base/log.h"
 #include "engine/base/result.h"
 #include "engine/base/target_file.h"
-#include "engine/model/attention.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/engine_state.h"
-#include "engine/model/event.h"
-#include "engine/model/message_trace.h"
-#include "engine/model/thread_activity.h"
-#include "engine/model/volume.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/monitoring/engine_state.h"
+#include "engine/model/monitoring/event.h"
+#include "engine/model/monitoring/thread_activity.h"
+#include "engine/model/monitoring/volume.h"
+#include "engine/model/queries/message_trace.h"
 
 #include <QFuture>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/oie_server.h"
+#include "engine/model/workspace/oie_server.h"
 
 #include <QFuture>
 

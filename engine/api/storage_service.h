@@ -3,7 +3,7 @@
 
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
-#include "engine/model/storage_reports.h"
+#include "engine/model/workspace/storage_reports.h"
 
 #include <QFuture>
 

@@ -5,7 +5,7 @@
 /// What the message service handler exchanges with its surroundings.
 
 #include "engine/as4/ebms/package.h"
-#include "engine/model/late_failure.h"
+#include "engine/model/message/late_failure.h"
 
 #include <QDateTime>
 

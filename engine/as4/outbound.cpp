@@ -5,8 +5,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/writer_pool.h"
-#include "engine/store/handovers.h"
-#include "engine/store/schema.h"
+#include "engine/store/outcomes/handovers.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/spool/spool.h"
 
 #include <variant>

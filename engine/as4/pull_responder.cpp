@@ -2,8 +2,8 @@
 #include "engine/as4/pull_responder.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/spool/spool.h"
-#include "engine/store/sql_configuration_store.h"
 
 #include <variant>
 

@@ -2,7 +2,7 @@
 #include "engine/as4/record.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/as4_summary.h"
+#include "engine/model/messaging/as4_summary.h"
 #include "engine/store/spool/spool.h"
 
 #include <QCryptographicHash>

@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/db/statement_list.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/handovers.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/outcomes/handovers.h"
 
 namespace millrace::as4 {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/as4/record.h"
-#include "engine/model/undelivered.h"
+#include "engine/model/monitoring/undelivered.h"
 
 #include <set>
 

@@ -7,7 +7,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 namespace millrace::authoring::adt_example {
 

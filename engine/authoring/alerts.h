@@ -6,7 +6,7 @@
 /// does not know are preserved. The functions are thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/alert.h"
+#include "engine/model/monitoring/alert.h"
 
 namespace millrace::authoring {
 

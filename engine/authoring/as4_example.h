@@ -7,8 +7,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
-#include "engine/model/as4.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/messaging/as4.h"
 
 namespace millrace::authoring::as4_example {
 

@@ -5,8 +5,8 @@
 /// The channel templates and examples that are compiled into the program. A missing one is a
 /// programming error. The functions are thread-safe.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/publisher.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/messaging/publisher.h"
 
 namespace millrace::authoring {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QStringList>
 

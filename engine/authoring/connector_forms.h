@@ -5,8 +5,8 @@
 /// Adapts a connector's form to its current settings. Nothing here changes how a connector is
 /// validated or run. Thread-safe; cannot fail.
 
-#include "engine/model/connector_type_info.h"
-#include "engine/model/test_peer.h"
+#include "engine/model/config/connector_type_info.h"
+#include "engine/model/testing/test_peer.h"
 
 namespace millrace::authoring {
 

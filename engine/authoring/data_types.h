@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/data_format.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/message/data_format.h"
 
 /// \file
 /// Describes the data types and converts content with them. The functions are thread-safe.

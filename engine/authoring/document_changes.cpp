@@ -6,7 +6,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/combined_edits.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 
 #include <QCoreApplication>
 

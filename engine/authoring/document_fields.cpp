@@ -7,7 +7,7 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

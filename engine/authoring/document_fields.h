@@ -7,9 +7,9 @@
 /// of libraries, alerts, groups or tags. The functions accept any content and are thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace::authoring {
 

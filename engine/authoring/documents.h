@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/code_template.h"
 
 /// \file
 /// Parses channel files and their parts for editors, without storing anything. The functions are

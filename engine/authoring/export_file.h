@@ -7,7 +7,7 @@
 /// docs/reference/channel_files.md. The functions block and are thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QStringList>
 

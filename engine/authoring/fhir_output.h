@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/fhir/validator.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message.h"
 
 #include <optional>
 

@@ -5,7 +5,7 @@
 /// Tells what the values of an HL7 v2 message can reveal. Mask and De-identify share this rule.
 
 #include "engine/authoring/hl7_names.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
 
 #include <QDate>
 #include <QStringList>

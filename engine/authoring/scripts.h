@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/script_reference.h"
-#include "engine/model/script_symbols.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/scripts/script_reference.h"
+#include "engine/model/scripts/script_symbols.h"
 
 /// \file
 /// Syntax checks, code generation and completion data for script editors. The functions are

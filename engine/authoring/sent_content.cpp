@@ -4,7 +4,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/channel/spi/sql_template.h"
 #include "engine/connectors/http/http_request_builder.h"
-#include "engine/model/outside_call.h"
+#include "engine/model/testing/outside_call.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/template_bytes.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/settings/property_values.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/connector_types.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 namespace millrace::authoring {
 

@@ -6,7 +6,7 @@
 /// thread-safe, cannot fail and change no file.
 
 #include "engine/base/path_map.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QStringList>
 

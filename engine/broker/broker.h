@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/broker/links.h"
-#include "engine/model/late_failure.h"
+#include "engine/model/message/late_failure.h"
 
 #include <memory>
 

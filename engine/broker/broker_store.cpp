@@ -6,8 +6,8 @@
 #include "engine/db/statement_write.h"
 #include "engine/db/writer_pool.h"
 #include "engine/settings/broker_settings.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/schema.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/schema/schema.h"
 
 #include <algorithm>
 #include <map>

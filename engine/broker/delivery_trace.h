@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/broker.h"
+#include "engine/model/messaging/broker.h"
 
 #include <chrono>
 #include <deque>

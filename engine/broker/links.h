@@ -7,7 +7,7 @@
 /// broker in turn.
 
 #include "engine/base/result.h"
-#include "engine/model/broker.h"
+#include "engine/model/messaging/broker.h"
 
 #include <functional>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/amqp_message.h"
+#include "engine/model/messaging/amqp_message.h"
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <deque>
 #include <functional>

@@ -9,7 +9,7 @@
 #include "engine/channel/monitoring/published_state.h"
 #include "engine/channel/processing_context.h"
 #include "engine/channel/queue/source_queue.h"
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 
 #include <atomic>
 #include <condition_variable>

@@ -16,7 +16,7 @@
 #include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/model/column_names.h"
+#include "engine/model/config/column_names.h"
 #include "engine/settings/property_values.h"
 #include "engine/store/column_limits.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace {
 

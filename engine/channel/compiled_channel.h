@@ -17,8 +17,8 @@
 #include "engine/channel/warnings/late_warnings.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/workspace/java_settings.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/message_store.h"
 

@@ -9,7 +9,7 @@
 /// one asks for the removal, and the store checks all rows of the message in that transaction.
 /// The functions are thread-safe.
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "engine/store/write_batch.h"
 
 namespace millrace {

@@ -3,7 +3,7 @@
 
 #include "engine/base/wall_clock.h"
 #include "engine/channel/destination_processor.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QDateTime>
 

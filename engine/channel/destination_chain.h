@@ -3,7 +3,7 @@
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/processing_context.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include <vector>
 

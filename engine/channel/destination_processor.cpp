@@ -21,8 +21,8 @@
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/outside_call.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/testing/outside_call.h"
 
 #include <QDateTime>
 

@@ -4,7 +4,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/destination_sender.h"
 #include "engine/channel/processing_context.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <optional>
 

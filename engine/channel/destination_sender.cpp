@@ -12,7 +12,7 @@
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QDateTime>
 

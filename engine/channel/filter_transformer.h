@@ -4,9 +4,9 @@
 #include "engine/channel/monitoring/timings.h"
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/output_check.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/storage_settings.h"
+#include "engine/model/message/message.h"
 #include "engine/script/script_pool.h"
 
 #include <memory>

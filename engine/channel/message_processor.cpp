@@ -20,7 +20,7 @@
 #include "engine/channel/scripts/processing_scripts.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

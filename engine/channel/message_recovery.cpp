@@ -8,7 +8,7 @@
 #include "engine/channel/faults/error_events.h"
 #include "engine/channel/faults/unfinished_message.h"
 #include "engine/channel/warnings/message_warnings.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 #include "engine/channel/metadata_columns.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/live_object.h"
-#include "engine/model/script_array.h"
-#include "engine/model/script_date.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/script_array.h"
+#include "engine/model/values/script_date.h"
 #include "engine/text/java/java_date_format.h"
 
 #include <QDateTime>

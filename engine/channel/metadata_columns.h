@@ -4,8 +4,8 @@
 /// \file
 /// Computes the values of custom metadata columns. The functions can be called from any thread.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message.h"
 #include "engine/script/script_context.h"
 
 #include <vector>

@@ -6,7 +6,7 @@
 #include "engine/channel/pending_commits.h"
 #include "engine/channel/scripts/script_clock.h"
 #include "engine/channel/warnings/late_warnings.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/store/message_store.h"
 
 #include <stop_token>

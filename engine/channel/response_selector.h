@@ -5,7 +5,7 @@
 /// Selects the response to the sender of a message. The functions can be called from any thread.
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 namespace millrace {
 

@@ -2,7 +2,7 @@
 #include "engine/channel_tests/assumptions.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/warning_state.h"
 
 #include <QSet>
 

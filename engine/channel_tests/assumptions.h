@@ -6,7 +6,7 @@
 /// English sentence for each fact, which may quote the message. They are thread-safe and cannot
 /// fail.
 
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

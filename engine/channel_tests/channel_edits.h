@@ -5,8 +5,8 @@
 /// Finds what an edit has changed, and which of that a replay has not checked. The functions are
 /// thread-safe, do no I/O and cannot fail.
 
-#include "engine/model/channel_code.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

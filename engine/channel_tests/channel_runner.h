@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel_tests/changing_values.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 #include <functional>
 #include <memory>

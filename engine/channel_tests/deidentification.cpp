@@ -4,8 +4,8 @@
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/patient_fields.h"
 #include "engine/channel_tests/hl7_xml_values.h"
-#include "engine/model/call_recording.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/testing/call_recording.h"
+#include "engine/model/values/sql_date_value.h"
 
 #include <QDate>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 #include <memory>
 

@@ -3,7 +3,7 @@
 
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel_tests/message_results.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

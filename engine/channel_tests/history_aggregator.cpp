@@ -4,10 +4,10 @@
 #include "engine/channel_tests/effect_count.h"
 #include "engine/channel_tests/imported_results.h"
 #include "engine/channel_tests/message_results.h"
-#include "engine/model/imported_message.h"
-#include "engine/model/outside_call.h"
-#include "engine/model/property_tree.h"
-#include "engine/model/run_record.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/message/imported_message.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/testing/outside_call.h"
 
 #include <QDateTime>
 #include <QRegularExpression>

@@ -5,7 +5,7 @@
 #include "engine/channel_tests/channel_runner.h"
 #include "engine/channel_tests/effect_collector.h"
 #include "engine/channel_tests/ignore_rules.h"
-#include "engine/model/channel_code.h"
+#include "engine/model/config/channel_code.h"
 #include "engine/script/trace/skipped_updates.h"
 
 namespace millrace {

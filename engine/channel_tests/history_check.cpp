@@ -6,7 +6,7 @@
 #include "engine/channel_tests/channel_edits.h"
 #include "engine/channel_tests/oie_syntax.h"
 #include "engine/channel_tests/stored_input.h"
-#include "engine/model/imported_message.h"
+#include "engine/model/message/imported_message.h"
 #include "engine/preview/channel_preview.h"
 
 #include <QDateTime>

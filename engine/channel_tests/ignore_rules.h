@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/content/outline.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 #include "engine/search/field_search.h"
 
 #include <QRegularExpression>

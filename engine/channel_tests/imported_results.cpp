@@ -3,9 +3,9 @@
 
 #include "engine/channel_xml/message_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/credentials.h"
-#include "engine/model/error_text.h"
-#include "engine/model/oie_error.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/errors/oie_error.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QRegularExpression>
 #include <QSet>

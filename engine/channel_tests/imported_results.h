@@ -6,7 +6,7 @@
 /// docs/reference/testing.md. The functions are thread-safe and cannot fail.
 
 #include "engine/channel_tests/changing_values.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

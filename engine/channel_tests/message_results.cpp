@@ -5,7 +5,7 @@
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/documents.h"
 #include "engine/channel/attachment/attachment_tokens.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/preview/simulated_connectors.h"
 
 #include <QJsonArray>

@@ -8,7 +8,7 @@
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "engine/channel_tests/ignore_rules.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_code.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel_tests/channel_runner.h"
-#include "engine/model/sample_run.h"
+#include "engine/model/testing/sample_run.h"
 
 namespace millrace {
 

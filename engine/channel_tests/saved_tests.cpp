@@ -5,7 +5,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/channel_tests/assumptions.h"
 #include "engine/channel_tests/message_results.h"
-#include "engine/model/outside_call.h"
+#include "engine/model/testing/outside_call.h"
 #include "engine/preview/channel_preview.h"
 
 #include <QDateTime>

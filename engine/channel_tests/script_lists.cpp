@@ -3,8 +3,8 @@
 
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/model/hidden_steps.h"
-#include "engine/model/script_text.h"
+#include "engine/model/config/hidden_steps.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/script/script_access.h"
 #include "engine/script/step_generator.h"
 

@@ -6,8 +6,8 @@
 /// thread-safe, do no I/O and cannot fail.
 
 #include "engine/authoring/document_fields.h"
-#include "engine/model/channel_code.h"
-#include "engine/model/preview.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace {
 

@@ -4,9 +4,9 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/attachment/streamed_content.h"
 #include "engine/channel/attachment/token_text.h"
-#include "engine/model/credential_mask.h"
-#include "engine/model/credentials.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/secrets/credential_mask.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/values/multi_map.h"
 
 #include <set>
 

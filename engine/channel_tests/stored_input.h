@@ -5,7 +5,7 @@
 /// Restores what a channel received from a stored message. The functions block, and must be called
 /// on the thread of the reader.
 
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 #include "engine/store/message_store.h"
 
 namespace millrace {

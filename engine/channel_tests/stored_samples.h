@@ -5,7 +5,7 @@
 /// Chooses samples among stored messages. The functions block, and must be called on the thread of
 /// the reader, with whose errors they fail.
 
-#include "engine/model/kept_sample.h"
+#include "engine/model/testing/kept_sample.h"
 #include "engine/store/message_store.h"
 
 #include <stop_token>

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/content/outline.h"
 #include "engine/channel_tests/message_results.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "engine/text/json_text.h"
 
 #include <QJsonArray>

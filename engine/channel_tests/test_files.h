@@ -5,7 +5,7 @@
 /// Converts tests to and from the files that docs/reference/testing.md describes. The functions are
 /// thread-safe.
 
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace {
 

@@ -8,8 +8,8 @@
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/java_settings.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
+#include "engine/model/workspace/java_settings.h"
 
 #include <QVersionNumber>
 

@@ -14,8 +14,8 @@
 #include "engine/base/result.h"
 #include "engine/channel_xml/millrace_settings.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/model/alert.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/monitoring/alert.h"
 
 #include <QStringList>
 

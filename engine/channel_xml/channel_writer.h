@@ -6,7 +6,7 @@
 /// ChannelConfig and its XML document, so that the change is saved. The functions cannot fail and
 /// are reentrant.
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 namespace millrace {
 

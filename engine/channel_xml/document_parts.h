@@ -6,7 +6,7 @@
 /// connectors and steps that Millrace does not know. The functions are reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 /// them can fail, and all are reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <algorithm>
 #include <optional>

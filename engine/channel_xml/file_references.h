@@ -6,7 +6,7 @@
 /// joinDocument() resolves them. The functions are reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 namespace millrace {
 

@@ -4,10 +4,10 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/credentials.h"
-#include "engine/model/decimal_value.h"
-#include "engine/model/multi_map.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/values/decimal_value.h"
+#include "engine/model/values/multi_map.h"
+#include "engine/model/values/sql_date_value.h"
 
 #include <QDateTime>
 #include <QIODevice>

@@ -5,8 +5,8 @@
 /// Reads and writes the "XML serialized message" format of OIE, which its exports, its Data Pruner
 /// and its REST API use. Reentrant.
 
-#include "engine/model/message_document.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/message/message_document.h"
 
 class QIODevice;
 

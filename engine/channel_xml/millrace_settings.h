@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/lookup_table.h"
-#include "engine/model/property_tree.h"
-#include "engine/model/pruner_settings.h"
-#include "engine/model/workspace.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/workspace/lookup_table.h"
+#include "engine/model/workspace/pruner_settings.h"
+#include "engine/model/workspace/workspace.h"
 
 #include <optional>
 

@@ -7,7 +7,7 @@
 /// functions are reentrant.
 
 #include "engine/channel_xml/plain_files.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>

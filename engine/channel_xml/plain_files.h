@@ -7,7 +7,7 @@
 /// reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QMap>
 

@@ -6,7 +6,7 @@
 /// contain any number, so the functions saturate instead of overflowing. They cannot fail and are
 /// thread-safe.
 
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <algorithm>
 #include <limits>

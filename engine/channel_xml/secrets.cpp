@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QRegularExpression>
 

@@ -7,7 +7,7 @@
 /// value that only refers to variables is no secret. The functions cannot fail and are reentrant.
 
 #include "engine/base/ids.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <optional>
 

@@ -6,8 +6,8 @@
 /// functions are reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/alert.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/monitoring/alert.h"
 
 #include <optional>
 

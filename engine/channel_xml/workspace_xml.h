@@ -7,9 +7,9 @@
 /// functions are reentrant.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/code_template.h"
-#include "engine/model/workspace.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/workspace/workspace.h"
 
 #include <QStringList>
 

@@ -7,7 +7,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/settings/property_values.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/send_result.h"
+#include "engine/model/message/send_result.h"
 #include "engine/net/http_content.h"
 
 #include <QUrl>

@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/connectors/http_authentication_properties.h"
 #include "engine/connectors/name_values.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/values/multi_map.h"
 #include "engine/net/digest_verifier.h"
 #include "engine/net/http_content.h"
 #include "engine/net/mime.h"

@@ -3,10 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/model/live_object.h"
-#include "engine/model/multi_map.h"
-#include "engine/model/script_array.h"
-#include "engine/model/stored_object.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/multi_map.h"
+#include "engine/model/values/script_array.h"
+#include "engine/model/values/stored_object.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include "engine/connectors/retry_properties.h"
 
 #include "engine/connectors/shared_properties.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/net/http_content.h"
 #include "engine/net/retry_after.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
 
 namespace millrace {
 

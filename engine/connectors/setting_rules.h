@@ -5,7 +5,7 @@
 /// The SettingRule values that several connectors have. The functions can be called from any
 /// thread.
 
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 
 namespace millrace {
 

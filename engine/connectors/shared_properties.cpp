@@ -2,7 +2,7 @@
 #include "engine/connectors/shared_properties.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QUrl>
 

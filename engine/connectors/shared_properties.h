@@ -7,9 +7,9 @@
 
 #include "engine/base/result.h"
 #include "engine/channel/spi/external_resource.h"
-#include "engine/model/connector_action.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/connector_action.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 #include "engine/settings/setting_schema.h"
 
 namespace millrace {

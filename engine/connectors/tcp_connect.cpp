@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QDeadlineTimer>
 #include <QUrl>

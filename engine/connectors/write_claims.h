@@ -3,7 +3,7 @@
 
 #include "engine/base/blob.h"
 #include "engine/connectors/local_file.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include <array>
 #include <mutex>

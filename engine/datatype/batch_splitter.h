@@ -3,8 +3,8 @@
 
 #include "engine/base/byte_source.h"
 #include "engine/base/literals.h"
-#include "engine/model/property_tree.h"
-#include "engine/model/value.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/values/value.h"
 
 #include <functional>
 #include <memory>

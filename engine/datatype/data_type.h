@@ -3,12 +3,12 @@
 
 #include "engine/base/result.h"
 #include "engine/datatype/batch_splitter.h"
-#include "engine/model/data_format.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/message.h"
-#include "engine/model/outline.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/message/data_format.h"
+#include "engine/model/message/message.h"
+#include "engine/model/message/outline.h"
 #include "engine/settings/setting_schema.h"
 
 #include <QByteArray>

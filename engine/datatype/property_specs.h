@@ -6,7 +6,7 @@
 /// thread-safe.
 
 #include "engine/base/literals.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 
 #include <utility>
 

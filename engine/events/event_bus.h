@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/event.h"
+#include "engine/model/monitoring/event.h"
 
 #include <atomic>
 #include <functional>

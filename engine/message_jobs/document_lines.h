@@ -5,7 +5,7 @@
 /// Extends the format of message_document.h to streamed attachments of any size. Their content
 /// precedes the line of their message, in lines of limited length. See docs/reference/storage.md.
 
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/store/spool/spool.h"
 
 #include <map>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/message_jobs/message_jobs.h"
-#include "engine/store/event_store.h"
+#include "engine/store/events/event_store.h"
 
 namespace millrace {
 

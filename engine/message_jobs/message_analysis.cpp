@@ -4,8 +4,8 @@
 #include "engine/message_jobs/field_comparison.h"
 #include "engine/message_jobs/field_counter.h"
 #include "engine/message_jobs/message_audit.h"
-#include "engine/model/error_text.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/errors/warning_state.h"
 #include "engine/store/search/patient_identity.h"
 
 #include <QDateTime>

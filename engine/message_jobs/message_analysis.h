@@ -7,8 +7,8 @@
 /// messages.
 
 #include "engine/message_jobs/message_jobs.h"
-#include "engine/model/message_reports.h"
-#include "engine/model/person.h"
+#include "engine/model/queries/message_reports.h"
+#include "engine/model/queries/person.h"
 
 namespace millrace {
 

@@ -5,7 +5,7 @@
 /// Writes and reads the ZIP and tar archives of message exports. All calls block.
 
 #include "engine/base/durable_file.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <functional>
 #include <memory>

@@ -3,7 +3,7 @@
 
 #include "engine/base/actor.h"
 #include "engine/events/event_bus.h"
-#include "engine/model/message_query.h"
+#include "engine/model/queries/message_query.h"
 
 #include <chrono>
 #include <map>

@@ -8,14 +8,14 @@
 #include "engine/message_jobs/document_lines.h"
 #include "engine/message_jobs/message_archive.h"
 #include "engine/message_jobs/message_import.h"
-#include "engine/model/credential_mask.h"
+#include "engine/model/secrets/credential_mask.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/reserved_files.h"
 
 #include "engine/authoring/sent_content.h"
 #include "engine/base/log.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 
 #include <QDir>
 #include <QFile>

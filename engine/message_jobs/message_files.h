@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/message_jobs/message_jobs.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message_document.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message_document.h"
 #include "engine/store/keys/archive_keys.h"
 
 #include <mutex>

@@ -6,7 +6,7 @@
 #include "engine/channel/metadata_columns.h"
 #include "engine/channel_xml/message_xml.h"
 #include "engine/message_jobs/message_archive.h"
-#include "engine/model/imported_message.h"
+#include "engine/model/message/imported_message.h"
 
 #include <QBuffer>
 #include <QCollator>

@@ -3,7 +3,7 @@
 
 #include "engine/message_jobs/document_lines.h"
 #include "engine/message_jobs/message_jobs.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "engine/store/keys/archive_keys.h"
 
 #include <deque>

@@ -8,7 +8,7 @@
 #include "engine/channel/queue/queue_addresses.h"
 #include "engine/message_jobs/message_audit.h"
 #include "engine/message_jobs/take_out.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/warning_state.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/search/search_pattern.h"
 #include "engine/workspace/channel_repository.h"

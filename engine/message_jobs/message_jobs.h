@@ -4,8 +4,8 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_jobs.h"
 #include "engine/store/message_store.h"
 
 #include <functional>

@@ -4,7 +4,7 @@
 #include "engine/authoring/handovers.h"
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/store/message_store.h"
 #include "engine/workspace/channel_repository.h"
 

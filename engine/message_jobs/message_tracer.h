@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message_trace.h"
+#include "engine/model/queries/message_trace.h"
 
 namespace millrace {
 

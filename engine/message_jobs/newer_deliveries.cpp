@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/newer_deliveries.h"
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "engine/store/message_store.h"
 #include "engine/store/search/patient_identity.h"
 

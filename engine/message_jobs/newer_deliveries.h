@@ -3,8 +3,8 @@
 
 #include "engine/base/result.h"
 #include "engine/message_jobs/order_numbers.h"
-#include "engine/model/message.h"
-#include "engine/model/message_query.h"
+#include "engine/model/message/message.h"
+#include "engine/model/queries/message_query.h"
 
 #include <map>
 #include <set>

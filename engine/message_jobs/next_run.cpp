@@ -5,7 +5,7 @@
 #include "engine/channel/reprocessing/map_contribution.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/message_jobs/possible_replacements.h"
-#include "engine/model/earlier_runs.h"
+#include "engine/model/message/earlier_runs.h"
 
 namespace millrace {
 

@@ -5,8 +5,8 @@
 /// Makes the record with which a message is sent again. These are pure functions.
 
 #include "engine/message_jobs/reprocess_decision.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/run_record.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/reprocessing/predecessors.h"
 #include "engine/channel/response_selector.h"
-#include "engine/store/message_relatives.h"
+#include "engine/store/outcomes/message_relatives.h"
 
 #include <QCryptographicHash>
 

@@ -10,7 +10,7 @@
 #include "engine/channel/channel.h"
 #include "engine/message_jobs/document_lines.h"
 #include "engine/message_jobs/message_files.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/store/data_pruner.h"
 #include "engine/workspace/channel_repository.h"

@@ -4,7 +4,7 @@
 #include "engine/channel_tests/history_check.h"
 #include "engine/channel_tests/output_comparison.h"
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/model/earlier_runs.h"
+#include "engine/model/message/earlier_runs.h"
 #include "engine/runtime/preview_runner.h"
 
 #include <QDeadlineTimer>

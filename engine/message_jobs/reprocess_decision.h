@@ -6,7 +6,7 @@
 /// See docs/internals/repairs.md. ReprocessPlanner collects the facts.
 
 #include "engine/channel/reprocessing/stored_content.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 namespace millrace {
 

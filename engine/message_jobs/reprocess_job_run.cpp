@@ -8,7 +8,7 @@
 #include "engine/message_jobs/reprocess_results.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/message_router.h"
-#include "engine/store/message_relatives.h"
+#include "engine/store/outcomes/message_relatives.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
 

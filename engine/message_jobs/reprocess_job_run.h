@@ -3,7 +3,7 @@
 
 #include "engine/message_jobs/reprocess_jobs.h"
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <deque>
 

@@ -3,7 +3,7 @@
 
 #include "engine/db/sql_connection.h"
 #include "engine/db/writer_pool.h"
-#include "engine/store/separate_settings.h"
+#include "engine/store/config/separate_settings.h"
 #include "engine/store/sql_message_store.h"
 
 #include <QDateTime>

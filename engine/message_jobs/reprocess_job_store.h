@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 #include "engine/model/rules/attention_rules.h"
 
 #include <mutex>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/message_jobs/reprocess_planner.h"
 
-#include "engine/model/earlier_runs.h"
-#include "engine/model/retry_settings.h"
-#include "engine/model/storage_settings.h"
-#include "engine/store/message_relatives.h"
+#include "engine/model/config/retry_settings.h"
+#include "engine/model/config/storage_settings.h"
+#include "engine/model/message/earlier_runs.h"
+#include "engine/store/outcomes/message_relatives.h"
 
 #include <set>
 

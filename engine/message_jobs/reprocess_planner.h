@@ -6,9 +6,9 @@
 #include "engine/message_jobs/next_run.h"
 #include "engine/message_jobs/possible_replacements.h"
 #include "engine/message_jobs/reprocess_decision.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <stop_token>
 

@@ -2,7 +2,7 @@
 #include "engine/message_jobs/reprocess_results.h"
 
 #include "engine/message_jobs/message_jobs.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 #include "engine/store/message_store.h"
 
 #include <span>

@@ -6,7 +6,7 @@
 /// reentrant. Those that take a reader block, and fail with the errors of the store.
 
 #include "engine/message_jobs/reprocess_job_store.h"
-#include "engine/model/message_query.h"
+#include "engine/model/queries/message_query.h"
 
 #include <stop_token>
 

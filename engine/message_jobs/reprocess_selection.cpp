@@ -2,7 +2,7 @@
 #include "engine/message_jobs/reprocess_selection.h"
 
 #include "engine/message_jobs/reprocess_planner.h"
-#include "engine/store/message_relatives.h"
+#include "engine/store/outcomes/message_relatives.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/metrics/metrics_text.h"
-#include "engine/model/late_failure.h"
+#include "engine/model/message/late_failure.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>

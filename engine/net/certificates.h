@@ -5,7 +5,7 @@
 /// Creates and inspects X.509 certificates (RFC 5280). Thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/certificate.h"
+#include "engine/model/secrets/certificate.h"
 
 namespace millrace {
 

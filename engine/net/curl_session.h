@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/endpoint_gate.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/curl_session.h"
 #include "engine/net/http_authentication.h"
 #include "engine/net/http_content.h"

@@ -3,7 +3,7 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/result.h"
-#include "engine/model/endpoint_gate.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/tls.h"
 

@@ -2,7 +2,7 @@
 #include "engine/net/http_parser.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/http_content.h"
 
 // Boost 1.74 asserts on valid input whose last chunk arrives byte by byte.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/endpoint_gate.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/http_exchange.h"
 #include "engine/net/tcp_server.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/client_assertion.h"
 #include "engine/net/http_client.h"
 

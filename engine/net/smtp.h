@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/endpoint_gate.h"
-#include "engine/model/send_result.h"
+#include "engine/model/message/send_result.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/cancellation.h"
 #include "engine/net/mail.h"
 #include "engine/net/oauth_tokens.h"

@@ -4,8 +4,8 @@
 #include "engine/channel_tests/deidentification.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/message_xml.h"
-#include "engine/model/error_text.h"
-#include "engine/model/imported_message.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/message/imported_message.h"
 
 namespace millrace::oie {
 namespace {

@@ -4,7 +4,7 @@
 /// \file
 /// Selects and reads the messages of a server. The functions block, and fail like Client.
 
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/oie/oie_client.h"
 
 #include <set>

@@ -2,7 +2,7 @@
 #include "engine/oie/oie_client.h"
 
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/oie_error.h"
+#include "engine/model/errors/oie_error.h"
 #include "engine/net/certificates.h"
 #include "engine/net/socket.h"
 

@@ -4,7 +4,7 @@
 /// \file
 /// Stores the version of a channel that a server has. The functions do no I/O and are thread-safe.
 
-#include "engine/model/channel_code.h"
+#include "engine/model/config/channel_code.h"
 
 namespace millrace::oie {
 

@@ -5,7 +5,7 @@
 /// Presents the results of replaying pulled messages. The functions do no I/O, cannot
 /// fail and are thread-safe.
 
-#include "engine/model/oie_server.h"
+#include "engine/model/workspace/oie_server.h"
 
 namespace millrace::oie {
 

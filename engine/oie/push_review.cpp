@@ -2,7 +2,7 @@
 #include "engine/oie/push_review.h"
 
 #include "engine/authoring/documents.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/proof.h"
 #include "engine/oie/server_tables.h"

@@ -6,7 +6,7 @@
 /// other channel loses a template. The functions do no I/O and are thread-safe. Calling one a
 /// second time changes nothing, which is how a push finds out whether a step is done.
 
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 
 namespace millrace::oie {
 

@@ -2,7 +2,7 @@
 #include "engine/oie/server_product.h"
 
 #include "engine/channel_tests/script_lists.h"
-#include "engine/model/bridgelink.h"
+#include "engine/model/config/bridgelink.h"
 
 #include <QRegularExpression>
 #include <QVersionNumber>

@@ -5,8 +5,8 @@
 /// Allows for the differences between OIE and BridgeLink. The functions do no I/O, cannot fail and
 /// are thread-safe.
 
-#include "engine/model/channel_code.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace::oie {
 

@@ -4,7 +4,7 @@
 #include "engine/oie/pushed_libraries.h"
 #include "engine/oie/server_product.h"
 #include "engine/oie/versions.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <QUrl>
 

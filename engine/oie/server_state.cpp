@@ -4,7 +4,7 @@
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/bridgelink.h"
+#include "engine/model/config/bridgelink.h"
 
 #include <QVersionNumber>
 

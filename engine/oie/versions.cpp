@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/oie/versions.h"
 
-#include "engine/model/java_settings.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
+#include "engine/model/workspace/java_settings.h"
 
 #include <QCryptographicHash>
 

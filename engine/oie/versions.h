@@ -5,8 +5,8 @@
 /// Compares the workspace's channels and shared code with a server's. The functions do no I/O,
 /// cannot fail and are thread-safe.
 
-#include "engine/model/code_template.h"
-#include "engine/model/oie_server.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/workspace/oie_server.h"
 
 namespace millrace::oie {
 

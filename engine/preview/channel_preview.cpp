@@ -9,8 +9,8 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel_xml/secrets.h"
-#include "engine/model/channel_test.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
+#include "engine/model/testing/channel_test.h"
 #include "engine/script/realm/unshared_data.h"
 
 namespace millrace {

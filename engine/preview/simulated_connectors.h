@@ -4,7 +4,7 @@
 #include "engine/channel/isolation/simulated_destination.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace {
 

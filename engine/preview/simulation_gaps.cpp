@@ -3,7 +3,7 @@
 
 #include "engine/channel/channel.h"
 #include "engine/channel/validation/channel_scripts.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/settings/property_values.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/statement_list.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/handovers.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/outcomes/handovers.h"
 
 namespace millrace::publisher {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/late_failure.h"
-#include "engine/model/publisher.h"
+#include "engine/model/message/late_failure.h"
+#include "engine/model/messaging/publisher.h"
 
 #include <QVariantList>
 

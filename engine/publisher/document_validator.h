@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/publisher.h"
+#include "engine/model/messaging/publisher.h"
 
 #include <functional>
 

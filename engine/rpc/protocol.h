@@ -6,7 +6,7 @@
 /// docs/reference/attaching.md. The functions are reentrant.
 
 #include "engine/api/engine_services.h"
-#include "engine/model/endpoint.h"
+#include "engine/model/workspace/endpoint.h"
 
 #include <QJsonObject>
 

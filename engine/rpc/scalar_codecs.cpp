@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/rpc/scalar_codecs.h"
 
-#include "engine/model/decimal_value.h"
-#include "engine/model/live_object.h"
-#include "engine/model/multi_map.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/values/decimal_value.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/multi_map.h"
+#include "engine/model/values/sql_date_value.h"
 
 #include <QTimeZone>
 #include <QUuid>

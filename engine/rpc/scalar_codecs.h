@@ -4,9 +4,9 @@
 /// \file
 /// Declares the codecs that are written by hand. Include it wherever Codec is defined.
 
-#include "engine/model/message.h"
-#include "engine/model/preview.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/message/message.h"
+#include "engine/model/testing/preview.h"
 #include "engine/rpc/codec.h"
 
 #include <QDateTime>

@@ -9,7 +9,7 @@
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/api/test_service.h"
-#include "engine/model/thread_activity.h"
+#include "engine/model/monitoring/thread_activity.h"
 #include "engine/rpc/protocol.h"
 #include "engine/rpc/scalar_codecs.h"
 

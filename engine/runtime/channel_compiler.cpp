@@ -13,7 +13,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/missing_secrets.h"

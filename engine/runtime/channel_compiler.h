@@ -4,7 +4,7 @@
 #include "engine/channel/channel.h"
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/validation/channel_check.h"
-#include "engine/model/import_review.h"
+#include "engine/model/workspace/import_review.h"
 #include "engine/workspace/shared_code.h"
 
 #include <mutex>

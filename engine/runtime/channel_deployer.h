@@ -3,10 +3,10 @@
 
 #include "engine/base/result.h"
 #include "engine/base/worker_pool.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/engine_state.h"
-#include "engine/model/thread_activity.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/monitoring/engine_state.h"
+#include "engine/model/monitoring/thread_activity.h"
 
 #include <atomic>
 #include <chrono>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel_tasks.h"
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 #include "engine/runtime/channel_deployer.h"
 #include "engine/runtime/channel_transitions.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 #include "engine/workspace/shared_code.h"
 
 #include <mutex>

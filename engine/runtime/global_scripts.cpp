@@ -6,7 +6,7 @@
 #include "engine/base/stop_source.h"
 #include "engine/channel/scripts/global_script.h"
 #include "engine/channel_xml/document_parts.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/runtime/monitoring/abandoned_scripts.h"
 
 #include <QDateTime>

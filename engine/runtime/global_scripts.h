@@ -4,10 +4,10 @@
 #include "engine/base/stop_source.h"
 #include "engine/channel/hosting/connector_host.h"
 #include "engine/events/event_bus.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/original.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/original.h"
 #include "engine/script/script_pool.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 #include "engine/workspace/shared_code.h"
 #include "engine/workspace/workspace_repository.h"
 

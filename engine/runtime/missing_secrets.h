@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 /// functions run no script, read the files of External Scripts, and can be called from any thread.
 
 #include "engine/channel/validation/channel_check.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_code.h"
+#include "engine/model/config/channel_code.h"
 #include "engine/preview/channel_preview.h"
 #include "engine/workspace/workspace_keys.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_writer.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/runtime/deployment_record.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/workspace/channel_repository.h"

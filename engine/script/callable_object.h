@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 
 #include <optional>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/script/host/attachment_natives.h"
 #include "engine/script/host/raw_messages.h"
 #include "engine/script/host/reader_object.h"

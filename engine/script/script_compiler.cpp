@@ -2,7 +2,7 @@
 #include "engine/script/script_compiler.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/realm/script_failure.h"
 #include "engine/script/step_generator.h"

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "engine/base/ids.h"
-#include "engine/model/bridgelink.h"
+#include "engine/model/config/bridgelink.h"
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/event.h"
-#include "engine/model/message.h"
-#include "engine/model/value.h"
+#include "engine/model/message/message.h"
+#include "engine/model/monitoring/event.h"
+#include "engine/model/values/value.h"
 #include "engine/script/script_services.h"
 #include "engine/script/shared_map.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
-#include "engine/model/lookup_table.h"
+#include "engine/model/workspace/lookup_table.h"
 
 #include <QHash>
 

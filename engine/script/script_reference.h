@@ -6,7 +6,7 @@
 /// docs/reference/script_reference.md. The data is constant; these functions are thread-safe and
 /// cannot fail.
 
-#include "engine/model/script_reference.h"
+#include "engine/model/scripts/script_reference.h"
 
 #include <QByteArray>
 

@@ -9,9 +9,9 @@
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
 #include "engine/jvm/class_path.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/publisher.h"
-#include "engine/model/value.h"
+#include "engine/model/messaging/publisher.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/values/value.h"
 #include "engine/net/cancellation.h"
 #include "engine/script/script_access.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/shared_map.h"
 
-#include "engine/model/live_object.h"
+#include "engine/model/values/live_object.h"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/analysis/script_tokens.h"
 #include "engine/script/member_path.h"

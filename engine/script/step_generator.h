@@ -5,7 +5,7 @@
 /// Generates the JavaScript for transformer steps and filter rules. Thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "engine/script/script_access.h"
 
 #include <QByteArray>

@@ -5,10 +5,10 @@
 #include "engine/base/regular_file.h"
 #include "engine/db/external/jdbc_driver.h"
 #include "engine/jvm/java_installation.h"
-#include "engine/model/decimal_value.h"
-#include "engine/model/jdbc_paths.h"
-#include "engine/model/jdbc_secrets.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/secrets/jdbc_paths.h"
+#include "engine/model/secrets/jdbc_secrets.h"
+#include "engine/model/values/decimal_value.h"
+#include "engine/model/values/sql_date_value.h"
 #include "engine/script_database/cancelable_database.h"
 
 #include <QDateTime>

@@ -5,8 +5,8 @@
 /// Reads, writes and matches the path of a field, which is its name in all data types. The paths
 /// are described in docs/reference/searching.md.
 
-#include "engine/model/message_query.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
+#include "engine/model/queries/message_query.h"
 
 #include <QRegularExpression>
 

@@ -6,8 +6,8 @@
 /// before the path, as in `sent:PID-5`, `sent[Lab]:PID-5` or `all:PID-5`. The functions are
 /// thread-safe.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message_query.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_query.h"
 
 namespace millrace {
 

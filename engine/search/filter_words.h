@@ -5,7 +5,7 @@
 /// The keywords and tokenizer of the message filter. Any text can be tokenized; message_filter.h
 /// interprets and validates the terms. The functions are thread-safe.
 
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 
 #include <QStringList>
 

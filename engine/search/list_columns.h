@@ -5,8 +5,8 @@
 /// Chooses the fields that a list of messages shows, and writes such a list as CSV. The functions
 /// are thread-safe and cannot fail.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message_query.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_query.h"
 
 namespace millrace {
 

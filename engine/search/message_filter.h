@@ -28,8 +28,8 @@
 /// - `sent[Lab]:PID-5.1=smith`: the same in another stage than Raw; see field_stage.h.
 /// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message_query.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_query.h"
 
 #include <QDateTime>
 #include <QString>

@@ -5,8 +5,8 @@
 /// Decides whether the words of a `patient:` term mean a patient, and writes such terms. The rules
 /// are in docs/reference/searching.md. The functions are thread-safe and cannot fail.
 
-#include "engine/model/message_query.h"
-#include "engine/model/person.h"
+#include "engine/model/queries/message_query.h"
+#include "engine/model/queries/person.h"
 
 #include <QStringList>
 

@@ -4,7 +4,7 @@
 /// \file
 /// Finds out which of the values in a search such as `ORC-2=a,b,c` no message has. Thread-safe.
 
-#include "engine/model/message_query.h"
+#include "engine/model/queries/message_query.h"
 
 #include <functional>
 #include <span>

@@ -76,7 +76,7 @@
 #include "engine/store/keys/archive_keys.h"
 #include "engine/store/keys/file_reencryption.h"
 #include "engine/store/keys/key_location.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
 #include "engine/text/java/java_time_zone.h"

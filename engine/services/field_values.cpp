@@ -3,8 +3,8 @@
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
-#include "engine/model/quoted_credentials.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/secrets/quoted_credentials.h"
 #include "engine/search/field_stage.h"
 #include "engine/store/message_store.h"
 #include "engine/store/search/patient_identity.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message_query.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_query.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/java/resource_files.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"

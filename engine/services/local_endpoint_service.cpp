@@ -7,7 +7,7 @@
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/java/resource_files.h"
 #include "engine/channel/validation/channel_scripts.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/net/socket.h"
 #include "engine/runtime/channel_compiler.h"
 #include "engine/runtime/deployment_registry.h"

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
-#include "engine/model/publisher.h"
+#include "engine/model/messaging/publisher.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/endpoint_repository.h"
 #include "engine/workspace_files/isolation_mark.h"

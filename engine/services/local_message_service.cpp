@@ -8,7 +8,7 @@
 #include "engine/message_jobs/message_jobs.h"
 #include "engine/message_jobs/prune_scheduler.h"
 #include "engine/message_jobs/reprocess_jobs.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/storage_settings.h"
 #include "engine/runtime/message_router.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/value_lists.h"

@@ -9,7 +9,7 @@
 #include "engine/channel_tests/stored_samples.h"
 #include "engine/channel_tests/test_files.h"
 #include "engine/message_jobs/message_audit.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "engine/oie/packed_code.h"
 #include "engine/oie/server_records.h"
 #include "engine/runtime/preview_runner.h"

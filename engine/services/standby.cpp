@@ -7,7 +7,7 @@
 #include "engine/runtime/monitoring/heartbeat.h"
 #include "engine/services/engine.h"
 #include "engine/store/keys/key_location.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/workspace_database.h"
 

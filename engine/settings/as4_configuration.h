@@ -6,7 +6,7 @@
 /// and fail with Invalid, naming the setting by its path in the JSON.
 
 #include "engine/base/result.h"
-#include "engine/model/as4.h"
+#include "engine/model/messaging/as4.h"
 
 namespace millrace::as4 {
 

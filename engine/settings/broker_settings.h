@@ -6,7 +6,7 @@
 /// are thread-safe, and fail with Invalid, naming the setting.
 
 #include "engine/base/result.h"
-#include "engine/model/broker.h"
+#include "engine/model/messaging/broker.h"
 
 #include <QMap>
 

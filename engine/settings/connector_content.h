@@ -5,7 +5,7 @@
 /// Reads from a channel's XML tree what the rules of connectors depend on. The functions accept
 /// incomplete channels, cannot fail and can be called from any thread.
 
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/settings/property_values.h"
 
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/settings/setting_schema.h"
 
 #include <QRegularExpression>

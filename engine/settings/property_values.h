@@ -5,7 +5,7 @@
 /// Reads and changes settings as their specs describe. The functions accept incomplete and invalid
 /// properties, cannot fail and can be called from any thread.
 
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 
 namespace millrace {
 

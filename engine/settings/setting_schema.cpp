@@ -2,7 +2,7 @@
 #include "engine/settings/setting_schema.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 #include "engine/settings/property_values.h"
 
 #include <QRegularExpression>

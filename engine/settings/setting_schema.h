@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_problem.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/errors/channel_problem.h"
 
 #include <QByteArrayList>
 

@@ -6,8 +6,8 @@
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/credentials.h"
-#include "engine/model/endpoint.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/workspace/endpoint.h"
 #include "engine/settings/property_values.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 #include "engine/site/site_map.h"
 
 #include "engine/authoring/channel_routes.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 #include "engine/settings/property_values.h"
 #include "engine/site/connector_address.h"
 

@@ -3,8 +3,8 @@
 
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/steps.h"
-#include "engine/model/credentials.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QRegularExpression>
 

@@ -19,15 +19,15 @@ millrace_add_module(millrace_store
         batch_applier.cpp
         batch_handler.cpp
         channel_rows.cpp
-        content_codec.cpp
-        content_decoder.cpp
-        content_dictionary.cpp
-        content_sharing.cpp
+        config/sql_configuration_store.cpp
+        content/content_codec.cpp
+        content/content_decoder.cpp
+        content/content_dictionary.cpp
+        content/content_sharing.cpp
         data_pruner.cpp
         database_claim.cpp
         disk_reserve.cpp
-        failures.cpp
-        handovers.cpp
+        events/sql_event_store.cpp
         journal/journal.cpp
         journal/journal_applier.cpp
         journal/journal_record.cpp
@@ -39,14 +39,18 @@ millrace_add_module(millrace_store
         keys/row_reencryption.cpp
         load_queries.cpp
         memory_message_store.cpp
-        message_paths.cpp
-        message_relatives.cpp
         message_removal.cpp
         message_rows.cpp
-        problem_queries.cpp
+        outcomes/failures.cpp
+        outcomes/handovers.cpp
+        outcomes/message_paths.cpp
+        outcomes/message_relatives.cpp
+        outcomes/problem_queries.cpp
+        outcomes/warning_resolution.cpp
         queue_queries.cpp
-        run_record_upgrade.cpp
-        schema.cpp
+        schema/run_record_upgrade.cpp
+        schema/schema.cpp
+        schema/upgrade.cpp
         search/decoded_text.cpp
         search/message_matcher.cpp
         search/patient_identity.cpp
@@ -59,16 +63,12 @@ millrace_add_module(millrace_store
         spool/spool.cpp
         spool/spool_copy.cpp
         spool/spooled_attachments.cpp
-        sql_configuration_store.cpp
-        sql_event_store.cpp
         sql_message_reader.cpp
         sql_message_store.cpp
-        statistics.cpp
+        statistics/statistics.cpp
+        statistics/totals.cpp
+        statistics/volume_history.cpp
         stored_rows.cpp
-        totals.cpp
-        upgrade.cpp
-        volume_history.cpp
-        warning_resolution.cpp
         workspace_database.cpp
         write_batch.cpp
 )

@@ -2,15 +2,15 @@
 #include "engine/store/batch_applier.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/earlier_runs.h"
-#include "engine/store/content_decoder.h"
-#include "engine/store/failures.h"
+#include "engine/model/message/earlier_runs.h"
+#include "engine/store/content/content_decoder.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/outcomes/failures.h"
+#include "engine/store/outcomes/warning_resolution.h"
 #include "engine/store/search/search_index.h"
 #include "engine/store/spool/spooled_attachments.h"
-#include "engine/store/statistics.h"
-#include "engine/store/totals.h"
-#include "engine/store/warning_resolution.h"
+#include "engine/store/statistics/statistics.h"
+#include "engine/store/statistics/totals.h"
 
 #include <QVariant>
 

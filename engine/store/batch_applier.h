@@ -3,9 +3,9 @@
 
 #include "engine/base/result.h"
 #include "engine/db/sql_connection.h"
-#include "engine/model/statistics.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/schema.h"
+#include "engine/model/monitoring/statistics.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/write_batch.h"
 
 #include <array>

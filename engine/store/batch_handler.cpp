@@ -2,8 +2,8 @@
 #include "engine/store/batch_handler.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/statistics.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/statistics/statistics.h"
 
 #include <algorithm>
 #include <ranges>

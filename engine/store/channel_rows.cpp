@@ -2,7 +2,7 @@
 #include "engine/store/channel_rows.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 
 namespace millrace {
 

@@ -3,8 +3,8 @@
 
 #include "engine/base/ids.h"
 #include "engine/db/sql_connection.h"
-#include "engine/model/value.h"
-#include "engine/store/content_codec.h"
+#include "engine/model/values/value.h"
+#include "engine/store/content/content_codec.h"
 
 #include <functional>
 #include <map>

@@ -2,7 +2,7 @@
 #include "engine/store/database_claim.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/sql_configuration_store.h"
+#include "engine/store/config/sql_configuration_store.h"
 
 #include <QUuid>
 

@@ -10,7 +10,7 @@
 /// all commits of one run before the claim of the next.
 
 #include "engine/db/sql_connection.h"
-#include "engine/store/content_codec.h"
+#include "engine/store/content/content_codec.h"
 
 namespace millrace {
 

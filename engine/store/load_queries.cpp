@@ -2,15 +2,15 @@
 #include "engine/store/load_queries.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/content_type.h"
-#include "engine/model/earlier_runs.h"
-#include "engine/model/error_cause.h"
-#include "engine/model/run_record.h"
-#include "engine/model/warning_state.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/content_decoder.h"
-#include "engine/store/message_paths.h"
+#include "engine/model/errors/error_cause.h"
+#include "engine/model/errors/warning_state.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/earlier_runs.h"
+#include "engine/model/message/run_record.h"
+#include "engine/store/content/content_codec.h"
+#include "engine/store/content/content_decoder.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/outcomes/message_paths.h"
 #include "engine/store/spool/spooled_attachments.h"
 
 #include <algorithm>

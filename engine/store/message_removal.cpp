@@ -2,11 +2,11 @@
 #include "engine/store/message_removal.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/run_record.h"
-#include "engine/store/content_codec.h"
-#include "engine/store/failures.h"
-#include "engine/store/message_paths.h"
+#include "engine/model/message/run_record.h"
+#include "engine/store/content/content_codec.h"
 #include "engine/store/message_rows.h"
+#include "engine/store/outcomes/failures.h"
+#include "engine/store/outcomes/message_paths.h"
 #include "engine/store/search/search_index.h"
 
 #include <QVariant>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/message_rows.h"
 
-#include "engine/model/run_record.h"
-#include "engine/model/warning_state.h"
-#include "engine/store/content_decoder.h"
+#include "engine/model/errors/warning_state.h"
+#include "engine/model/message/run_record.h"
+#include "engine/store/content/content_decoder.h"
 
 #include <QVariant>
 

@@ -7,8 +7,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
-#include "engine/model/content_type.h"
-#include "engine/model/message.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/message.h"
 #include "engine/store/channel_rows.h"
 
 #include <QSqlQuery>

@@ -4,11 +4,11 @@
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/db/database_access.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
-#include "engine/model/message_query.h"
-#include "engine/model/search_gap.h"
-#include "engine/model/statistics.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message.h"
+#include "engine/model/monitoring/statistics.h"
+#include "engine/model/queries/message_query.h"
+#include "engine/model/queries/search_gap.h"
 #include "engine/store/write_batch.h"
 
 #include <limits>

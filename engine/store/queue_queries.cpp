@@ -2,7 +2,7 @@
 #include "engine/store/queue_queries.h"
 
 #include "engine/base/literals.h"
-#include "engine/store/content_decoder.h"
+#include "engine/store/content/content_decoder.h"
 #include "engine/store/message_rows.h"
 
 #include <algorithm>

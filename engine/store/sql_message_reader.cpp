@@ -2,13 +2,13 @@
 #include "engine/store/sql_message_reader.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/journal/journal.h"
 #include "engine/store/load_queries.h"
-#include "engine/store/message_paths.h"
+#include "engine/store/outcomes/message_paths.h"
 #include "engine/store/queue_queries.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/search/search_queries.h"
-#include "engine/store/sql_configuration_store.h"
 
 namespace millrace {
 

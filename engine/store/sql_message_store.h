@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/store/config/sql_configuration_store.h"
+#include "engine/store/events/sql_event_store.h"
 #include "engine/store/keys/key_location.h"
 #include "engine/store/message_store.h"
 #include "engine/store/search/skipped_messages.h"
 #include "engine/store/spool/spool.h"
-#include "engine/store/sql_configuration_store.h"
-#include "engine/store/sql_event_store.h"
 
 #include <QDeadlineTimer>
 

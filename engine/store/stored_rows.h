@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 
 #include <QByteArray>
 

@@ -2,8 +2,8 @@
 #include "engine/store/write_batch.h"
 
 #include "engine/model/diagnostics/stored_warnings.h"
-#include "engine/model/run_record.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/warning_state.h"
+#include "engine/model/message/run_record.h"
 #include "engine/store/message_rows.h"
 
 #include <algorithm>

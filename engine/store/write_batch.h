@@ -3,10 +3,10 @@
 
 #include "engine/base/ids.h"
 #include "engine/db/sql_write.h"
-#include "engine/model/content_type.h"
-#include "engine/model/message.h"
-#include "engine/model/storage_settings.h"
-#include "engine/store/content_sharing.h"
+#include "engine/model/config/storage_settings.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/message.h"
+#include "engine/store/content/content_sharing.h"
 #include "engine/store/stored_rows.h"
 
 #include <functional>

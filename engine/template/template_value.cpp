@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 #include "engine/text/java/java_date_format.h"
 
 #include <algorithm>

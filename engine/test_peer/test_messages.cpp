@@ -2,7 +2,7 @@
 #include "engine/test_peer/test_messages.h"
 
 #include "engine/datatype/hl7v2/hl7v2_header.h"
-#include "engine/model/credential_mask.h"
+#include "engine/model/secrets/credential_mask.h"
 
 namespace millrace {
 

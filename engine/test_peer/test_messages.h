@@ -5,7 +5,7 @@
 /// Describes what the test sender and listener transfer. The functions accept any bytes and are
 /// thread-safe.
 
-#include "engine/model/test_peer.h"
+#include "engine/model/testing/test_peer.h"
 #include "engine/net/http_client.h"
 
 namespace millrace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/test_peer.h"
+#include "engine/model/testing/test_peer.h"
 
 #include <stop_token>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/settings/as4_configuration.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 #include "engine/store/spool/spool.h"
 
 #include <algorithm>

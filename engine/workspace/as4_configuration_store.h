@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/as4.h"
+#include "engine/model/messaging/as4.h"
 
 #include <memory>
 #include <mutex>

@@ -5,11 +5,11 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
-#include "engine/model/damaged_certificate.h"
+#include "engine/model/secrets/damaged_certificate.h"
 #include "engine/net/certificates.h"
 #include "engine/net/key_store.h"
-#include "engine/store/configuration_store.h"
-#include "engine/store/separate_settings.h"
+#include "engine/store/config/configuration_store.h"
+#include "engine/store/config/separate_settings.h"
 #include "engine/workspace/event_log.h"
 
 #include <QJsonDocument>

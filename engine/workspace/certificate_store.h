@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/certificate.h"
+#include "engine/model/secrets/certificate.h"
 
 #include <atomic>
 #include <map>

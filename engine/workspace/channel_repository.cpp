@@ -9,7 +9,7 @@
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/store/separate_settings.h"
+#include "engine/store/config/separate_settings.h"
 #include "engine/workspace/sample_repository.h"
 #include "engine/workspace/shared_code.h"
 #include "engine/workspace/test_repository.h"

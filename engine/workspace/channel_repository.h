@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_dependencies.h"
-#include "engine/model/original.h"
+#include "engine/model/config/channel_dependencies.h"
+#include "engine/model/message/original.h"
 #include "engine/workspace/revision_log.h"
 
 #include <atomic>

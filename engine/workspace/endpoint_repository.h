@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/endpoint_gate.h"
-#include "engine/model/outside_call.h"
-#include "engine/store/configuration_store.h"
+#include "engine/model/testing/outside_call.h"
+#include "engine/model/workspace/endpoint_gate.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <atomic>
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 
 #include <QDateTime>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/actor.h"
 #include "engine/events/event_bus.h"
-#include "engine/store/event_store.h"
+#include "engine/store/events/event_store.h"
 
 #include <QStringList>
 

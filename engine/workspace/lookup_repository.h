@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/original.h"
+#include "engine/model/message/original.h"
 #include "engine/script/script_lookups.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <mutex>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/history.h"
-#include "engine/model/property_tree.h"
-#include "engine/store/configuration_store.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/workspace/history.h"
+#include "engine/store/config/configuration_store.h"
 
 namespace millrace {
 

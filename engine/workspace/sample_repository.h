@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/kept_sample.h"
-#include "engine/store/configuration_store.h"
+#include "engine/model/testing/kept_sample.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <functional>
 #include <mutex>

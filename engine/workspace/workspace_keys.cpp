@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/secret_key.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 namespace millrace {
 

@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/revision.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 
 #include <QDir>
 

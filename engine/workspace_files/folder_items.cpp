@@ -8,7 +8,7 @@
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/runtime/monitoring/undelivered_monitor.h"

@@ -6,8 +6,8 @@
 
 #include "engine/base/ids.h"
 #include "engine/channel_xml/plain_files.h"
-#include "engine/model/folder_status.h"
-#include "engine/model/workspace.h"
+#include "engine/model/workspace/folder_status.h"
+#include "engine/model/workspace/workspace.h"
 
 namespace millrace {
 

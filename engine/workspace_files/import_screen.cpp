@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_parts.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/workspace/shared_code.h"
 
 #include <QByteArrayList>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/alert.h"
-#include "engine/model/code_template.h"
-#include "engine/model/import_review.h"
-#include "engine/model/java_settings.h"
-#include "engine/model/lookup_table.h"
-#include "engine/model/pruner_settings.h"
-#include "engine/model/workspace.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/monitoring/alert.h"
+#include "engine/model/workspace/import_review.h"
+#include "engine/model/workspace/java_settings.h"
+#include "engine/model/workspace/lookup_table.h"
+#include "engine/model/workspace/pruner_settings.h"
+#include "engine/model/workspace/workspace.h"
 
 namespace millrace {
 

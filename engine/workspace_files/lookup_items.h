@@ -5,7 +5,7 @@
 /// The lookup tables as an item of a folder, in which each has a JSON file. The item's document has
 /// a child for each table, by name, with the text that writeLookupJson() gives. Reentrant.
 
-#include "engine/model/lookup_table.h"
+#include "engine/model/workspace/lookup_table.h"
 #include "engine/workspace_files/folder_layout.h"
 
 namespace millrace {

@@ -2,7 +2,7 @@
 #include "engine/workspace_files/script_secrets.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QRegularExpression>
 

@@ -8,7 +8,7 @@
 #include "engine/channel_xml/server_configuration.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/message_jobs/prune_scheduler.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/runtime/global_scripts.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/workspace/channel_repository.h"

@@ -9,7 +9,7 @@
 // instructions.
 
 #include "engine/base/literals.h"
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 #include "engine/store/sql_message_store.h"
 
 #include <QCommandLineParser>

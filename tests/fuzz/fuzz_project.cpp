@@ -6,7 +6,7 @@
 #include "engine/channel_xml/mirth_sync_files.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;

@@ -130,17 +130,17 @@ void IncludesTest::checkerReportsViolations_data()
         QTest::newRow(name) << path << spdx + line + '\n' << breach;
     };
     row("own module", "engine/store/a.cpp", "#include \"engine/store/a.h\"", "");
-    row("module below", "engine/store/a.cpp", "#include \"engine/model/message.h\"", "");
+    row("module below", "engine/store/a.cpp", "#include \"engine/model/message/message.h\"", "");
     row("module above", "engine/model/a.h", "#include \"engine/store/a.h\"",
         "engine/model/a.h:2: engine/store/a.h:");
     row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"",
         "may not include it");
     row("module below that is not listed", "engine/oie/a.cpp", "#include \"engine/runtime/a.h\"",
         "engine/oie/ may not include it");
-    row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message.h\"",
+    row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message/message.h\"",
         "may not include it");
-    row("spaces in the directive", "engine/base/a.h", " #  include  \"engine/model/message.h\"",
-        "may not include it");
+    row("spaces in the directive", "engine/base/a.h",
+        " #  include  \"engine/model/message/message.h\"", "may not include it");
     row("not from the top", "engine/store/a.cpp", "#include \"a.h\"", "by its path from the top");
     row("out of the tree", "engine/store/a.cpp", "#include \"../store/a.h\"", "may not include it");
     row("own moc file", "engine/services/a.cpp", "#include \"a.moc\"", "");
@@ -209,7 +209,7 @@ void IncludesTest::checkerReportsViolations_data()
     row("app and engine", "app/a.cpp", "#include \"engine/services/engine.h\"", "");
     row("interface and store", "engine/api/a.h", "#include \"engine/store/message_store.h\"",
         "may not include it");
-    row("UI and model", "ui/shell/a.cpp", "#include \"engine/model/message.h\"", "");
+    row("UI and model", "ui/shell/a.cpp", "#include \"engine/model/message/message.h\"", "");
     row("UI and store", "ui/shell/a.cpp", "#include \"engine/store/message_store.h\"",
         "ui/shell/ may not include it");
     row("UI and pipeline", "ui/shell/a.cpp", "#include \"engine/channel/channel.h\"",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An operator uses the commands of the Channels page on every kind of row.
 #include "engine/base/literals.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Uses the preview, completion and the reference in each kind of editor, with the real engine.
 #include "engine/authoring/adt_example.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Operates channels with the Alerts, Events, trace and test pages, the Queues pane and Halt.
 #include "engine/authoring/alerts.h"
-#include "engine/model/error_text.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
+#include "engine/model/errors/error_text.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/mllp_peer.h"

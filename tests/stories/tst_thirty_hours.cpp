@@ -6,7 +6,7 @@
 // shorter.
 #include "engine/authoring/alerts.h"
 #include "engine/base/literals.h"
-#include "engine/model/alert_event.h"
+#include "engine/model/monitoring/alert_event.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/need.h"
 #include "tests/support/postgres_server.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/literals.h"
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 
 namespace millrace::test {
 

@@ -2,7 +2,7 @@
 #include "tests/support/store_filler.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 
 #include <algorithm>
 #include <cstdio>

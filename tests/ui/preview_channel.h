@@ -5,7 +5,7 @@
 /// Builds channels for tests of the preview. UI thread only.
 
 #include "engine/authoring/documents.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
 #include "ui/document/channel_edits.h"

@@ -5,7 +5,7 @@
 #include "engine/api/monitor_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/alert_event.h"
+#include "engine/model/monitoring/alert_event.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/mask_switch.h"
 

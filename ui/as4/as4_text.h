@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/as4.h"
+#include "engine/model/messaging/as4.h"
 
 #include <QCoreApplication>
 

@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
 #include "engine/base/shared_promise.h"
-#include "engine/model/workspace_names.h"
+#include "engine/model/workspace/workspace_names.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/widgets/color_label.h"
 

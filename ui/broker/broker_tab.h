@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/certificate.h"
+#include "engine/model/secrets/certificate.h"
 #include "ui/admin/admin_tab.h"
 #include "ui/broker/broker_feed.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/connector_action.h"
+#include "engine/model/config/connector_action.h"
 
 #include <QDialog>
 

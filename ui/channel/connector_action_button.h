@@ -3,7 +3,7 @@
 
 #include "engine/base/latest_request.h"
 #include "engine/base/result.h"
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 
 #include <QFuture>
 #include <QPointer>

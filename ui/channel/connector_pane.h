@@ -5,7 +5,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 #include "engine/base/latest_request.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 #include "ui/forms/template_variables.h"
 
 #include <QWidget>

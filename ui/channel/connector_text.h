@@ -5,8 +5,8 @@
 /// Short, translated descriptions of a connector's settings for the outline and the destination
 /// table. The functions cannot fail. UI thread only.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/connector_type_info.h"
 
 namespace millrace::ui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/data_types.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 #include "ui/document/step_edits.h"
 
 #include <QDialog>

@@ -5,7 +5,7 @@
 /// Carries destinations from one channel to another. UI thread only.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QMimeData>
 

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "ui/channel/connector_text.h"
 #include "ui/channel/storage_table_model.h"
 #include "ui/core/message_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/channel/raw_settings_view.h"
 
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 namespace millrace::ui {
 

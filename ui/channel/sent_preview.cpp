@@ -3,7 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/sent_request.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/forms/property_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QAbstractTableModel>
 

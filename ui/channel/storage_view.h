@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/storage_settings.h"
 #include "ui/core/navigation_target.h"
 
 #include <QWidget>

@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "ui/channel/attachment_settings.h"
 #include "ui/channel/chip_row.h"
 #include "ui/channel/data_types_dialog.h"

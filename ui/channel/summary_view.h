@@ -4,8 +4,8 @@
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
 #include "engine/authoring/data_types.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/errors/channel_problem.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/attention.h"
+#include "engine/model/monitoring/attention.h"
 #include "ui/core/navigation_target.h"
 #include "ui/theme/tokens.h"
 

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 
 #include <QRegularExpression>
 #include <QSet>

@@ -4,7 +4,7 @@
 /// \file
 /// The entries of the script reference, and the search in them. Nothing can fail. Reentrant.
 
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 
 #include <QHash>
 

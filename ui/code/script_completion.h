@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/script_reference.h"
+#include "engine/model/scripts/script_reference.h"
 #include "ui/code/value_finder.h"
 
 #include <QHash>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 
 namespace millrace::ui {
 

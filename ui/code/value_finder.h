@@ -6,7 +6,7 @@
 /// to the expressions that they were given, and otherwise uses their values in the last preview.
 /// The script may be incomplete. Thread-safe; nothing can fail.
 
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace::ui {
 

@@ -5,7 +5,7 @@
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "ui/commands/channel_template.h"
 #include "ui/document/channel_edits.h"
 #include "ui/review/deploy_review.h"

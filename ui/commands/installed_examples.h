@@ -4,8 +4,8 @@
 /// \file
 /// Finds the channels of the examples in a workspace, by their IDs alone. Cannot fail.
 
-#include "engine/model/attention.h"
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/channel_state.h"
 
 #include <set>
 

@@ -4,7 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "ui/document/channel_documents.h"
 
 #include <QActionGroup>

@@ -2,7 +2,7 @@
 #include "ui/core/message_text.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/warning_state.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/text.h"
 

@@ -5,9 +5,9 @@
 /// Formats message properties for display, so that all views word them alike. The functions are
 /// thread-safe and cannot fail.
 
-#include "engine/model/content_type.h"
-#include "engine/model/message.h"
-#include "engine/model/message_query.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/message.h"
+#include "engine/model/queries/message_query.h"
 #include "ui/theme/tokens.h"
 
 #include <QString>

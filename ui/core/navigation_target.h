@@ -5,7 +5,7 @@
 /// Plain values that identify a page of the UI and a place in it. Thread-safe.
 
 #include "engine/base/ids.h"
-#include "engine/model/history.h"
+#include "engine/model/workspace/history.h"
 #include "ui/document/step_part.h"
 
 #include <QMetaType>

@@ -2,7 +2,7 @@
 #include "ui/core/script_target.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
 
 namespace millrace::ui {
 

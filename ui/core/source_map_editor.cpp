@@ -2,8 +2,8 @@
 #include "ui/core/source_map_editor.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credential_mask.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/secrets/credential_mask.h"
+#include "engine/model/values/multi_map.h"
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"

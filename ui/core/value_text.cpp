@@ -2,9 +2,9 @@
 #include "ui/core/value_text.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/live_object.h"
-#include "engine/model/multi_map.h"
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/multi_map.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/text.h"
 

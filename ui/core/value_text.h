@@ -4,7 +4,7 @@
 /// \file
 /// Formats map values for display. The functions are thread-safe and accept every Value.
 
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 
 namespace millrace::ui {
 

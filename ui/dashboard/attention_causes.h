@@ -4,8 +4,8 @@
 /// \file
 /// Finds the items of Needs attention that have a common cause. Thread-safe; cannot fail.
 
-#include "engine/model/attention.h"
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/channel_state.h"
 
 namespace millrace::ui {
 

@@ -4,7 +4,7 @@
 /// \file
 /// Labels and icons for connectors in channel lists. No operation can fail. UI thread only.
 
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 
 #include <QString>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/attention.h"
-#include "engine/model/volume.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/volume.h"
 #include "ui/core/channel_list.h"
 
 #include <QAbstractItemModel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/attention.h"
+#include "engine/model/monitoring/attention.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/page.h"
 

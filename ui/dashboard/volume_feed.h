@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/volume.h"
+#include "engine/model/monitoring/volume.h"
 
 #include <QTimer>
 

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/mapping/steps.h"
 #include "engine/fhir/validator.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/storage_settings.h"
 #include "engine/settings/connector_content.h"
 #include "engine/settings/property_values.h"
 #include "ui/document/channel_edits.h"

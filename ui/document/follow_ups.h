@@ -9,7 +9,7 @@
 /// opened, and it still has the value that it was given. Any other change is only offered.
 
 #include "engine/base/ids.h"
-#include "engine/model/connector_action.h"
+#include "engine/model/config/connector_action.h"
 
 namespace millrace::ui {
 

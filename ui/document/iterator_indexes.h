@@ -5,7 +5,7 @@
 /// Adapts JavaScript expressions to the Iterator that they enter or leave, like OIE's Assign To
 /// Iterator. The functions are reentrant and cannot fail.
 
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 namespace millrace::ui {
 

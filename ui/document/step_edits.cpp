@@ -2,7 +2,7 @@
 #include "ui/document/step_edits.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/iterator_indexes.h"
 #include "ui/document/type_memory.h"

@@ -6,7 +6,7 @@
 /// Thread-safe.
 
 #include "engine/base/ids.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 #include "ui/document/step_part.h"
 
 #include <QString>

@@ -5,7 +5,7 @@
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
 #include "ui/document/field_rule.h"
 
 #include <QCoreApplication>

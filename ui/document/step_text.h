@@ -5,7 +5,7 @@
 /// Short descriptions of rules and steps for lists and tables. The functions are thread-safe and
 /// accept incomplete and unknown steps.
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "ui/document/step_edits.h"
 
 namespace millrace::ui {

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/line_diff.h"
-#include "engine/model/replay_verdict.h"
+#include "engine/model/testing/replay_verdict.h"
 
 #include <QCoreApplication>
 

@@ -5,8 +5,8 @@
 /// What Review shows for one channel. The functions cannot fail and are thread-safe.
 
 #include "engine/authoring/document_changes.h"
-#include "engine/model/channel_code.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/channel_test.h"
 #include "ui/core/navigation_target.h"
 
 namespace millrace::ui {

@@ -3,7 +3,7 @@
 
 #include "engine/api/preview_service.h"
 #include "engine/base/latest_request.h"
-#include "engine/model/edit_effect.h"
+#include "engine/model/testing/edit_effect.h"
 #include "ui/core/navigation_target.h"
 
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/endpoint.h"
+#include "engine/model/workspace/endpoint.h"
 #include "ui/theme/tokens.h"
 
 #include <QCoreApplication>

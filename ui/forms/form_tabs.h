@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QWidget>
 

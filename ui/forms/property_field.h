@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 #include "ui/forms/template_variables.h"
 
 #include <QWidget>

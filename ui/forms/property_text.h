@@ -5,8 +5,8 @@
 /// Describes settings and their values for forms. Returned texts are translated. The functions can
 /// be called from any thread.
 
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 #include "engine/settings/property_values.h"
 #include "engine/settings/setting_schema.h"
 

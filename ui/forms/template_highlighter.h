@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 
 #include <QSyntaxHighlighter>
 

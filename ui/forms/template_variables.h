@@ -5,8 +5,8 @@
 /// Finds the variables to offer for a channel's templates. The search is best effort and cannot
 /// fail. The functions can be called from any thread.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/property_spec.h"
 
 #include <QByteArrayList>
 #include <QStringList>

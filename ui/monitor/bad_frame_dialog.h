@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 
 #include <QDialog>
 

@@ -4,7 +4,7 @@
 #include "engine/base/actor.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/alert_event.h"
+#include "engine/model/monitoring/alert_event.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/tokens.h"

@@ -2,7 +2,7 @@
 #include "ui/monitor/queues_panel.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/message_text.h"
 #include "ui/core/undelivered_feed.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message_trace.h"
+#include "engine/model/queries/message_trace.h"
 
 #include <QTreeWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "ui/viewer/content_text.h"
 
 namespace millrace::ui {

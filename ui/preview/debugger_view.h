@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 
 #include <QPointer>
 #include <QSet>

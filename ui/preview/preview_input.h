@@ -5,8 +5,8 @@
 /// Turns the user's choice of sample and replies into a PreviewRequest. The functions are for the
 /// UI thread.
 
-#include "engine/model/channel_test.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/channel_test.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace::ui {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_lists.h"
 
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/core/message_text.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"

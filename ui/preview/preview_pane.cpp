@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_pane.h"
 
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/diagnostic_menu.h"
 #include "ui/core/message_text.h"

@@ -4,7 +4,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_request.h"
-#include "engine/model/event.h"
+#include "engine/model/monitoring/event.h"
 #include "ui/core/message_text.h"
 #include "ui/viewer/stack_frames.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/fhir/validator.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 #include "ui/preview/content_changes.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/viewer/stage_content.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/preview_session.h"
 
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/isolation.h"
 #include "ui/document/channel_document.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 #include "ui/preview/debugger.h"
 #include "ui/preview/preview_input.h"
 #include "ui/preview/preview_run.h"

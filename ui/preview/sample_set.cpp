@@ -3,9 +3,9 @@
 
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/channel_code.h"
-#include "engine/model/problem_groups.h"
-#include "engine/model/test_equality.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/errors/problem_groups.h"
+#include "engine/model/testing/test_equality.h"
 #include "ui/core/script_target.h"
 #include "ui/document/channel_document.h"
 #include "ui/preview/preview_session.h"

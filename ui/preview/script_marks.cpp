@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/script_marks.h"
 
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
 #include "ui/core/script_target.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/script_texts.h"

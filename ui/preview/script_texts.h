@@ -5,7 +5,7 @@
 /// Relates the positions in a preview's result to the scripts that the user edits. The functions
 /// are thread-safe and cannot fail.
 
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace::ui {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/shared_variables.h"
+#include "engine/model/values/shared_variables.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_documents.h"
 

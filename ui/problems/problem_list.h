@@ -3,7 +3,7 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
-#include "engine/model/problem_groups.h"
+#include "engine/model/errors/problem_groups.h"
 #include "ui/core/navigation_target.h"
 
 #include <QObject>

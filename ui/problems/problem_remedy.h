@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 #include <QCoreApplication>
 

@@ -2,7 +2,7 @@
 #include "ui/scripts/script_set.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "ui/code/script_editor.h"
 #include "ui/preview/script_workbench.h"
 #include "ui/theme/fonts.h"

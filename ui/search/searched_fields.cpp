@@ -4,7 +4,7 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/steps/row_text.h"
 #include "ui/steps/rule_fields.h"
 

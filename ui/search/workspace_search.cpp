@@ -2,7 +2,7 @@
 #include "ui/search/workspace_search.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "ui/code/script_scanner.h"
 #include "ui/problems/problem_list.h"
 

@@ -4,7 +4,7 @@
 #include "engine/api/channel_service.h"
 #include "engine/authoring/document_fields.h"
 #include "engine/base/coalesced_task.h"
-#include "engine/model/history.h"
+#include "engine/model/workspace/history.h"
 
 #include <QFutureWatcher>
 

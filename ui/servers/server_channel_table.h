@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/oie_server.h"
+#include "engine/model/workspace/oie_server.h"
 
 #include <QCoreApplication>
 #include <QTreeWidget>

@@ -2,7 +2,7 @@
 #include "ui/servers/server_dialogs.h"
 
 #include "engine/base/shared_promise.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/core/message_text.h"
 #include "ui/effects/review_view.h"

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/damaged_certificate.h"
+#include "engine/model/secrets/damaged_certificate.h"
 #include "ui/core/write_file.h"
 #include "ui/settings/certificate_dialog.h"
 #include "ui/theme/fonts.h"

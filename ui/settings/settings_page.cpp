@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "ui/core/diagnostic_menu.h"
 #include "ui/core/export_notice.h"
 #include "ui/core/save_bar.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/settings/warning_levels_list.h"
 
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/diagnostic_menu.h"
 #include "ui/theme/fonts.h"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
-#include "engine/model/attention.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/queries/message_jobs.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/commands/channel_maker.h"
 #include "ui/core/navigation_target.h"

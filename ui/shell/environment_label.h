@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/workspace.h"
+#include "engine/model/workspace/workspace.h"
 
 #include <QLabel>
 

@@ -2,7 +2,7 @@
 #include "ui/shell/import_dialogs.h"
 
 #include "engine/base/when_ready.h"
-#include "engine/model/problem_groups.h"
+#include "engine/model/errors/problem_groups.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/document/channel_documents.h"
 #include "ui/review/import_review_dialog.h"

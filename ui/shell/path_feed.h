@@ -4,8 +4,8 @@
 #include "engine/api/engine_services.h"
 #include "engine/authoring/handovers.h"
 #include "engine/base/coalesced_task.h"
-#include "engine/model/message_trace.h"
-#include "engine/model/publisher.h"
+#include "engine/model/messaging/publisher.h"
+#include "engine/model/queries/message_trace.h"
 #include "ui/viewer/message_path.h"
 
 #include <QTimer>

@@ -5,7 +5,7 @@
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"

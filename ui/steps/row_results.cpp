@@ -7,7 +7,7 @@
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/search/field_search.h"
 #include "ui/document/field_rule.h"
 #include "ui/document/step_text.h"

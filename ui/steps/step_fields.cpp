@@ -3,7 +3,7 @@
 
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/steps/typed_values.h"
 
 #include <QCoreApplication>

@@ -5,7 +5,7 @@
 /// Describes the settings of each kind of rule and step. Both the forms and their validation are
 /// driven by this table. The functions are thread-safe.
 
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 #include "ui/document/step_kinds.h"
 
 #include <optional>

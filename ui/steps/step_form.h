@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/errors/channel_problem.h"
 #include "ui/code/channel_names.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/step_edits.h"

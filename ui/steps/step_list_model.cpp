@@ -3,7 +3,7 @@
 
 #include "engine/authoring/mapping/edits.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/document/step_text.h"
 #include "ui/steps/field_drag.h"
 #include "ui/widgets/cell_delegates.h"

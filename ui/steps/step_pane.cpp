@@ -4,7 +4,7 @@
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/code/script_editor.h"
 #include "ui/document/step_text.h"
 #include "ui/steps/step_form.h"

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/scripts.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "ui/code/script_editor.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/document/step_text.h"

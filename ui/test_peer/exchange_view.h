@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/test_peer.h"
+#include "engine/model/testing/test_peer.h"
 
 #include <QWidget>
 

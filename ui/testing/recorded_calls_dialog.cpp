@@ -2,7 +2,7 @@
 #include "ui/testing/recorded_calls_dialog.h"
 
 #include "engine/base/when_ready.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "ui/testing/content_edit.h"
 #include "ui/theme/fonts.h"
 

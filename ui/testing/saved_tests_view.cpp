@@ -2,7 +2,7 @@
 #include "ui/testing/saved_tests_view.h"
 
 #include "engine/base/when_ready.h"
-#include "engine/model/test_equality.h"
+#include "engine/model/testing/test_equality.h"
 #include "ui/core/channel_list.h"
 #include "ui/effects/edit_review.h"
 #include "ui/effects/result_comparison.h"

@@ -3,7 +3,7 @@
 
 #include "engine/api/test_service.h"
 #include "engine/base/latest_request.h"
-#include "engine/model/original.h"
+#include "engine/model/message/original.h"
 #include "ui/testing/test_display.h"
 
 #include <QDialog>

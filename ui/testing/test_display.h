@@ -4,8 +4,8 @@
 /// \file
 /// Presents test results, so that all views word them alike. No function can fail. UI thread only.
 
-#include "engine/model/channel_code.h"
-#include "engine/model/channel_test.h"
+#include "engine/model/config/channel_code.h"
+#include "engine/model/testing/channel_test.h"
 #include "ui/widgets/message_bar.h"
 
 class QTreeWidget;

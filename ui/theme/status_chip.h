@@ -6,8 +6,8 @@
 /// status by letter, shape and color; it is filled if the status is final and outlined otherwise.
 /// None of the functions can fail. UI thread only.
 
-#include "engine/model/channel_state.h"
-#include "engine/model/message_status.h"
+#include "engine/model/message/message_status.h"
+#include "engine/model/monitoring/channel_state.h"
 #include "ui/theme/tokens.h"
 
 #include <QFont>

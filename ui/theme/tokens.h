@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message_status.h"
+#include "engine/model/message/message_status.h"
 
 #include <QColor>
 #include <QPalette>

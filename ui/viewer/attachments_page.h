@@ -3,7 +3,7 @@
 
 #include "engine/base/latest_request.h"
 #include "engine/base/result.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include <QWidget>
 

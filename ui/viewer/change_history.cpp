@@ -5,7 +5,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
 #include "engine/search/field_search.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"

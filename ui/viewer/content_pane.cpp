@@ -2,7 +2,7 @@
 #include "ui/viewer/content_pane.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"

@@ -2,7 +2,7 @@
 #include "ui/viewer/maps_page.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credential_mask.h"
+#include "engine/model/secrets/credential_mask.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"

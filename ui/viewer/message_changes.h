@@ -11,10 +11,10 @@
 /// The functions are thread-safe and cannot fail. Large messages belong on a worker thread.
 
 #include "engine/authoring/content/content_alignment.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/content_type.h"
-#include "engine/model/outline.h"
-#include "engine/model/preview.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/outline.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/testing/preview.h"
 #include "ui/core/navigation_target.h"
 #include "ui/viewer/named_fields.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/channel_config.h"
-#include "engine/model/run_record.h"
-#include "engine/model/source_location.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/scripts/source_location.h"
 #include "ui/core/navigation_target.h"
 
 #include <QStringList>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
-#include "engine/model/source_location.h"
+#include "engine/model/scripts/source_location.h"
 #include "ui/viewer/content_menu.h"
 #include "ui/viewer/content_pane.h"
 #include "ui/viewer/pane_grid.h"

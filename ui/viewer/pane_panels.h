@@ -5,7 +5,7 @@
 /// Small parts of a ContentPane. They display values as given, so the caller masks patient data
 /// first, and they cannot fail. UI thread only.
 
-#include "engine/model/message_status.h"
+#include "engine/model/message/message_status.h"
 #include "ui/viewer/sent_properties.h"
 
 #include <QTreeWidget>

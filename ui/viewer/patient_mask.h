@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/content/harmless_characters.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "ui/viewer/display_text.h"
 #include "ui/viewer/field_map.h"
 

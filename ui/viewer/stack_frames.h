@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/source_location.h"
+#include "engine/model/scripts/source_location.h"
 
 #include <vector>
 

@@ -4,7 +4,7 @@
 #include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"

@@ -7,9 +7,9 @@
 
 #include "engine/authoring/content/http_head.h"
 #include "engine/authoring/content/outline.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/content_type.h"
-#include "engine/model/message.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/message.h"
 
 #include <vector>
 

@@ -5,7 +5,7 @@
 /// Text for a deployed channel that differs from its saved revision, code templates or global
 /// scripts. Both functions return an empty string if the deployment is up to date. UI thread only.
 
-#include "engine/model/channel_state.h"
+#include "engine/model/monitoring/channel_state.h"
 
 namespace millrace::ui {
 

@@ -5,7 +5,7 @@
 /// Paints channel tags as outlined chips with a colored dot and a name. No operation can fail. UI
 /// thread only.
 
-#include "engine/model/workspace.h"
+#include "engine/model/workspace/workspace.h"
 #include "ui/theme/tokens.h"
 
 #include <QRect>

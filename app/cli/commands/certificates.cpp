@@ -4,7 +4,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/listing.h"
 #include "engine/base/literals.h"
-#include "engine/model/damaged_certificate.h"
+#include "engine/model/secrets/damaged_certificate.h"
 
 #include <QJsonArray>
 

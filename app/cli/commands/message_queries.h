@@ -6,7 +6,7 @@
 /// NotFound for an unknown name, and with Invalid for a bad search.
 
 #include "app/cli/commands/engine_access.h"
-#include "engine/model/message_query.h"
+#include "engine/model/queries/message_query.h"
 
 namespace millrace::commands {
 

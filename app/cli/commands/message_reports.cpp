@@ -7,7 +7,7 @@
 #include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/search/field_change_terms.h"
 
 #include <QJsonArray>

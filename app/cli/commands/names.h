@@ -6,7 +6,7 @@
 
 #include "app/cli/command_line.h"
 #include "engine/api/engine_services.h"
-#include "engine/model/workspace.h"
+#include "engine/model/workspace/workspace.h"
 
 namespace millrace::commands {
 

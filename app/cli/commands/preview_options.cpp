@@ -8,7 +8,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/target_file.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 
 #include <QSaveFile>
 

@@ -3,7 +3,7 @@
 
 #include "app/cli/commands/console.h"
 #include "app/cli/message_json.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QJsonArray>
 

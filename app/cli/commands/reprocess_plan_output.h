@@ -6,7 +6,7 @@
 
 #include "app/cli/commands/record_layout.h"
 #include "engine/api/channel_service.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <QJsonObject>
 

@@ -5,7 +5,7 @@
 /// Describes test results for people and for build servers. The functions are thread-safe and
 /// cannot fail.
 
-#include "engine/model/channel_test.h"
+#include "engine/model/testing/channel_test.h"
 
 namespace millrace::commands {
 

@@ -9,7 +9,7 @@
 #include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
-#include "engine/model/replay_verdict.h"
+#include "engine/model/testing/replay_verdict.h"
 
 #include <QFileInfo>
 #include <QSaveFile>

@@ -8,7 +8,7 @@
 #include "app/cli/commands/names.h"
 #include "engine/authoring/documents.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 
 #include <QJsonArray>
 

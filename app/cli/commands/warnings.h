@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/command_line.h"
-#include "engine/model/workspace.h"
+#include "engine/model/workspace/workspace.h"
 
 namespace millrace::commands {
 

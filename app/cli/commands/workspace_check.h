@@ -6,7 +6,7 @@
 /// Main thread only, unless the engine is in this process.
 
 #include "app/cli/commands/problem_places.h"
-#include "engine/model/problem_groups.h"
+#include "engine/model/errors/problem_groups.h"
 
 namespace millrace::commands {
 

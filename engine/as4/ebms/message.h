@@ -6,7 +6,7 @@
 /// values.
 
 #include "engine/base/blob.h"
-#include "engine/model/as4.h"
+#include "engine/model/messaging/as4.h"
 
 namespace millrace::as4 {
 

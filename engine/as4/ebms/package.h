@@ -6,7 +6,7 @@
 /// WS-Security. Content is streamed. The functions block and can be called from any thread.
 
 #include "engine/as4/ebms/message.h"
-#include "engine/model/certificate.h"
+#include "engine/model/secrets/certificate.h"
 
 #include <stop_token>
 

@@ -6,7 +6,7 @@
 /// worker thread. They are thread-safe, and fail with Invalid for a malformed file.
 
 #include "engine/base/result.h"
-#include "engine/model/dicom_frame.h"
+#include "engine/model/message/dicom_frame.h"
 
 #include <QByteArray>
 #include <QString>

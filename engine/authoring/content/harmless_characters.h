@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/data_format.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/data_format.h"
+#include "engine/model/message/outline.h"
 
 namespace millrace::authoring {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/content/http_head.h"
 
-#include "engine/model/credential_mask.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/secrets/credential_mask.h"
+#include "engine/model/values/multi_map.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/content_type.h"
-#include "engine/model/message.h"
+#include "engine/model/message/content_type.h"
+#include "engine/model/message/message.h"
 
 namespace millrace::authoring {
 

@@ -8,9 +8,9 @@
 /// Content is UTF-8 and may be malformed or cut off. The functions are thread-safe and take linear
 /// time, so large content belongs on a worker thread.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/data_format.h"
-#include "engine/model/outline.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/data_format.h"
+#include "engine/model/message/outline.h"
 
 namespace millrace {
 

@@ -5,7 +5,7 @@
 /// Reads and writes the files in which lookup tables are exchanged. Reentrant.
 
 #include "engine/authoring/mapping/table.h"
-#include "engine/model/lookup_table.h"
+#include "engine/model/workspace/lookup_table.h"
 
 namespace millrace::authoring::mapping {
 

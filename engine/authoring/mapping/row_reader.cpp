@@ -8,7 +8,7 @@
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/script/member_path.h"
 
 namespace millrace::authoring::mapping {

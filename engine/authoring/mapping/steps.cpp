@@ -8,7 +8,7 @@
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 /// A transformer's steps as a table of targets, sources and conversions. All types are plain
 /// values. See docs/internals/mapping_table.md.
 
-#include "engine/model/data_format.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/message/data_format.h"
 
 #include <QStringList>
 

@@ -11,7 +11,7 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/datatype/delimited/delimited_header.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 
 #include <QRegularExpression>
 

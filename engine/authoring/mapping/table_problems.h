@@ -5,8 +5,8 @@
 /// Finds mapping tables that can lose a value, and updates them. Thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace::authoring::mapping {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/kept_sample.h"
+#include "engine/model/testing/kept_sample.h"
 
 #include <vector>
 

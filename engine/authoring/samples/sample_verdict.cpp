@@ -4,8 +4,8 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/hl7_problems.h"
 #include "engine/datatype/output_check.h"
-#include "engine/model/error_cause.h"
-#include "engine/model/hidden_steps.h"
+#include "engine/model/config/hidden_steps.h"
+#include "engine/model/errors/error_cause.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/samples/hl7_variations.h"
-#include "engine/model/sample_run.h"
+#include "engine/model/testing/sample_run.h"
 
 #include <QSet>
 

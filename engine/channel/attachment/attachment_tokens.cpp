@@ -8,7 +8,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_streaming.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <algorithm>
 #include <set>

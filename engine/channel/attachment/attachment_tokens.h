@@ -5,7 +5,7 @@
 #include "engine/base/result.h"
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/spi/streamed_attachments.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/store/message_store.h"
 
 #include <QByteArray>

@@ -6,8 +6,8 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/faults/store_outage.h"
 #include "engine/channel/warnings/message_warnings.h"
-#include "engine/model/run_record.h"
-#include "engine/store/message_relatives.h"
+#include "engine/model/message/run_record.h"
+#include "engine/store/outcomes/message_relatives.h"
 
 namespace millrace {
 

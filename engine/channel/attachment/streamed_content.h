@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/budget.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 namespace millrace {
 

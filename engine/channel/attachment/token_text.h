@@ -5,7 +5,7 @@
 /// Finds the tokens that stand for attachments; see docs/security.md. Reentrant.
 
 #include "engine/base/ids.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QByteArray>
 #include <QSet>

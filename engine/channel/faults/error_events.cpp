@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/events/event_bus.h"
-#include "engine/model/error_text.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/errors/warning_state.h"
 
 #include <QDateTime>
 

@@ -6,7 +6,7 @@
 /// thread-safe, do not block and cannot fail. `error` is the full text as stored with the message.
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/event.h"
+#include "engine/model/monitoring/event.h"
 
 namespace millrace {
 

@@ -10,7 +10,7 @@
 #include "engine/channel/queue/queue_correction.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/warnings/late_warnings.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <algorithm>
 #include <deque>

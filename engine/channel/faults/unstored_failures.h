@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/error_text.h"
-#include "engine/model/message.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/message/message.h"
 
 #include <map>
 #include <mutex>

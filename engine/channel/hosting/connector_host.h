@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
+#include "engine/model/monitoring/channel_state.h"
 
 #include <optional>
 

@@ -3,8 +3,8 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/endpoint.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
+#include "engine/model/workspace/endpoint.h"
 
 namespace millrace {
 

@@ -7,7 +7,7 @@
 #include "engine/db/jdbc_url.h"
 #include "engine/jvm/java_installation.h"
 #include "engine/jvm/java_members.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/java_uses.h"

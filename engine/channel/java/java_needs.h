@@ -5,9 +5,9 @@
 /// Finds the Java classes and JDBC drivers that code names and that are not built in, and the calls
 /// and literals that cannot work. Runs no code of the user and cannot fail. Thread-safe.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/errors/channel_problem.h"
 
 #include <QStringList>
 

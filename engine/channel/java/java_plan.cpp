@@ -5,7 +5,7 @@
 #include "engine/channel/java/resource_files.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/jvm/java_installation.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 
 namespace millrace {
 

@@ -8,7 +8,7 @@
 
 #include "engine/channel/java/java_needs.h"
 #include "engine/jvm/class_path.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 #include "engine/script/script_access.h"
 
 namespace millrace {

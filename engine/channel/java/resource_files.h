@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/engine_state.h"
+#include "engine/model/monitoring/engine_state.h"
 
 #include <chrono>
 #include <map>

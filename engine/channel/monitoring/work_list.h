@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/thread_activity.h"
+#include "engine/model/monitoring/thread_activity.h"
 
 #include <chrono>
 #include <list>

@@ -7,7 +7,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/queue/retry_interval.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QDateTime>
 

@@ -6,8 +6,8 @@
 #include "engine/channel/queue/give_up_limit.h"
 #include "engine/channel/queue/queue_buffer.h"
 #include "engine/channel/queue/thread_assignment.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/config/retry_settings.h"
 
 #include <atomic>
 #include <functional>

@@ -6,7 +6,7 @@
 /// the functions from the channel's lifecycle thread. They can fail with the store's error.
 
 #include "engine/base/result.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 
 #include <stop_token>
 

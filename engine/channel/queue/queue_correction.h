@@ -3,7 +3,7 @@
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/queue/queue_pause.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <list>
 

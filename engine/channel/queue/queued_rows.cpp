@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/queue/queued_rows.h"
 
-#include "engine/model/error_text.h"
-#include "engine/model/retry_settings.h"
-#include "engine/model/run_record.h"
+#include "engine/model/config/retry_settings.h"
+#include "engine/model/errors/error_text.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

@@ -2,8 +2,8 @@
 #include "engine/channel/reprocessing/channel_inputs.h"
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/message_jobs.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
+#include "engine/model/queries/message_jobs.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/step_generator.h"
 

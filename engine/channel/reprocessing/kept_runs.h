@@ -5,7 +5,7 @@
 /// Keeps what a run replaces, and puts it back where the new run has made nothing. See
 /// docs/internals/repairs.md. In a message's first run, there is nothing to do.
 
-#include "engine/model/earlier_runs.h"
+#include "engine/model/message/earlier_runs.h"
 #include "engine/store/message_store.h"
 
 namespace millrace {

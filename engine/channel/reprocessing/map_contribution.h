@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

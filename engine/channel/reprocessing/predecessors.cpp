@@ -2,7 +2,7 @@
 #include "engine/channel/reprocessing/predecessors.h"
 
 #include "engine/channel/attachment/token_text.h"
-#include "engine/store/message_relatives.h"
+#include "engine/store/outcomes/message_relatives.h"
 
 #include <QCryptographicHash>
 

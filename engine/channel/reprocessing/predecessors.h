@@ -5,7 +5,7 @@
 /// Decides which failed messages a routed message replaces, when its sender runs again. See
 /// docs/internals/repairs.md. The functions block, and fail with the errors of `reader`.
 
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 #include "engine/store/message_store.h"
 
 namespace millrace {

@@ -4,8 +4,8 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/earlier_runs.h"
-#include "engine/model/script_text.h"
+#include "engine/model/message/earlier_runs.h"
+#include "engine/model/scripts/script_text.h"
 
 namespace millrace {
 

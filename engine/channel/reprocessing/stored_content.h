@@ -8,9 +8,9 @@
 #include "engine/channel/reprocessing/channel_inputs.h"
 #include "engine/channel/settings/outgoing_properties.h"
 #include "engine/channel/warnings/message_warnings.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message_jobs.h"
-#include "engine/model/run_record.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/queries/message_jobs.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/log.h"
 #include "engine/channel/destination_chain.h"
 #include "engine/channel/reprocessing/predecessors.h"
-#include "engine/model/as4_summary.h"
+#include "engine/model/messaging/as4_summary.h"
 
 namespace millrace {
 

@@ -7,7 +7,7 @@
 /// docs/internals/repairs.md. In a message's first run, there is nothing to do.
 
 #include "engine/channel/compiled_channel.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 #include "engine/channel/java/java_plan.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 
 namespace millrace {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/hosting/connector_host.h"
-#include "engine/model/java_settings.h"
+#include "engine/model/workspace/java_settings.h"
 #include "engine/script/script_pool.h"
 
 #include <stop_token>

@@ -11,7 +11,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/json/json_numbers.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 #include <QRegularExpression>
 

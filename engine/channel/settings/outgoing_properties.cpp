@@ -8,9 +8,9 @@
 #include "engine/channel/settings/username_token.h"
 #include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/credentials.h"
-#include "engine/model/run_record.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/settings/property_values.h"
 #include "engine/settings/setting_schema.h"
 

@@ -4,7 +4,7 @@
 #include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/sql_template.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 
 #include <memory>
 #include <optional>

@@ -2,7 +2,7 @@
 #include "engine/channel/settings/username_token.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/script/script_context.h"
 #include "engine/script/shared_map.h"
 

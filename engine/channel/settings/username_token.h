@@ -7,7 +7,7 @@
 
 #include "engine/base/result.h"
 #include "engine/channel/spi/rendered_text.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/spi/decoded_text.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/storage_settings.h"
 
 namespace millrace {
 

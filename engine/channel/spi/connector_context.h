@@ -9,11 +9,11 @@
 #include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/jvm/class_path.h"
-#include "engine/model/certificate.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/endpoint_gate.h"
-#include "engine/model/workspace_names.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/secrets/certificate.h"
+#include "engine/model/workspace/endpoint_gate.h"
+#include "engine/model/workspace/workspace_names.h"
 #include "engine/text/charset.h"
 
 #include <functional>

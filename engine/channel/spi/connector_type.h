@@ -3,7 +3,7 @@
 
 #include "engine/channel/spi/connector.h"
 #include "engine/channel/spi/external_resource.h"
-#include "engine/model/connector_type_info.h"
+#include "engine/model/config/connector_type_info.h"
 #include "engine/settings/setting_schema.h"
 
 #include <QStringList>

@@ -4,7 +4,7 @@
 #include "engine/base/fair_semaphore.h"
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/text/charset.h"
 
 #include <chrono>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/config/property_tree.h"
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/message.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/message/message.h"
 #include "engine/script/script_context.h"
 #include "engine/text/charset.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/cron_schedule.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QTimeZone>
 

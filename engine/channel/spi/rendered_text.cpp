@@ -2,7 +2,7 @@
 #include "engine/channel/spi/rendered_text.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QByteArrayList>
 #include <QUrl>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/property_spec.h"
+#include "engine/model/config/property_spec.h"
 
 #include <QByteArrayList>
 

@@ -5,7 +5,7 @@
 /// File names that are meant to differ for each message. See docs/reference/connectors/file.md.
 
 #include "engine/base/ids.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <memory>
 #include <mutex>

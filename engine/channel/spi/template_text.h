@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/rendered_text.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/script/script_context.h"
 #include "engine/template/velocity_template.h"
 

@@ -5,7 +5,7 @@
 /// Exposes messages and map values to templates. Results are valid for one rendering. The functions
 /// cannot fail and can be called from any thread.
 
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/template/template_value.h"
 
 namespace millrace {

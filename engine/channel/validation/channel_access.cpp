@@ -6,7 +6,7 @@
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/outside_uses.h"
 

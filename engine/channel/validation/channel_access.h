@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel_builder.h"
-#include "engine/model/import_review.h"
+#include "engine/model/workspace/import_review.h"
 
 namespace millrace {
 

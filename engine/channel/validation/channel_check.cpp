@@ -15,7 +15,7 @@
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/stale_helpers.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/channel_dependencies.h"
+#include "engine/model/config/channel_dependencies.h"
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/step_generator.h"
 

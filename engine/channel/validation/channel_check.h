@@ -6,7 +6,7 @@
 /// otherwise. They can be called from any thread and may access the file system.
 
 #include "engine/channel/channel_builder.h"
-#include "engine/model/pruner_settings.h"
+#include "engine/model/workspace/pruner_settings.h"
 
 #include <memory>
 #include <vector>

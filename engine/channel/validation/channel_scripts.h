@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/errors/channel_problem.h"
 #include "engine/script/script_access.h"
 
 namespace millrace {

@@ -2,7 +2,7 @@
 #include "engine/channel/validation/content_check.h"
 
 #include "engine/channel/validation/channel_check.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/step_generator.h"
 #include "engine/settings/connector_content.h"

@@ -5,7 +5,7 @@
 /// Finds and maps the Windows paths in a channel. The functions can be called from any thread.
 
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace {
 

@@ -3,8 +3,8 @@
 
 #include "engine/base/result.h"
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
+#include "engine/model/errors/channel_problem.h"
 #include "engine/script/analysis/element_check.h"
 
 #include <set>

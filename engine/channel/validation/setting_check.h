@@ -7,7 +7,7 @@
 /// files and can be called from any thread.
 
 #include "engine/channel/spi/connector_registry.h"
-#include "engine/model/channel_problem.h"
+#include "engine/model/errors/channel_problem.h"
 
 namespace millrace {
 

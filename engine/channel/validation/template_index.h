@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/validation/analysis_cache.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 #include "engine/script/analysis/name_uses.h"
 
 #include <map>

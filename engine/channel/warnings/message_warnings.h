@@ -6,7 +6,7 @@
 /// The functions are thread-safe.
 
 #include "engine/model/diagnostics/diagnostic_levels.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include <chrono>
 #include <mutex>

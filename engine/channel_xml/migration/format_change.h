@@ -4,7 +4,7 @@
 /// \file
 /// The history of OIE's file format, as data. Internal to migrateExport(). Reentrant.
 
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_tree.h"
 
 #include <QByteArrayList>
 #include <QStringList>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/as4/msh_options.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 namespace millrace {
 

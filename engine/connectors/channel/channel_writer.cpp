@@ -5,7 +5,7 @@
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 
 namespace millrace {
 

@@ -8,8 +8,8 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/db/jdbc_url.h"
 #include "engine/jvm/java_installation.h"
-#include "engine/model/credentials.h"
-#include "engine/model/jdbc_paths.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/secrets/jdbc_paths.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

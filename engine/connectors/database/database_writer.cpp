@@ -7,7 +7,7 @@
 #include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
-#include "engine/model/retry_settings.h"
+#include "engine/model/config/retry_settings.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 #include "engine/text/charset.h"
 
 #include <QHash>

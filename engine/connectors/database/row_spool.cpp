@@ -2,8 +2,8 @@
 #include "engine/connectors/database/row_spool.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/decimal_value.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/values/decimal_value.h"
+#include "engine/model/values/sql_date_value.h"
 
 #include <QDataStream>
 #include <QDir>

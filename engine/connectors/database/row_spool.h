@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/secret_key.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 
 #include <QTemporaryFile>
 

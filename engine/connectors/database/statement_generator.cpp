@@ -2,7 +2,7 @@
 #include "engine/connectors/database/statement_generator.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QMap>
 #include <QRegularExpression>

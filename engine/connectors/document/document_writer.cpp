@@ -10,7 +10,7 @@
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/url_content.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QDir>
 #include <QFileInfo>

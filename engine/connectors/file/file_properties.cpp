@@ -8,7 +8,7 @@
 #include "engine/connectors/local_file.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QByteArrayList>
 

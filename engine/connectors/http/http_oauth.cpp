@@ -6,7 +6,7 @@
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/client_assertion.h"
 
 namespace millrace {

@@ -5,7 +5,7 @@
 #include "engine/channel/spi/oauth_setting.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/name_values.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/mime.h"
 #include "engine/text/deflate.h"
 

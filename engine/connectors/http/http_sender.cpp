@@ -16,8 +16,8 @@
 #include "engine/connectors/tcp_connect.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/credentials.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/values/multi_map.h"
 #include "engine/net/mime.h"
 #include "engine/settings/connector_content.h"
 

@@ -4,7 +4,7 @@
 #include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/tls_properties.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QRegularExpression>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector_type.h"
-#include "engine/model/publisher.h"
+#include "engine/model/messaging/publisher.h"
 
 namespace millrace {
 

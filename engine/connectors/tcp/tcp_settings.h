@@ -7,8 +7,8 @@
 
 #include "engine/base/result.h"
 #include "engine/connectors/tcp/frame_codec.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 #include "engine/settings/setting_schema.h"
 
 #include <map>

@@ -6,7 +6,7 @@
 /// clients depend on all of its names. The functions can be called from any thread.
 
 #include "engine/connectors/web_service/soap_envelope.h"
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
 
 namespace millrace::default_service {
 

@@ -12,7 +12,7 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/connectors/web_service/web_service_actions.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/http_content.h"
 #include "engine/text/deflate.h"
 

@@ -2,7 +2,7 @@
 #include "engine/connectors/web_service/wsdl.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QByteArrayList>
 

@@ -7,7 +7,7 @@
 #include "engine/datatype/delimited/delimited_header.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include <utility>
 

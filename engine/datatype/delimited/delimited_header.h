@@ -4,9 +4,9 @@
 /// \file
 /// Compares the header row of a batch with the one that its channel was made for. Reentrant.
 
+#include "engine/model/config/property_tree.h"
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/property_tree.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 
 #include <QStringList>
 

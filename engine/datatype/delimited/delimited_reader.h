@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/datatype/delimited/delimited_properties.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
 
 #include <algorithm>
 

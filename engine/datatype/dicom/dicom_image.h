@@ -5,7 +5,7 @@
 /// Turns the pixel data of a DICOM file into pictures. The functions are thread-safe.
 
 #include "engine/datatype/dicom/dicom_elements.h"
-#include "engine/model/dicom_frame.h"
+#include "engine/model/message/dicom_frame.h"
 
 namespace millrace {
 

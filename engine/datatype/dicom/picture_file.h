@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/dicom_frame.h"
+#include "engine/model/message/dicom_frame.h"
 
 namespace millrace {
 

@@ -6,7 +6,7 @@
 /// functions are thread-safe.
 
 #include "engine/base/result.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
 
 #include <QByteArray>
 

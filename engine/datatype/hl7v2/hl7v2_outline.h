@@ -9,7 +9,7 @@
 /// the data type would reject, and they never fail. Thread-safe.
 
 #include "engine/datatype/hl7v2/er7.h"
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
 
 namespace millrace {
 

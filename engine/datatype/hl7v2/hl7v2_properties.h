@@ -5,8 +5,8 @@
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/xml/xml_data_type.h"
-#include "engine/model/property_spec.h"
-#include "engine/model/property_tree.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/config/property_tree.h"
 
 #include <vector>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/outline.h"
+#include "engine/model/message/outline.h"
 
 namespace millrace {
 

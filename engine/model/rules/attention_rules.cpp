@@ -2,9 +2,9 @@
 #include "engine/model/rules/attention_rules.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/error_cause.h"
+#include "engine/model/errors/error_cause.h"
+#include "engine/model/monitoring/volume.h"
 #include "engine/model/rules/condition_alerts.h"
-#include "engine/model/volume.h"
 
 #include <algorithm>
 

@@ -5,9 +5,9 @@
 /// Decides what needs attention. See docs/reference/dashboard.md. The functions use only their
 /// arguments and the local time zone, and cannot fail.
 
-#include "engine/model/alert.h"
-#include "engine/model/attention.h"
-#include "engine/model/certificate.h"
+#include "engine/model/monitoring/alert.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/secrets/certificate.h"
 
 namespace millrace {
 

@@ -2,7 +2,7 @@
 #include "engine/net/files/aws_credentials.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/net/files/http_files.h"
 
 #include <QCryptographicHash>

@@ -3,7 +3,7 @@
 
 #include "engine/base/byte_source.h"
 #include "engine/base/ids.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 
 #include <memory>
 #include <stop_token>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/values/multi_map.h"
 #include "engine/net/files/aws_credentials.h"
 #include "engine/net/files/http_files.h"
 

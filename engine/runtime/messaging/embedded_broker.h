@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/broker/server/server.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <mutex>
 

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "engine/events/event_bus.h"
-#include "engine/model/alert.h"
-#include "engine/model/original.h"
+#include "engine/model/message/original.h"
+#include "engine/model/monitoring/alert.h"
 #include "engine/runtime/monitoring/alert_queue.h"
 #include "engine/script/script_context.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 
 #include <atomic>
 #include <map>

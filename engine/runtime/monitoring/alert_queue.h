@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/alert.h"
-#include "engine/model/event.h"
+#include "engine/model/monitoring/alert.h"
+#include "engine/model/monitoring/event.h"
 
 #include <chrono>
 #include <condition_variable>

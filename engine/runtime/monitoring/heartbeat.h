@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/store/content_codec.h"
+#include "engine/store/content/content_codec.h"
 
 #include <chrono>
 #include <condition_variable>

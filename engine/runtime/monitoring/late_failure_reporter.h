@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/late_failure.h"
+#include "engine/model/message/late_failure.h"
 
 #include <QDeadlineTimer>
 

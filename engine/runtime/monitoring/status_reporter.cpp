@@ -5,7 +5,7 @@
 #include "engine/channel/channel.h"
 #include "engine/channel/spi/retrying_source.h"
 #include "engine/channel_xml/document_parts.h"
-#include "engine/model/engine_state.h"
+#include "engine/model/monitoring/engine_state.h"
 #include "engine/model/rules/attention_rules.h"
 #include "engine/runtime/connection_log.h"
 #include "engine/runtime/deployment_record.h"

@@ -7,13 +7,13 @@
 #include "engine/base/thread_name.h"
 #include "engine/broker/administration.h"
 #include "engine/db/sql_connection.h"
-#include "engine/model/error_cause.h"
+#include "engine/model/errors/error_cause.h"
 #include "engine/publisher/document_store.h"
 #include "engine/publisher/publisher.h"
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/runtime/monitoring/status_reporter.h"
-#include "engine/store/failures.h"
-#include "engine/store/problem_queries.h"
+#include "engine/store/outcomes/failures.h"
+#include "engine/store/outcomes/problem_queries.h"
 #include "engine/store/sql_message_store.h"
 
 #include <algorithm>

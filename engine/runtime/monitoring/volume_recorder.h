@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/shared_promise.h"
-#include "engine/model/attention.h"
-#include "engine/model/statistics.h"
-#include "engine/store/volume_history.h"
+#include "engine/model/monitoring/attention.h"
+#include "engine/model/monitoring/statistics.h"
+#include "engine/store/statistics/volume_history.h"
 
 #include <condition_variable>
 #include <deque>

@@ -2,8 +2,8 @@
 #include "engine/script/analysis/element_check.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/hidden_steps.h"
-#include "engine/model/source_location.h"
+#include "engine/model/config/hidden_steps.h"
+#include "engine/model/scripts/source_location.h"
 #include "engine/script/analysis/script_check.h"
 #include "engine/script/analysis/script_tokens.h"
 #include "engine/script/step_generator.h"

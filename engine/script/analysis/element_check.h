@@ -4,7 +4,7 @@
 /// \file
 /// Validates filter rules and transformer steps without running them. Thread-safe.
 
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "engine/model/diagnostics/diagnostic.h"
 #include "engine/script/script_access.h"
 

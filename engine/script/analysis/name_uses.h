@@ -5,7 +5,7 @@
 /// Finds the map variables, destinations, channels and functions that a script refers to, from its
 /// tokens alone, so that validation can warn about undefined names. Thread-safe.
 
-#include "engine/model/script_symbols.h"
+#include "engine/model/scripts/script_symbols.h"
 
 #include <QByteArray>
 #include <QString>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/import_review.h"
+#include "engine/model/workspace/import_review.h"
 
 namespace millrace {
 

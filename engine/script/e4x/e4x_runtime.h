@@ -10,7 +10,7 @@
 /// JS_EXCEPTION with an exception pending.
 
 #include "engine/model/diagnostics/diagnostic.h"
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 #include "engine/script/e4x/e4x_limits.h"
 #include "engine/script/e4x/rewriter.h"
 #include "engine/xml/lazy_xml.h"

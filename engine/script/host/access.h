@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/outside_call.h"
+#include "engine/model/testing/outside_call.h"
 #include "engine/script/js/js.h"
 #include "engine/script/script_access.h"
 

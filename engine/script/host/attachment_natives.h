@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 
 #include "engine/script/js/js.h"
 

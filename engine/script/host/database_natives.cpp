@@ -2,10 +2,10 @@
 // Wraps a ScriptDatabase in a script object. services.js builds the OIE API on top of it.
 
 #include "engine/base/budget.h"
-#include "engine/model/decimal_value.h"
-#include "engine/model/jdbc_paths.h"
-#include "engine/model/jdbc_secrets.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/secrets/jdbc_paths.h"
+#include "engine/model/secrets/jdbc_secrets.h"
+#include "engine/model/values/decimal_value.h"
+#include "engine/model/values/sql_date_value.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/script_endpoints.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 #include "engine/net/smtp.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"

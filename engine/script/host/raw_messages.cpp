@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/raw_messages.h"
 
-#include "engine/model/script_array.h"
+#include "engine/model/values/script_array.h"
 #include "engine/script/realm/map_values.h"
 #include "engine/script/realm/values.h"
 

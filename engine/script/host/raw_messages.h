@@ -5,7 +5,7 @@
 /// Converts messages created by scripts to RawMessage. The functions return nullopt with a pending
 /// exception on failure. Use only on the thread that holds the runtime.
 
-#include "engine/model/message.h"
+#include "engine/model/message/message.h"
 #include "engine/script/realm/host.h"
 
 #include <optional>

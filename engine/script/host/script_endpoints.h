@@ -4,8 +4,8 @@
 /// \file
 /// Applies the workspace's endpoints to the calls of the running script.
 
-#include "engine/model/endpoint_gate.h"
-#include "engine/model/outside_call.h"
+#include "engine/model/testing/outside_call.h"
+#include "engine/model/workspace/endpoint_gate.h"
 #include "engine/script/host/access.h"
 
 namespace millrace {

@@ -2,7 +2,7 @@
 // Exposes the interfaces of script_services.h to services.js.
 
 #include "engine/base/wall_clock.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 #include "engine/script/host/access.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/unsupported_calls.h"

@@ -204,7 +204,7 @@ const HTTPUtil = Object.freeze({
 });
 
 // The headers or parameters of an HTTP message, with several values per name. In a variable map it
-// becomes the MultiMap of engine/model/multi_map.h.
+// becomes the MultiMap of engine/model/values/multi_map.h.
 class MultiMap {
     #lists = new Map();
     #keyOf;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exposes Charset to java.lang.String, java.io and java.nio.charset.
-#include "engine/model/script_array.h"
+#include "engine/model/values/script_array.h"
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/java/java_natives.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connects Apache HttpClient (http.js) and java.net.HttpURLConnection (net.js) to HttpClient.
 #include "engine/base/literals.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 #include "engine/net/http_client.h"
 #include "engine/script/host/native_arguments.h"
 #include "engine/script/host/script_endpoints.h"

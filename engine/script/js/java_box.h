@@ -6,7 +6,7 @@
 /// its primitive under `==` but not `===`. The methods are defined in java_values.js. Use only on
 /// the thread that holds the runtime.
 
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 #include "engine/script/js/js.h"
 
 #include <QHash>

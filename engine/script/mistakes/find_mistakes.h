@@ -5,9 +5,9 @@
 /// Finds code that cannot do what it says, whatever the message. The functions are reentrant, run
 /// nothing, and find nothing in a script that has a syntax error.
 
-#include "engine/model/channel_problem.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 #include "engine/model/diagnostics/diagnostic.h"
+#include "engine/model/errors/channel_problem.h"
 
 #include <QSet>
 

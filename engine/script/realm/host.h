@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
 #include "engine/script/js/js.h"
 #include "engine/script/script_access.h"
 #include "engine/script/script_context.h"

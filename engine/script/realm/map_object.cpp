@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/model/stored_object.h"
+#include "engine/model/values/stored_object.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"

@@ -2,9 +2,9 @@
 #include "engine/script/realm/map_values.h"
 
 #include "engine/base/budget.h"
-#include "engine/model/live_object.h"
-#include "engine/model/script_array.h"
-#include "engine/model/stored_object.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/script_array.h"
+#include "engine/model/values/stored_object.h"
 #include "engine/script/callable_object.h"
 #include "engine/script/realm/java_errors.h"
 #include "engine/script/realm/map_object.h"

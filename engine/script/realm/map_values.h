@@ -5,7 +5,7 @@
 /// Converts script objects to map values that keep their class, state and identity. Use only on the
 /// thread that holds the realm of `host`. On failure, an exception is pending.
 
-#include "engine/model/live_object.h"
+#include "engine/model/values/live_object.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/object_exchange.h"
 

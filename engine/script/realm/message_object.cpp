@@ -2,8 +2,8 @@
 #include "engine/script/realm/message_object.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/message.h"
-#include "engine/model/response_xml.h"
+#include "engine/model/message/message.h"
+#include "engine/model/message/response_xml.h"
 #include "engine/script/e4x/e4x_runtime.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"

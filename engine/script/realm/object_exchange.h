@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/response.h"
-#include "engine/model/value.h"
+#include "engine/model/message/response.h"
+#include "engine/model/values/value.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/js.h"
 

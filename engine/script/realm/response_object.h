@@ -5,7 +5,7 @@
 /// The script classes `Response` and `Status`. Use only on the thread that holds the runtime. The
 /// `new` functions return an owned value, or JS_EXCEPTION if memory runs out.
 
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
 #include "engine/script/js/js.h"
 
 #include <functional>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/unshared_data.h"
 
-#include "engine/model/live_object.h"
-#include "engine/model/script_array.h"
+#include "engine/model/values/live_object.h"
+#include "engine/model/values/script_array.h"
 #include "engine/script/e4x/e4x_runtime.h"
 
 #include <algorithm>

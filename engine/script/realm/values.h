@@ -5,7 +5,7 @@
 /// Converts between map values and script values. Use only on the thread that holds the runtime. A
 /// returned JSValue is owned by the caller and is JS_EXCEPTION on failure.
 
-#include "engine/model/value.h"
+#include "engine/model/values/value.h"
 #include "engine/script/js/js.h"
 
 #include <optional>

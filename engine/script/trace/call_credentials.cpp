@@ -2,8 +2,8 @@
 #include "engine/script/trace/call_credentials.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
-#include "engine/model/jdbc_secrets.h"
+#include "engine/model/secrets/credentials.h"
+#include "engine/model/secrets/jdbc_secrets.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/trace/call_session.h"
 
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 
 #include <QDateTime>
 #include <QRegularExpression>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/call_recording.h"
-#include "engine/model/preview.h"
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
+#include "engine/model/testing/call_recording.h"
+#include "engine/model/testing/preview.h"
 #include "engine/script/trace/call_credentials.h"
 #include "engine/script/trace/configuration_references.h"
 

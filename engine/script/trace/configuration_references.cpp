@@ -2,7 +2,7 @@
 #include "engine/script/trace/configuration_references.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "engine/text/json_text.h"
 
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/preview.h"
+#include "engine/model/testing/preview.h"
 #include "engine/script/e4x/probes.h"
 
 #include <QByteArrayList>

@@ -2,7 +2,7 @@
 #include "engine/script/trace/skipped_updates.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/outside_call.h"
+#include "engine/model/testing/outside_call.h"
 
 #include <QRegularExpression>
 

@@ -7,12 +7,12 @@
 #include "engine/db/sqlite_connection.h"
 #include "engine/store/backup/compaction.h"
 #include "engine/store/backup/restore_hold.h"
+#include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/keys/key_location.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/spool/spool_copy.h"
-#include "engine/store/sql_configuration_store.h"
-#include "engine/store/totals.h"
+#include "engine/store/statistics/totals.h"
 #include "engine/store/workspace_database.h"
 
 #include <QDir>

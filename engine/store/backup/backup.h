@@ -9,7 +9,7 @@
 /// be new or empty, or they fail with Invalid. After any other error (Io, Busy, Corrupt or Newer)
 /// they leave it empty.
 
-#include "engine/model/storage_reports.h"
+#include "engine/model/workspace/storage_reports.h"
 #include "engine/store/cancellation_check.h"
 
 namespace millrace {

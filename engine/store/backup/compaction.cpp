@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 
 namespace millrace {
 

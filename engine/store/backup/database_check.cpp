@@ -2,10 +2,10 @@
 #include "engine/store/backup/database_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/journal/log_damage.h"
 #include "engine/store/load_queries.h"
-#include "engine/store/schema.h"
-#include "engine/store/sql_configuration_store.h"
+#include "engine/store/schema/schema.h"
 
 namespace millrace {
 

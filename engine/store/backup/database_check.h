@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/secret_key.h"
-#include "engine/model/storage_reports.h"
+#include "engine/model/workspace/storage_reports.h"
 #include "engine/store/cancellation_check.h"
 #include "engine/store/spool/spool.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/store/keys/archive_keys.h"
 
-#include "engine/store/sql_configuration_store.h"
+#include "engine/store/config/sql_configuration_store.h"
 
 namespace millrace {
 

@@ -8,7 +8,7 @@
 #include "engine/store/keys/archive_keys.h"
 #include "engine/store/keys/file_reencryption.h"
 #include "engine/store/keys/row_reencryption.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/spool/spool_copy.h"
 #include "engine/store/sql_message_store.h"
 

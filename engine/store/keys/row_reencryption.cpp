@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/journal/journal_record.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/search/search_index.h"
 
 namespace millrace {

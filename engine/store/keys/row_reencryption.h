@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/db/sql_connection.h"
-#include "engine/store/content_codec.h"
+#include "engine/store/content/content_codec.h"
 
 namespace millrace {
 

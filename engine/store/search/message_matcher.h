@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message_query.h"
+#include "engine/model/queries/message_query.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/patient_search.h"

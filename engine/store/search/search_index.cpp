@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/store/content_decoder.h"
+#include "engine/store/content/content_decoder.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/search/searchable_content.h"
 

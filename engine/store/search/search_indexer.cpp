@@ -7,7 +7,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/disk_reserve.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 
 #include <QFileInfo>
 

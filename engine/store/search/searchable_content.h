@@ -6,7 +6,7 @@
 /// and cannot fail.
 
 #include "engine/datatype/dicom/dicom_elements.h"
-#include "engine/model/data_format.h"
+#include "engine/model/message/data_format.h"
 #include "engine/search/field_search.h"
 
 #include <QByteArray>

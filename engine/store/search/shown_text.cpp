@@ -2,9 +2,9 @@
 #include "engine/store/search/shown_text.h"
 
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/model/outside_call.h"
-#include "engine/model/run_record.h"
-#include "engine/model/warning_state.h"
+#include "engine/model/errors/warning_state.h"
+#include "engine/model/message/run_record.h"
+#include "engine/model/testing/outside_call.h"
 
 #include <QByteArrayList>
 #include <QLocale>

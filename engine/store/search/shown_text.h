@@ -7,7 +7,7 @@
 /// that cannot be unwrapped is returned as it is. The functions are thread-safe.
 
 #include "engine/base/ids.h"
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 
 #include <QByteArray>
 

@@ -9,8 +9,8 @@
 /// contains "Lee^Ann", one of its words contains "lee" and one contains "ann". So a list can name
 /// too many messages, but never too few.
 
-#include "engine/model/channel_config.h"
-#include "engine/model/message_query.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/queries/message_query.h"
 
 #include <QSet>
 

@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/store/load_queries.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 
 #include <QCryptographicHash>
 #include <QUuid>

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/mapping/steps.h"
 #include "engine/channel/filter_transformer.h"
-#include "engine/model/script_elements.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/script/portability/script_portability.h"
 #include "engine/script/step_generator.h"
 #include "tests/engine/script/script_fixture.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/model/credentials.h"
+#include "engine/model/secrets/credentials.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>

@@ -2,10 +2,10 @@
 #include "engine/base/literals.h"
 #include "engine/channel/settings/outgoing_properties.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/model/script_array.h"
+#include "engine/model/values/script_array.h"
 #include "tests/support/test_main.h"
 
-#include "engine/model/response.h"
+#include "engine/model/message/response.h"
 
 #include <QtTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the check against history in a real workspace.
 #include "engine/channel_tests/code_units.h"
-#include "engine/model/replay_verdict.h"
+#include "engine/model/testing/replay_verdict.h"
 #include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/test_main.h"
 

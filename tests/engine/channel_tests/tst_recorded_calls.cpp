@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests recording and replaying the outside calls of scripts, in a real workspace.
 #include "engine/jvm/java_installation.h"
-#include "engine/model/call_recording.h"
+#include "engine/model/testing/call_recording.h"
 #include "tests/engine/channel_tests/lab_workspace.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/test_main.h"

@@ -2,7 +2,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/connectors/http/http_request_builder.h"
-#include "engine/model/script_array.h"
+#include "engine/model/values/script_array.h"
 #include "engine/net/http_authentication.h"
 #include "tests/engine/connectors/connector_fixture.h"
 #include "tests/support/http_peer.h"

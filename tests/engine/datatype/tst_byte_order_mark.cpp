@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
-#include "engine/model/response.h"
-#include "engine/model/value.h"
+#include "engine/model/message/response.h"
+#include "engine/model/values/value.h"
 #include "engine/text/byte_order_mark.h"
 #include "tests/support/test_main.h"
 

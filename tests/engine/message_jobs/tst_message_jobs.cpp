@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests reprocessing, deleting, exporting and importing messages in a real workspace.
 #include "engine/base/literals.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/services/engine.h"
-#include "engine/store/configuration_store.h"
+#include "engine/store/config/configuration_store.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/need.h"

@@ -2,7 +2,7 @@
 // Tests the Data Pruner's settings, channel selection, archiving and exclusive runs.
 // tst_data_pruner covers which messages it removes.
 #include "engine/base/literals.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/services/engine.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/test_main.h"

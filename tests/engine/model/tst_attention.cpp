@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the rules of attention, the conditions of alerts and the bars of the history.
 #include "engine/base/literals.h"
+#include "engine/model/monitoring/volume.h"
 #include "engine/model/rules/condition_alerts.h"
-#include "engine/model/volume.h"
 #include "tests/support/test_main.h"
 
 namespace tst_attention {

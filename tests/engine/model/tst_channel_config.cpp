@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/channel_config.h"
+#include "engine/model/config/channel_config.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

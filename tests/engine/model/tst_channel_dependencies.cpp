@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the deploy and stop order of dependent channels.
 #include "engine/base/literals.h"
-#include "engine/model/channel_dependencies.h"
+#include "engine/model/config/channel_dependencies.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>

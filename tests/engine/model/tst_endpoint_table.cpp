@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/endpoint_table.h"
+#include "engine/model/workspace/endpoint_table.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>

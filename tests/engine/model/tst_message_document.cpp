@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/stored_warnings.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/content_type.h"
-#include "engine/model/storage_settings.h"
+#include "engine/model/config/storage_settings.h"
+#include "engine/model/message/content_type.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

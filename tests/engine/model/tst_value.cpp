@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/model/response.h"
-#include "engine/model/value.h"
+#include "engine/model/message/response.h"
+#include "engine/model/values/value.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What tests/interop/curl.py cannot observe from outside the process.
 #include "engine/base/literals.h"
-#include "engine/model/credential_mask.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/secrets/credential_mask.h"
+#include "engine/model/values/multi_map.h"
 #include "engine/net/http_content.h"
 #include "engine/net/http_parser.h"
 #include "engine/net/http_server.h"

@@ -3,7 +3,7 @@
 // What only an attached engine can get wrong. The service tests and stories cover the rest, when
 // they run with MILLRACE_TEST_ATTACH.
 
-#include "engine/model/decimal_value.h"
+#include "engine/model/values/decimal_value.h"
 #include "engine/rpc/remote_engine.h"
 #include "engine/rpc/scalar_codecs.h"
 #include "engine/rpc/service_methods.h"

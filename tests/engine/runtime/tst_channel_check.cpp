@@ -2,7 +2,7 @@
 // Tests channel validation, and that only errors prevent deployment.
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
-#include "engine/model/alert.h"
+#include "engine/model/monitoring/alert.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
 #include "tests/support/test_main.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests scripts in JVM mode. The results in data/jvm_snippets.jsonl are those of OIE 4.5.2.
-#include "engine/model/live_object.h"
+#include "engine/model/values/live_object.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 

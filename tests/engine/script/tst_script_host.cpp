@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/model/live_object.h"
+#include "engine/model/values/live_object.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 

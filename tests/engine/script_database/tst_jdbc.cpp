@@ -2,7 +2,7 @@
 // Tests JDBC drivers with H2, from the package libh2-java.
 #include "engine/base/literals.h"
 #include "engine/db/external/jdbc_driver.h"
-#include "engine/model/sql_date_value.h"
+#include "engine/model/values/sql_date_value.h"
 #include "engine/script_database/sql_script_databases.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"

@@ -5,7 +5,7 @@
 /// Sample messages and helpers for store tests.
 
 #include "engine/base/literals.h"
-#include "engine/model/content_type.h"
+#include "engine/model/message/content_type.h"
 #include "engine/store/sql_message_store.h"
 
 #include <QtTest>

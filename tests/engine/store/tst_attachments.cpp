@@ -232,5 +232,5 @@ MILLRACE_TEST(TestAttachments)
 
 } // namespace tst_attachments
 
-#include "engine/store/content_codec.h"
+#include "engine/store/content/content_codec.h"
 #include "tst_attachments.moc"

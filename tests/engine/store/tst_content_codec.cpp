@@ -2,7 +2,7 @@
 // Tests the stored form of values and where the workspace key is kept.
 
 #include "engine/base/literals.h"
-#include "engine/store/content_codec.h"
+#include "engine/store/content/content_codec.h"
 #include "engine/store/keys/key_location.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/test_main.h"

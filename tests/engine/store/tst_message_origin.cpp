@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests storing where routed messages came from, and upgrading workspaces that could not.
 #include "engine/store/backup/backup.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/test_main.h"
 

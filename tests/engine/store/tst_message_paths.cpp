@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the outcome of a message covers its whole path, also after parts of it are removed.
-#include "engine/store/failures.h"
+#include "engine/store/outcomes/failures.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/need.h"
 #include "tests/support/test_main.h"

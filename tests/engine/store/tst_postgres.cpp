@@ -4,8 +4,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/store/backup/backup.h"
-#include "engine/store/schema.h"
-#include "engine/store/totals.h"
+#include "engine/store/schema/schema.h"
+#include "engine/store/statistics/totals.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/need.h"
 #include "tests/support/postgres_server.h"

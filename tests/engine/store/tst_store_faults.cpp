@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what the store does with values and records that it cannot read.
 #include "engine/base/durable_file.h"
-#include "engine/store/content_dictionary.h"
+#include "engine/store/content/content_dictionary.h"
 #include "engine/store/keys/key_rotation.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/engine/store/test_database.h"

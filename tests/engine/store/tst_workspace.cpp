@@ -4,7 +4,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/workspace_database.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/test_main.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what ties the panes together: aligned marks, Raw and Sent, origins, and where they open.
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/browser/copy_editor.h"

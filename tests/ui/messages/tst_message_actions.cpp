@@ -4,7 +4,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
-#include "engine/model/message_document.h"
+#include "engine/model/message/message_document.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
 #include "tests/support/relay_channel.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Message Browser with messages sent through a running channel.
 #include "engine/base/literals.h"
-#include "engine/model/error_cause.h"
+#include "engine/model/errors/error_cause.h"
 #include "engine/services/engine.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests message details: maps, errors and their links, the message tree and attachments.
 #include "engine/base/literals.h"
-#include "engine/model/code_template.h"
+#include "engine/model/config/code_template.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"

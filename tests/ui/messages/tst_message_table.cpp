@@ -2,7 +2,7 @@
 // Tests the message table without an engine: keyset paging, live updates, sparse summaries and
 // filtering.
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/search/message_filter.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"

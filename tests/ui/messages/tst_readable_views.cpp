@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the tables of the panes, DICOM images and attachments at full size.
 #include "engine/authoring/content/dicom_view.h"
-#include "engine/model/multi_map.h"
+#include "engine/model/values/multi_map.h"
 #include "tests/support/dicom_samples.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"

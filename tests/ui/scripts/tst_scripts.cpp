@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests editing channel scripts and global scripts.
 #include "engine/base/literals.h"
-#include "engine/model/script_text.h"
+#include "engine/model/scripts/script_text.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"

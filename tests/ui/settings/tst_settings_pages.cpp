@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the Certificates, Configuration Map and Settings pages.
 #include "engine/base/literals.h"
-#include "engine/model/warning_levels.h"
+#include "engine/model/errors/warning_levels.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/copy_editor.h"
 
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 #include "ui/core/source_map_editor.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/code_spans.h"

@@ -3,7 +3,7 @@
 
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/earlier_runs.h"
+#include "engine/model/message/earlier_runs.h"
 #include "ui/core/message_text.h"
 #include "ui/viewer/attachments_page.h"
 #include "ui/viewer/message_details.h"

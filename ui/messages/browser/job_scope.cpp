@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/widgets/text.h"
 
-#include "engine/model/error_cause.h"
+#include "engine/model/errors/error_cause.h"
 
 namespace millrace::ui {
 

@@ -4,7 +4,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/run_record.h"
+#include "engine/model/message/run_record.h"
 #include "engine/search/field_search.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/filter_words.h"

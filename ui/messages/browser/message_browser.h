@@ -9,9 +9,9 @@
 #include "engine/base/ids.h"
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
-#include "engine/model/channel_config.h"
-#include "engine/model/message.h"
-#include "engine/model/source_location.h"
+#include "engine/model/config/channel_config.h"
+#include "engine/model/message/message.h"
+#include "engine/model/scripts/source_location.h"
 #include "ui/messages/browser/pending_selection.h"
 
 #include <QSet>

@@ -2,7 +2,7 @@
 #include "ui/messages/browser/message_list_model.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/search/field_stage.h"
 #include "engine/search/list_columns.h"
 #include "ui/core/message_text.h"

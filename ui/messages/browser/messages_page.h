@@ -6,7 +6,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "engine/base/ids.h"
-#include "engine/model/message_status.h"
+#include "engine/model/message/message_status.h"
 #include "ui/core/page.h"
 
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/earlier_runs.h"
+#include "engine/model/message/earlier_runs.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/content_pane.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
 
 #include <QWidget>

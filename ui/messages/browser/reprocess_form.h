@@ -3,8 +3,8 @@
 
 #include "engine/base/latest_request.h"
 #include "engine/base/result.h"
-#include "engine/model/channel_state.h"
-#include "engine/model/message_jobs.h"
+#include "engine/model/monitoring/channel_state.h"
+#include "engine/model/queries/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
 
 #include <QFrame>

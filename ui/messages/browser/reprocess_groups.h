@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message_jobs.h"
+#include "engine/model/queries/message_jobs.h"
 #include "ui/messages/browser/job_scope.h"
 
 #include <QWidget>

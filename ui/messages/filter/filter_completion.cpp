@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/message_status.h"
+#include "engine/model/message/message_status.h"
 #include "engine/search/filter_words.h"
 #include "engine/search/message_filter.h"
 

@@ -4,7 +4,7 @@
 #include "engine/authoring/connector_forms.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/error_text.h"
+#include "engine/model/errors/error_text.h"
 #include "ui/commands/channel_template.h"
 #include "ui/core/isolation.h"
 #include "ui/core/message_text.h"

@@ -10,7 +10,7 @@
 #include "engine/store/journal/log_damage.h"
 #include "engine/store/keys/key_rotation.h"
 #include "engine/store/message_rows.h"
-#include "engine/store/totals.h"
+#include "engine/store/statistics/totals.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/support/need.h"
 #include "tests/support/postgres_server.h"

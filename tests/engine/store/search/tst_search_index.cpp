@@ -4,7 +4,7 @@
 #include "engine/db/writer_pool.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/database_check.h"
-#include "engine/store/schema.h"
+#include "engine/store/schema/schema.h"
 #include "engine/store/search/search_index.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/dicom_samples.h"
