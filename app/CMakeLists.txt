@@ -8,7 +8,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         millrace_rpc
         millrace_services
         millrace_settings
-        millrace_search
+        millrace_matching
     PRIVATE_DEPENDS
         millrace_metrics
         millrace_site

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Generates engine/jvm/java_members.txt, the names of the JDK's classes and of the public members
+// Generates engine/base/jvm/java_members.txt, the names of the JDK's classes and of the public members
 // of those that are built in, by inspecting OpenJDK 17 (GPL 2 with the Classpath Exception) and
 // Debian's libraries (Apache 2.0, and JDOM's license). The build reads the committed file, so run
 // this only to update it. Install the libraries below, and run in the root of the repository:
 //
 //     java -cp "$(printf '/usr/share/java/%s.jar:' commons-codec commons-io commons-lang3 \
 //         commons-logging guava httpclient httpcore jdom2 joda-time)" \
-//         packaging/JavaMembers.java > engine/jvm/java_members.txt
+//         packaging/JavaMembers.java > engine/base/jvm/java_members.txt
 //
 // java_members.cpp, next to the output, describes the format.
 

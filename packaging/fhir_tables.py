@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Generates engine/fhir/definitions.txt and resources/hl7/codes.txt from FHIR R4 (CC0).
+"""Generates engine/datatype/fhir/definitions.txt and resources/hl7/codes.txt from FHIR R4 (CC0).
 
 The build reads the committed files, so run this only to update them. It fetches two packages with
-npm. engine/fhir/definitions.cpp and ui/hl7/hl7_codes.cpp describe the formats.
+npm. engine/datatype/fhir/definitions.cpp and ui/hl7/hl7_codes.cpp describe the formats.
 """
 import json
 import pathlib
@@ -113,7 +113,7 @@ def main():
     definitions = [r for r in resources if r["resourceType"] == "StructureDefinition"]
     systems = [r for r in resources if r["resourceType"] == "CodeSystem"]
     for path, lines in (
-        ("engine/fhir/definitions.txt", definition_lines(definitions, value_sets)),
+        ("engine/datatype/fhir/definitions.txt", definition_lines(definitions, value_sets)),
         ("resources/hl7/codes.txt", code_lines(systems)),
     ):
         (TOP / path).write_text("\n".join([NOTICE, *lines, ""]), encoding="utf-8")

@@ -4,7 +4,7 @@
 /// \file
 /// The output of `millrace broker`. The functions are thread-safe and cannot fail.
 
-#include "engine/settings/broker_settings.h"
+#include "engine/model/settings/broker_settings.h"
 
 #include <QJsonObject>
 

@@ -4,7 +4,7 @@
 /// \file
 /// How commands and the UI find a running engine. See docs/reference/attaching.md.
 
-#include "engine/rpc/transport.h"
+#include "engine/services/rpc/transport.h"
 
 #include <QString>
 

@@ -2,9 +2,9 @@
 #include "app/cli/message_selection.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/filter_words.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/filter_words.h"
 
 #include <QDateTime>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/rpc/transport.h"
+#include "engine/services/rpc/transport.h"
 
 namespace millrace {
 

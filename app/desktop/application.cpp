@@ -15,8 +15,8 @@
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
 #include "engine/services/workspace_damage.h"
-#include "engine/workspace_files/isolation_mark.h"
-#include "engine/workspace_files/project_folder.h"
+#include "engine/workspace/files/isolation_mark.h"
+#include "engine/workspace/files/project_folder.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/message_bar.h"
 

@@ -4,8 +4,8 @@
 #include "app/cli/command_line.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"
-#include "engine/rpc/remote_engine.h"
 #include "engine/services/engine.h"
+#include "engine/services/rpc/remote_engine.h"
 #include "ui/shell/attach_dialog.h"
 #include "ui/shell/attached_engine.h"
 

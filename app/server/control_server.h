@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/rpc/server.h"
+#include "engine/services/rpc/server.h"
 
 #include <QTimer>
 

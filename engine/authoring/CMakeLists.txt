@@ -11,7 +11,7 @@ millrace_add_module(millrace_authoring
         millrace_fhir
     PRIVATE_DEPENDS
         millrace_text
-        millrace_search
+        millrace_matching
         millrace_channel_files
         millrace_channel_xml
         millrace_datatype

@@ -2,8 +2,8 @@
 #include "engine/authoring/connector_forms.h"
 
 #include "engine/authoring/connector_types.h"
-#include "engine/settings/connector_content.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/connector_content.h"
+#include "engine/model/settings/property_values.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/fhir/validator.h"
+#include "engine/datatype/fhir/validator.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/message/message.h"
 

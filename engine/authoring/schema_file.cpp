@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/schema_file.h"
 
-#include "engine/xml/schema_bundle.h"
+#include "engine/text/xml/schema_bundle.h"
 
 namespace millrace::authoring {
 

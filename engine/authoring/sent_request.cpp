@@ -7,7 +7,7 @@
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/template_bytes.h"
 #include "engine/model/secrets/credentials.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <algorithm>
 

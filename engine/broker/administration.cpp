@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/broker/administration.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
 #include "engine/broker/components.h"
-#include "engine/settings/broker_settings.h"
+#include "engine/model/settings/broker_settings.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QUuid>
 

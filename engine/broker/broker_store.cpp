@@ -5,7 +5,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/db/statement_write.h"
 #include "engine/db/writer_pool.h"
-#include "engine/settings/broker_settings.h"
+#include "engine/model/settings/broker_settings.h"
 #include "engine/store/content/content_codec.h"
 #include "engine/store/schema/schema.h"
 

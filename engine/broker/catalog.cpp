@@ -2,7 +2,7 @@
 #include "engine/broker/catalog.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/broker_settings.h"
+#include "engine/model/settings/broker_settings.h"
 
 #include <QUuid>
 

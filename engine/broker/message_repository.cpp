@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/broker/message_repository.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QDateTime>
 

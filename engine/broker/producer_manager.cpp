@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/broker/producer_manager.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QCryptographicHash>
 

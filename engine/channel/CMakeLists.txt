@@ -5,7 +5,7 @@ millrace_add_module(millrace_channel
         millrace_jvm
         millrace_text
         millrace_model
-        millrace_events
+        millrace_event_bus
         millrace_channel_xml
         millrace_datatype
         millrace_template

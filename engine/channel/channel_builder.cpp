@@ -17,7 +17,7 @@
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/model/config/column_names.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/store/column_limits.h"
 
 #include <set>

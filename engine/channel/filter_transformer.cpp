@@ -12,8 +12,8 @@
 #include "engine/model/config/hidden_steps.h"
 #include "engine/model/values/live_object.h"
 #include "engine/script/trace/script_trace.h"
-#include "engine/xml/original_value.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/original_value.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <QRegularExpression>
 #include <QScopeGuard>

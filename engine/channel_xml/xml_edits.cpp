@@ -3,7 +3,7 @@
 
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <QHash>
 

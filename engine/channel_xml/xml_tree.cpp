@@ -2,8 +2,8 @@
 #include "engine/channel_xml/xml_tree.h"
 
 #include "engine/base/literals.h"
-#include "engine/xml/xml_encoding.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_encoding.h"
+#include "engine/text/xml/xml_reader.h"
 
 namespace millrace {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/client.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/connectors/as4/as4_access.h"
 #include "engine/connectors/publisher/document_publisher.h"
+#include "engine/net/amqp/client.h"
 
 namespace millrace {
 

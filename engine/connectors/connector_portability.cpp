@@ -8,7 +8,7 @@
 #include "engine/connectors/jms/jms_provider.h"
 #include "engine/connectors/tls_plugins.h"
 #include "engine/model/config/retry_settings.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <algorithm>
 

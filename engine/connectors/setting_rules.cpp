@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/setting_rules.h"
 
-#include "engine/settings/connector_content.h"
+#include "engine/model/settings/connector_content.h"
 
 namespace millrace {
 

@@ -10,7 +10,7 @@
 #include "engine/model/config/connector_action.h"
 #include "engine/model/config/property_spec.h"
 #include "engine/model/config/property_tree.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/setting_schema.h"
 
 namespace millrace {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/model/settings/setting_schema.h"
 #include "engine/net/tls.h"
-#include "engine/settings/setting_schema.h"
 
 #include <vector>
 

@@ -9,7 +9,7 @@
 #include "engine/model/message/data_format.h"
 #include "engine/model/message/message.h"
 #include "engine/model/message/outline.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <QByteArray>
 #include <QString>

@@ -2,7 +2,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 
-#include "engine/xml/lazy_xml.h"
+#include "engine/text/xml/lazy_xml.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/text/json_tree.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <QRegularExpression>
 #include <QXmlStreamReader>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/part_order.h"
 
-#include "engine/xml/lazy_xml.h"
-#include "engine/xml/part_name.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/lazy_xml.h"
+#include "engine/text/xml/part_name.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <array>
 

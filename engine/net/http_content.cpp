@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/deflate.h"
-#include "engine/xml/xml_encoding.h"
+#include "engine/text/xml/xml_encoding.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/client.h"
+#include "engine/net/amqp/client.h"
 #include "engine/publisher/document_store.h"
 
 #include <span>

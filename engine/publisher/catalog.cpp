@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/publisher/catalog.h"
 
-#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
+#include "engine/net/amqp/broker_list.h"
 #include "engine/store/config/configuration_store.h"
 
 #include <QJsonDocument>

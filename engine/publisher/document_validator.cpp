@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/publisher/json_schema.h"
-#include "engine/xml/xml_schema.h"
+#include "engine/text/xml/xml_schema.h"
 
 namespace millrace::publisher {
 

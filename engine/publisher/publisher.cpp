@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/publisher/publisher.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
+#include "engine/net/amqp/message_codec.h"
 #include "engine/store/sql_message_store.h"
 
 #include <QUuid>

@@ -2,7 +2,7 @@
 #include "engine/runtime/connection_log.h"
 
 #include "engine/base/literals.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 
 #include <QDateTime>
 

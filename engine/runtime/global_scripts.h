@@ -3,8 +3,8 @@
 
 #include "engine/base/stop_source.h"
 #include "engine/channel/hosting/connector_host.h"
-#include "engine/events/event_bus.h"
 #include "engine/model/config/channel_config.h"
+#include "engine/model/event_bus/event_bus.h"
 #include "engine/model/message/original.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/config/configuration_store.h"

@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/channel/channel_builder.h"
 #include "engine/channel_xml/secrets.h"
-#include "engine/settings/property_values.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <algorithm>
 

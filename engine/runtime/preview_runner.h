@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/channel/preview/channel_preview.h"
 #include "engine/model/config/channel_code.h"
-#include "engine/preview/channel_preview.h"
 #include "engine/workspace/workspace_keys.h"
 
 namespace millrace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/preview/channel_preview.h"
+#include "engine/channel/preview/channel_preview.h"
 #include "engine/workspace/test_repository.h"
 
 namespace millrace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/built_in_classes.h"
 
+#include "engine/base/jvm/java_members.h"
 #include "engine/base/literals.h"
-#include "engine/jvm/java_members.h"
 #include "engine/script/realm/runtime_code.h"
 #include "engine/script/script_pool.h"
 #include "engine/script/script_reference.h"

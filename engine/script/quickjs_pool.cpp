@@ -15,7 +15,7 @@
 #include "engine/script/realm/values.h"
 #include "engine/script/realm_setup.h"
 #include "engine/script/trace/tracing.h"
-#include "engine/xml/original_value.h"
+#include "engine/text/xml/original_value.h"
 
 namespace millrace {
 

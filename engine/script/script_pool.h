@@ -2,15 +2,15 @@
 #pragma once
 
 #include "engine/base/budget.h"
+#include "engine/base/jvm/class_path.h"
 #include "engine/base/result.h"
-#include "engine/jvm/class_path.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/config/code_template.h"
 #include "engine/model/scripts/source_location.h"
 #include "engine/script/script_access.h"
 #include "engine/script/script_context.h"
 #include "engine/script/text_reader.h"
-#include "engine/xml/lazy_xml.h"
+#include "engine/text/xml/lazy_xml.h"
 
 #include <QByteArray>
 #include <QString>

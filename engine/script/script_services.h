@@ -6,9 +6,9 @@
 /// Except for ScriptDatabase, implementations must be thread-safe.
 
 #include "engine/base/ids.h"
+#include "engine/base/jvm/class_path.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
-#include "engine/jvm/class_path.h"
 #include "engine/model/messaging/publisher.h"
 #include "engine/model/monitoring/channel_state.h"
 #include "engine/model/values/value.h"

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_services COLD
     DEPENDS
-        millrace_channel_tests
+        millrace_testing
         millrace_api
         millrace_workspace
         millrace_runtime
         millrace_message_jobs
         millrace_workspace_files
-        millrace_oie
+        millrace_oie_server
         millrace_test_peer
         millrace_settings
     SOURCES

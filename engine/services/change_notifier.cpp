@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/thread_name.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 #include "engine/runtime/channel_deployer.h"
 
 #include <condition_variable>

@@ -3,9 +3,9 @@
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/field_stage.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/quoted_credentials.h"
-#include "engine/search/field_stage.h"
 #include "engine/store/message_store.h"
 #include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"

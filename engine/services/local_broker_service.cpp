@@ -2,10 +2,10 @@
 #include "engine/services/local_broker_service.h"
 
 #include "engine/broker/administration.h"
-#include "engine/message_jobs/message_audit.h"
+#include "engine/model/settings/broker_settings.h"
+#include "engine/runtime/jobs/message_audit.h"
 #include "engine/runtime/messaging/embedded_broker.h"
 #include "engine/services/request_runner.h"
-#include "engine/settings/broker_settings.h"
 
 namespace millrace {
 

@@ -13,7 +13,7 @@
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/endpoint_list.h"
 #include "engine/runtime/monitoring/status_reporter.h"
-#include "engine/script_database/sql_script_databases.h"
+#include "engine/script/database/sql_script_databases.h"
 #include "engine/services/output_locations.h"
 #include "engine/services/request_runner.h"
 

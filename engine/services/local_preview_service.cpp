@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_preview_service.h"
 
-#include "engine/preview/debug_session.h"
+#include "engine/channel/preview/debug_session.h"
 #include "engine/runtime/preview_runner.h"
 #include "engine/services/request_runner.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/local_server_service.h"
 
-#include "engine/message_jobs/message_audit.h"
-#include "engine/oie/proof.h"
-#include "engine/oie/pull.h"
-#include "engine/oie/push.h"
-#include "engine/oie/push_review.h"
-#include "engine/oie/reprocess.h"
+#include "engine/oie_server/proof.h"
+#include "engine/oie_server/pull.h"
+#include "engine/oie_server/push.h"
+#include "engine/oie_server/push_review.h"
+#include "engine/oie_server/reprocess.h"
+#include "engine/runtime/jobs/message_audit.h"
 #include "engine/services/local_preview_service.h"
 #include "engine/services/request_runner.h"
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/api/server_service.h"
-#include "engine/oie/oie_client.h"
-#include "engine/oie/server_records.h"
-#include "engine/oie/workbench.h"
+#include "engine/oie_server/oie_client.h"
+#include "engine/oie_server/server_records.h"
+#include "engine/oie_server/workbench.h"
 
 namespace millrace {
 

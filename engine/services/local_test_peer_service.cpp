@@ -2,8 +2,8 @@
 #include "engine/services/local_test_peer_service.h"
 
 #include "engine/services/request_runner.h"
-#include "engine/test_peer/test_listener.h"
-#include "engine/test_peer/test_sender.h"
+#include "engine/testing/peer/test_listener.h"
+#include "engine/testing/peer/test_sender.h"
 
 #include <QUrl>
 

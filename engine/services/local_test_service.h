@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/test_service.h"
-#include "engine/channel_tests/channel_runner.h"
+#include "engine/testing/channel_runner.h"
 #include "engine/workspace/sample_repository.h"
 
 namespace millrace {

@@ -7,7 +7,7 @@
 #include "engine/base/stop_source.h"
 #include "engine/base/thread_name.h"
 #include "engine/base/worker_pool.h"
-#include "engine/message_jobs/message_jobs.h"
+#include "engine/runtime/jobs/message_jobs.h"
 #include "engine/workspace/event_log.h"
 
 #include <chrono>

@@ -4,7 +4,7 @@ millrace_add_module(millrace_store
         millrace_base
         millrace_model
         millrace_db
-        millrace_search
+        millrace_matching
     PRIVATE_DEPENDS
         millrace_channel_xml
         millrace_datatype

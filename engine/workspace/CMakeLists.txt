@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module(millrace_workspace COLD
     DEPENDS
-        millrace_events
+        millrace_event_bus
         millrace_net
         millrace_channel_xml
         millrace_script

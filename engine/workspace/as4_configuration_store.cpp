@@ -2,7 +2,7 @@
 #include "engine/workspace/as4_configuration_store.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/as4_configuration.h"
+#include "engine/model/settings/as4_configuration.h"
 #include "engine/store/config/configuration_store.h"
 #include "engine/store/spool/spool.h"
 

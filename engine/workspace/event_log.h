@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/actor.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 #include "engine/store/events/event_store.h"
 
 #include <QStringList>

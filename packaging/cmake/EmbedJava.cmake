@@ -17,7 +17,7 @@ function(millrace_embed_java target variable)
     set(header "${PROJECT_BINARY_DIR}/generated/${module}/java_classes.h")
     set(classes "${CMAKE_CURRENT_BINARY_DIR}/classes")
     set(script "${PROJECT_SOURCE_DIR}/packaging/cmake/embed_java.cmake")
-    set(template "${PROJECT_SOURCE_DIR}/engine/jvm/java_classes.h.in")
+    set(template "${PROJECT_SOURCE_DIR}/engine/base/jvm/java_classes.h.in")
     add_custom_command(OUTPUT "${header}"
         COMMAND "${CMAKE_COMMAND}" -E rm -rf "${classes}"
         COMMAND "${MILLRACE_KEEP_WARNINGS}" --for "${header}"

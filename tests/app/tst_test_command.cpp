@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests `millrace test` and `millrace check-history` as processes, beside a running engine.
-#include "tests/engine/channel_tests/lab_workspace.h"
+#include "tests/engine/testing/lab_workspace.h"
 #include "tests/support/test_main.h"
 
 #include <QProcess>

@@ -4,7 +4,7 @@
 //
 // bench_history_check [MESSAGES [ROUNDS]]
 
-#include "tests/engine/channel_tests/lab_workspace.h"
+#include "tests/engine/testing/lab_workspace.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

@@ -32,10 +32,10 @@ target_sources(fuzz_association PRIVATE
 add_fuzzer(mllp millrace_model)
 target_sources(fuzz_mllp PRIVATE "${PROJECT_SOURCE_DIR}/engine/connectors/tcp/frame_codec.cpp")
 add_fuzzer(oie millrace_channel_xml)
-target_sources(fuzz_oie PRIVATE "${PROJECT_SOURCE_DIR}/engine/oie/versions.cpp")
+target_sources(fuzz_oie PRIVATE "${PROJECT_SOURCE_DIR}/engine/oie_server/versions.cpp")
 add_fuzzer(project millrace_channel_xml millrace_datatype)
 target_sources(fuzz_project PRIVATE
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/inputs.cpp"
     "${PROJECT_SOURCE_DIR}/engine/authoring/mapping/lookup_files.cpp"
     "${PROJECT_SOURCE_DIR}/engine/authoring/content/outline.cpp"
-    "${PROJECT_SOURCE_DIR}/engine/channel_tests/test_files.cpp")
+    "${PROJECT_SOURCE_DIR}/engine/testing/test_files.cpp")

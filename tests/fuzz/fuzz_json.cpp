@@ -3,7 +3,7 @@
 // Fuzzes JSON handling, including the stored maps that the engine parses itself.
 
 #include "engine/text/json_tree.h"
-#include "engine/xml/xml_json.h"
+#include "engine/text/xml/xml_json.h"
 #include "tests/fuzz/fuzz_data_type.h"
 
 using namespace millrace;

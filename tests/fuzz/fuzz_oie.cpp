@@ -3,7 +3,7 @@
 #include "engine/channel_xml/message_xml.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/oie/versions.h"
+#include "engine/oie_server/versions.h"
 #include "tests/fuzz/fuzz_main.h"
 
 #include <QBuffer>

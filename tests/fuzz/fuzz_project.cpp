@@ -2,11 +2,11 @@
 // Fuzzes the files of a team's repository. The first byte says what the rest is: a document in
 // mirthSync's layout, a test, recorded calls, or a lookup table.
 #include "engine/authoring/mapping/lookup_files.h"
-#include "engine/channel_tests/test_files.h"
 #include "engine/channel_xml/mirth_sync_files.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/testing/call_recording.h"
+#include "engine/testing/test_files.h"
 #include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;

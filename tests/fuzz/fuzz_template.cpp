@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fuzzes the parsing and rendering of templates.
-#include "engine/template/template_tools.h"
-#include "engine/template/velocity_template.h"
+#include "engine/script/template/template_tools.h"
+#include "engine/script/template/velocity_template.h"
 #include "tests/fuzz/fuzz_main.h"
 
 using namespace millrace;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/xml/libxml.h"
-#include "engine/xml/xml_json.h"
-#include "engine/xml/xml_pretty_print.h"
+#include "engine/text/xml/libxml.h"
+#include "engine/text/xml/xml_json.h"
+#include "engine/text/xml/xml_pretty_print.h"
 #include "tests/fuzz/fuzz_data_type.h"
 
 using namespace millrace;

@@ -18,21 +18,23 @@ struct Module
     QStringList uiFolders = {}; // See uiModule().
 };
 
-const QStringList foundation = {"engine/base/",  "engine/jvm/",      "engine/text/",  "engine/xml/",
-                                "engine/model/", "engine/settings/", "engine/search/"};
-const QStringList belowChannel = foundation + QStringList{"engine/events/",   "engine/channel_xml/",
-                                                          "engine/store/",    "engine/script/",
-                                                          "engine/datatype/", "engine/template/"};
+const QStringList foundation = {
+    "engine/base/",  "engine/base/jvm/",       "engine/text/",          "engine/text/xml/",
+    "engine/model/", "engine/model/settings/", "engine/model/matching/"};
+const QStringList belowChannel = foundation
+    + QStringList{"engine/model/event_bus/", "engine/channel_xml/", "engine/store/",
+                  "engine/script/",          "engine/datatype/",    "engine/script/template/"};
 const QStringList belowSpi = foundation
-    + QStringList{"engine/script/", "engine/datatype/", "engine/template/"};
+    + QStringList{"engine/script/", "engine/datatype/", "engine/script/template/"};
 const QStringList belowConnectors = belowSpi
-    + QStringList{"engine/channel/spi/", "engine/net/", "engine/amqp/"};
+    + QStringList{"engine/channel/spi/", "engine/net/", "engine/net/amqp/"};
 const QStringList belowMessaging = foundation
-    + QStringList{"engine/net/", "engine/amqp/", "engine/db/", "engine/store/"};
+    + QStringList{"engine/net/", "engine/net/amqp/", "engine/db/", "engine/store/"};
 // The engine's public modules.
-const QStringList publicEngine = {"engine/base/",   "engine/model/",     "engine/settings/",
-                                  "engine/search/", "engine/authoring/", "engine/api/",
-                                  "engine/fhir/",   "engine/full_text/", "engine/site/"};
+const QStringList publicEngine = {
+    "engine/base/",           "engine/model/",          "engine/model/settings/",
+    "engine/model/matching/", "engine/authoring/",      "engine/api/",
+    "engine/datatype/fhir/",  "engine/text/full_text/", "engine/authoring/site/"};
 const QStringList uiQtModules = {"QtCore", "QtConcurrent", "QtGui", "QtWidgets",
                                  "QtSvg",  "QtSvgWidgets", "Qsci"};
 
@@ -56,37 +58,37 @@ Module uiModule(const QString &name, const QString &dependencies)
 // Lowest layer first. A module never includes one that follows it, so there can be no cycle.
 const std::vector<Module> modules = {
     {"engine/base/", {}, {"QtCore"}},
-    {"engine/jvm/", {"engine/base/"}, {"QtCore"}},
+    {"engine/base/jvm/", {"engine/base/"}, {"QtCore"}},
     {"engine/text/", {"engine/base/"}, {"QtCore"}},
-    {"engine/xml/", {"engine/base/", "engine/text/"}, {"QtCore"}},
-    {"engine/fhir/", {"engine/base/", "engine/text/"}, {"QtCore"}},
-    {"engine/model/", {"engine/base/", "engine/text/", "engine/xml/"}, {"QtCore"}},
-    {"engine/settings/", foundation, {"QtCore"}},
-    {"engine/search/", foundation, {"QtCore"}},
-    {"engine/full_text/", {"engine/base/"}, {"QtCore", "QtSql"}},
-    {"engine/db/", {"engine/base/", "engine/jvm/"}, {"QtCore", "QtSql"}},
+    {"engine/text/xml/", {"engine/base/", "engine/text/"}, {"QtCore"}},
+    {"engine/datatype/fhir/", {"engine/base/", "engine/text/"}, {"QtCore"}},
+    {"engine/model/", {"engine/base/", "engine/text/", "engine/text/xml/"}, {"QtCore"}},
+    {"engine/model/settings/", foundation, {"QtCore"}},
+    {"engine/model/matching/", foundation, {"QtCore"}},
+    {"engine/text/full_text/", {"engine/base/"}, {"QtCore", "QtSql"}},
+    {"engine/db/", {"engine/base/", "engine/base/jvm/"}, {"QtCore", "QtSql"}},
     {"engine/net/", foundation, {"QtCore"}},
-    {"engine/events/", foundation, {"QtCore"}},
+    {"engine/model/event_bus/", foundation, {"QtCore"}},
     {"engine/channel_xml/", foundation, {"QtCore"}},
     {"engine/datatype/", foundation, {"QtCore"}},
-    {"engine/template/", foundation, {"QtCore"}},
+    {"engine/script/template/", foundation, {"QtCore"}},
     {"engine/store/",
      foundation + QStringList{"engine/db/", "engine/datatype/", "engine/channel_xml/"},
      {"QtCore", "QtSql"}},
-    {"engine/amqp/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
+    {"engine/net/amqp/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
     {"engine/broker/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/publisher/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/as4/ebms/", foundation + QStringList{"engine/net/", "engine/store/"}, {"QtCore"}},
     {"engine/as4/", belowMessaging, {"QtCore", "QtSql"}},
     {"engine/script/", foundation + QStringList{"engine/net/"}, {"QtCore"}},
-    {"engine/script_database/",
+    {"engine/script/database/",
      foundation + QStringList{"engine/db/", "engine/script/"},
      {"QtCore", "QtSql"}},
     {"engine/channel/spi/", belowSpi, {"QtCore"}},
     {"engine/channel/", belowChannel + QStringList{"engine/db/jdbc_url.h"}, {"QtCore"}},
-    {"engine/preview/", belowChannel + QStringList{"engine/channel/"}, {"QtCore"}},
+    {"engine/channel/preview/", belowChannel + QStringList{"engine/channel/"}, {"QtCore"}},
     {"engine/connectors/database/",
-     belowConnectors + QStringList{"engine/db/jdbc_url.h", "engine/script_database/"},
+     belowConnectors + QStringList{"engine/db/jdbc_url.h", "engine/script/database/"},
      {"QtCore", "QtSql"}},
     {"engine/connectors/as4/",
      belowConnectors + QStringList{"engine/as4/msh_options.h"},
@@ -99,34 +101,40 @@ const std::vector<Module> modules = {
      {"QtCore", "QtNetwork"}},
     {"engine/connectors/", belowConnectors, {"QtCore", "QtNetwork"}},
     {"engine/authoring/",
-     belowConnectors + QStringList{"engine/channel_xml/", "engine/connectors/", "engine/fhir/"},
+     belowConnectors
+         + QStringList{"engine/channel_xml/", "engine/connectors/", "engine/datatype/fhir/"},
      {"QtCore"}},
-    {"engine/channel_tests/",
+    {"engine/testing/",
      belowChannel
-         + QStringList{"engine/channel/", "engine/preview/", "engine/authoring/", "engine/fhir/"},
+         + QStringList{"engine/channel/", "engine/channel/preview/", "engine/authoring/",
+                       "engine/datatype/fhir/"},
      {"QtCore"}},
     {"engine/api/", {"engine/base/", "engine/model/"}, {"QtCore"}},
-    engineModule("site", "base model settings connectors authoring api"),
-    {"engine/rpc/", publicEngine, {"QtCore", "QtNetwork"}},
-    {"engine/metrics/", foundation + QStringList{"engine/net/", "engine/api/"}, {"QtCore"}},
-    engineModule("workspace", "base model settings events net channel_xml script store"),
+    engineModule("authoring/site", "base model model/settings connectors authoring api"),
+    {"engine/services/rpc/", publicEngine, {"QtCore", "QtNetwork"}},
+    {"engine/services/metrics/",
+     foundation + QStringList{"engine/net/", "engine/api/"},
+     {"QtCore"}},
+    engineModule("workspace",
+                 "base model model/settings model/event_bus net channel_xml script store"),
     engineModule("runtime",
-                 "base text model settings events db net channel_xml datatype script store amqp "
-                 "broker publisher as4 channel preview connectors authoring workspace"),
-    engineModule("message_jobs",
-                 "base model search events db channel_xml datatype store channel authoring "
-                 "channel_tests api workspace runtime"),
-    engineModule("workspace_files",
-                 "base model settings events channel_xml script store publisher as4 authoring "
-                 "channel_tests api workspace runtime message_jobs"),
-    engineModule("oie",
-                 "base model net channel_xml store authoring channel_tests api message_jobs"),
-    engineModule("test_peer", "base model net datatype connectors/tcp"),
+                 "base text model model/settings model/event_bus db net channel_xml datatype "
+                 "script store net/amqp broker publisher as4 channel channel/preview "
+                 "connectors authoring workspace"),
+    engineModule("runtime/jobs",
+                 "base model model/matching model/event_bus db channel_xml datatype store "
+                 "channel authoring testing api workspace runtime"),
+    engineModule("workspace/files",
+                 "base model model/settings model/event_bus channel_xml script store publisher "
+                 "as4 authoring testing api workspace runtime runtime/jobs"),
+    engineModule("oie_server",
+                 "base model net channel_xml store authoring testing api runtime/jobs"),
+    engineModule("testing/peer", "base model net datatype connectors/tcp"),
     engineModule("services",
-                 "authoring search base text model settings events db net channel_xml script "
-                 "script_database store "
-                 "broker publisher channel preview connectors channel_tests api workspace runtime "
-                 "message_jobs workspace_files oie test_peer"),
+                 "authoring model/matching base text model model/settings model/event_bus db "
+                 "net channel_xml script script/database store broker publisher channel "
+                 "channel/preview connectors testing api workspace runtime runtime/jobs "
+                 "workspace/files oie_server testing/peer"),
     uiModule("theme", ""),
     uiModule("widgets", "theme"),
     uiModule("hl7", "theme"),
@@ -171,10 +179,11 @@ const std::vector<Module> modules = {
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
     {"app/",
      publicEngine
-         + QStringList{"engine/rpc/", "engine/services/engine.h",
-                       "engine/services/workspace_damage.h", "engine/metrics/metrics_server.h",
-                       "engine/workspace_files/isolation_mark.h",
-                       "engine/workspace_files/project_folder.h", "engine/script/near_miss.h",
+         + QStringList{"engine/services/rpc/", "engine/services/engine.h",
+                       "engine/services/workspace_damage.h",
+                       "engine/services/metrics/metrics_server.h",
+                       "engine/workspace/files/isolation_mark.h",
+                       "engine/workspace/files/project_folder.h", "engine/script/near_miss.h",
                        "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };
@@ -202,7 +211,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^sqlite3"), "engine/db/"},
     {QRegularExpression("^libpq"), "engine/db/"},
     {QRegularExpression("^(mysql|errmsg|sql|sqlext)\\.h"), "engine/db/external/"},
-    {QRegularExpression("^archive"), "engine/message_jobs/message_archive.cpp"},
+    {QRegularExpression("^archive"), "engine/runtime/jobs/message_archive.cpp"},
     {QRegularExpression("^zstd"), "engine/store/"},
     {QRegularExpression("^quickjs"), "engine/script/"},
     {QRegularExpression("^unicode/"), "engine/text/"},
@@ -215,7 +224,7 @@ const std::vector<Owned> ownedHeaders = {
     {QRegularExpression("^dcmtk/"), "engine/datatype/dicom/dicom_file.cpp"},
     {QRegularExpression("^poppler"), "app/render/pictures.cpp"},
     {QRegularExpression("^(valijson|nlohmann)/"), "engine/publisher/json_schema.cpp"},
-    {QRegularExpression("^libxml/"), "engine/xml/"},
+    {QRegularExpression("^libxml/"), "engine/text/xml/"},
     {QRegularExpression("^(libxslt|libexslt)/"), "engine/script/"},
 };
 

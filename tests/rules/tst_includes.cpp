@@ -135,8 +135,8 @@ void IncludesTest::checkerReportsViolations_data()
         "engine/model/a.h:2: engine/store/a.h:");
     row("module beside", "engine/script/a.h", "#include \"engine/datatype/data_type.h\"",
         "may not include it");
-    row("module below that is not listed", "engine/oie/a.cpp", "#include \"engine/runtime/a.h\"",
-        "engine/oie/ may not include it");
+    row("module below that is not listed", "engine/oie_server/a.cpp",
+        "#include \"engine/runtime/a.h\"", "engine/oie_server/ may not include it");
     row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message/message.h\"",
         "may not include it");
     row("spaces in the directive", "engine/base/a.h",
@@ -161,7 +161,7 @@ void IncludesTest::checkerReportsViolations_data()
         "may not use QtSql");
     row("sql in the database connector", "engine/connectors/database/a.cpp", "#include <QSqlQuery>",
         "");
-    row("sql for scripts", "engine/script_database/a.cpp", "#include <QSqlQuery>", "");
+    row("sql for scripts", "engine/script/database/a.cpp", "#include <QSqlQuery>", "");
     row("sql in scripts", "engine/script/a.cpp", "#include <QSqlQuery>", "may not use QtSql");
     row("sql in another connector", "engine/connectors/tcp/a.cpp", "#include <QSqlQuery>",
         "may not use QtSql");

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel/channel.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/wait.h"
 

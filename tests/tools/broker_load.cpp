@@ -4,8 +4,8 @@
 //
 // broker_load URL QUEUE COUNT IN_FLIGHT [USER PASSWORD]
 
-#include "engine/amqp/client.h"
-#include "engine/amqp/message_codec.h"
+#include "engine/net/amqp/client.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 
 #include "engine/api/configuration_service.h"
 #include "engine/base/literals.h"
-#include "engine/settings/as4_configuration.h"
+#include "engine/model/settings/as4_configuration.h"
 #include "ui/admin/form_dialog.h"
 #include "ui/as4/as4_text.h"
 #include "ui/core/channel_list.h"

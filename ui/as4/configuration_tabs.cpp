@@ -2,7 +2,7 @@
 #include "ui/as4/configuration_tabs.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/as4_configuration.h"
+#include "engine/model/settings/as4_configuration.h"
 #include "ui/as4/as4_text.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/write_file.h"

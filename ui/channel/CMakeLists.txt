@@ -5,7 +5,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         millrace_model
         millrace_authoring
         millrace_api
-        millrace_search
+        millrace_matching
         millrace_settings
         millrace_ui_theme
         millrace_ui_widgets

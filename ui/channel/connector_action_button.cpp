@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/channel/action_question_dialog.h"
 #include "ui/document/channel_document.h"
 #include "ui/document/channel_edits.h"

@@ -5,7 +5,7 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/channel/connector_action_button.h"
 #include "ui/channel/data_types_dialog.h"
 #include "ui/channel/raw_settings_view.h"

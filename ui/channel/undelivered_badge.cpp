@@ -2,7 +2,7 @@
 #include "ui/channel/undelivered_badge.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/widgets/text.h"
 
 namespace millrace::ui {

@@ -4,7 +4,7 @@ millrace_add_module(millrace_ui_commands AUTOMOC COLD
         millrace_base
         millrace_authoring
         millrace_api
-        millrace_search
+        millrace_matching
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

@@ -3,7 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/commands/related_channels.h"
 #include "ui/document/channel_documents.h"
 #include "ui/review/deploy_review.h"

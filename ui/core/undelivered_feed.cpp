@@ -4,7 +4,7 @@
 #include "engine/api/monitor_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/channel_list.h"
 
 #include <QTimer>

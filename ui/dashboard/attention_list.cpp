@@ -3,7 +3,7 @@
 #include "ui/commands/waiting_notice.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/theme/fonts.h"

@@ -2,7 +2,7 @@
 #include "ui/dashboard/dashboard_page.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/dashboard/attention_list.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/dashboard/dashboard_view.h"

@@ -6,9 +6,9 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/model/settings/setting_schema.h"
 #include "engine/model/workspace/java_settings.h"
-#include "engine/settings/property_values.h"
-#include "engine/settings/setting_schema.h"
 #include "ui/document/step_edits.h"
 
 #include <algorithm>

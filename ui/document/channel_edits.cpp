@@ -3,8 +3,8 @@
 
 #include "engine/authoring/built_in_channels.h"
 #include "engine/base/literals.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/model/workspace/java_settings.h"
-#include "engine/settings/property_values.h"
 #include "ui/document/follow_ups.h"
 #include "ui/document/type_memory.h"
 

@@ -2,10 +2,10 @@
 #include "ui/document/follow_ups.h"
 
 #include "engine/authoring/mapping/steps.h"
-#include "engine/fhir/validator.h"
+#include "engine/datatype/fhir/validator.h"
 #include "engine/model/config/storage_settings.h"
-#include "engine/settings/connector_content.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/connector_content.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/document/type_memory.h"

@@ -3,7 +3,7 @@ millrace_add_module(millrace_ui_endpoints AUTOMOC COLD
     DEPENDS
         millrace_base
         millrace_model
-        millrace_search
+        millrace_matching
         millrace_api
         millrace_ui_theme
         millrace_ui_widgets

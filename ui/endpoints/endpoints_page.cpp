@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/channel_list.h"
 #include "ui/endpoints/endpoint_tree.h"
 #include "ui/theme/fonts.h"

@@ -2,7 +2,7 @@
 #include "ui/forms/property_field.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/authentication_keys.h"
+#include "engine/model/settings/authentication_keys.h"
 #include "ui/forms/file_fields.h"
 #include "ui/forms/list_fields.h"
 #include "ui/forms/property_text.h"

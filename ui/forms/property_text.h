@@ -7,8 +7,8 @@
 
 #include "engine/model/config/property_spec.h"
 #include "engine/model/config/property_tree.h"
-#include "engine/settings/property_values.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/model/settings/setting_schema.h"
 
 namespace millrace::ui {
 

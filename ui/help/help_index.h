@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/full_text/full_text_index.h"
+#include "engine/text/full_text/full_text_index.h"
 #include "ui/help/help_library.h"
 
 namespace millrace::ui {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/map/map_canvas.h"
 
-#include "engine/search/message_filter.h"
-#include "engine/site/map_layout.h"
+#include "engine/authoring/site/map_layout.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/commands/channel_commands.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"

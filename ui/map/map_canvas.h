@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/site/site_map.h"
 #include "engine/model/monitoring/attention.h"
-#include "engine/site/site_map.h"
 #include "ui/core/navigation_target.h"
 #include "ui/theme/tokens.h"
 

@@ -2,9 +2,9 @@
 #include "ui/map/map_view.h"
 
 #include "engine/api/endpoint_service.h"
+#include "engine/authoring/site/await_result.h"
+#include "engine/authoring/site/map_layout.h"
 #include "engine/base/when_ready.h"
-#include "engine/site/await_result.h"
-#include "engine/site/map_layout.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/write_file.h"
 #include "ui/theme/fonts.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/site/site_report.h"
+#include "engine/authoring/site/site_report.h"
 #include "ui/map/map_canvas.h"
 
 #include <QThreadPool>

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/filter_time.h"
+#include "engine/model/matching/filter_time.h"
 #include "ui/core/channel_list.h"
 #include "ui/monitor/event_model.h"
 #include "ui/theme/fonts.h"

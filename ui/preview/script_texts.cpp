@@ -4,7 +4,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/scripts.h"
 #include "engine/model/config/hidden_steps.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
 

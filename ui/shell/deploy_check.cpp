@@ -2,7 +2,7 @@
 #include "ui/shell/deploy_check.h"
 
 #include "engine/base/when_ready.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/effects/effect_text.h"
 #include "ui/preview/preview_session.h"
 #include "ui/preview/previews.h"

@@ -2,7 +2,7 @@
 #include "ui/shell/follow_up_notice.h"
 
 #include "engine/authoring/connector_types.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/core/message_text.h"
 #include "ui/document/channel_document.h"
 #include "ui/forms/property_text.h"

@@ -2,7 +2,7 @@
 #include "ui/shell/status_line.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/activity.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"

@@ -2,7 +2,7 @@
 #include "ui/steps/fhir_tree.h"
 
 #include "engine/base/literals.h"
-#include "engine/fhir/definitions.h"
+#include "engine/datatype/fhir/definitions.h"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/document/field_rule.h"
 #include "ui/document/step_text.h"
 #include "ui/preview/script_texts.h"

@@ -7,8 +7,8 @@
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
 #include "ui/document/step_text.h"
 #include "ui/steps/typed_values.h"
 

@@ -4,7 +4,7 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
-#include "engine/fhir/definitions.h"
+#include "engine/datatype/fhir/definitions.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/hl7/hl7_codes.h"

@@ -3,7 +3,7 @@
 # These sources go through all of a message while the user waits, so they are optimized.
 millrace_add_module(millrace_ui_viewer_content AUTOMOC
     DEPENDS
-        millrace_search
+        millrace_matching
         millrace_ui_hl7
         millrace_ui_core
     SOURCES
@@ -30,7 +30,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         millrace_authoring
         millrace_base
         millrace_model
-        millrace_search
+        millrace_matching
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_hl7

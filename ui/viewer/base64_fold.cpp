@@ -2,7 +2,7 @@
 #include "ui/viewer/base64_fold.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/base64_runs.h"
+#include "engine/model/matching/base64_runs.h"
 #include "ui/widgets/text.h"
 
 #include <QHash>

@@ -6,7 +6,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/hidden_steps.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
 #include "ui/viewer/sent_properties.h"

@@ -3,9 +3,9 @@
 
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
-#include "engine/search/base64_runs.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/search_pattern.h"
+#include "engine/model/matching/base64_runs.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/search_pattern.h"
 #include "ui/viewer/named_fields.h"
 
 #include <algorithm>

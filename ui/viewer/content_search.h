@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/viewer/field_differences.h"
 #include "ui/viewer/stage_content.h"
 

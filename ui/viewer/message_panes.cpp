@@ -2,7 +2,7 @@
 #include "ui/viewer/message_panes.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/field_stage.h"
+#include "engine/model/matching/field_stage.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"

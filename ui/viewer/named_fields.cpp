@@ -3,7 +3,7 @@
 
 #include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/viewer/x12_names.h"
 
 namespace millrace::ui {

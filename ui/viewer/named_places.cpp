@@ -2,7 +2,7 @@
 #include "ui/viewer/named_places.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/viewer/value_origins.h"
 
 #include <QRegularExpression>

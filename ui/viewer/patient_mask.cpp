@@ -6,8 +6,8 @@
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
 #include "engine/model/errors/error_wording.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
 #include "ui/viewer/sent_properties.h"
 #include "ui/widgets/mask_switch.h"
 

@@ -7,7 +7,7 @@
 
 #include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/content/http_head.h"
-#include "engine/fhir/validator.h"
+#include "engine/datatype/fhir/validator.h"
 #include "ui/viewer/field_map.h"
 
 namespace millrace::ui {

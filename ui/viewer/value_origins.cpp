@@ -3,7 +3,7 @@
 
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 
 #include <QRegularExpression>
 

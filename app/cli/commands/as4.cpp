@@ -5,7 +5,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/message_json.h"
 #include "engine/api/as4_service.h"
-#include "engine/settings/as4_configuration.h"
+#include "engine/model/settings/as4_configuration.h"
 
 #include <QJsonArray>
 

@@ -7,7 +7,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <QRegularExpression>
 

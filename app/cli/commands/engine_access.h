@@ -5,8 +5,8 @@
 /// How commands obtain and call the services of an engine. Main thread only.
 
 #include "app/cli/command_line.h"
-#include "engine/rpc/remote_engine.h"
 #include "engine/services/engine.h"
+#include "engine/services/rpc/remote_engine.h"
 
 #include <QTemporaryDir>
 

@@ -3,7 +3,7 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/test_report.h"
 #include "engine/base/literals.h"
-#include "engine/fhir/validator.h"
+#include "engine/datatype/fhir/validator.h"
 
 namespace millrace::commands {
 

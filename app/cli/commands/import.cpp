@@ -10,7 +10,7 @@
 #include "engine/authoring/import_conflicts.h"
 #include "engine/authoring/windows_paths.h"
 #include "engine/base/literals.h"
-#include "engine/workspace_files/project_folder.h"
+#include "engine/workspace/files/project_folder.h"
 
 #include <QDir>
 #include <QFileInfo>

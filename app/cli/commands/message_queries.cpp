@@ -5,9 +5,9 @@
 #include "app/cli/commands/names.h"
 #include "app/cli/commands/terminal.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
-#include "engine/search/message_filter.h"
-#include "engine/search/patient_search.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/patient_search.h"
 
 namespace millrace::commands {
 

@@ -8,7 +8,7 @@
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
-#include "engine/search/field_change_terms.h"
+#include "engine/model/matching/field_change_terms.h"
 
 #include <QJsonArray>
 

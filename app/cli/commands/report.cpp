@@ -4,8 +4,8 @@
 #include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/report_file.h"
+#include "engine/authoring/site/site_report.h"
 #include "engine/base/durable_file.h"
-#include "engine/site/site_report.h"
 
 namespace millrace::commands {
 

@@ -14,8 +14,8 @@
 #include "engine/base/log_format.h"
 #include "engine/base/private_files.h"
 #include "engine/base/when_ready.h"
-#include "engine/metrics/metrics_server.h"
 #include "engine/services/engine.h"
+#include "engine/services/metrics/metrics_server.h"
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -12,11 +12,11 @@
 #include "engine/authoring/content/attachment_file.h"
 #include "engine/authoring/sent_request.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/list_columns.h"
-#include "engine/search/message_filter.h"
-#include "engine/search/value_lists.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/list_columns.h"
+#include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/value_lists.h"
 #include "engine/services/engine.h"
 
 #include <QEventLoop>

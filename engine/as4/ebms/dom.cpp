@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/as4/ebms/dom.h"
 
-#include "engine/xml/xml_encoding.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_encoding.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QDateTime>
 #include <QUrl>

@@ -6,7 +6,7 @@
 
 #include "engine/as4/ebms/message.h"
 #include "engine/base/literals.h"
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 #include <QHash>
 

@@ -3,7 +3,7 @@
 
 #include "engine/as4/ebms/content.h"
 #include "engine/as4/ebms/gcm.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <openssl/err.h>
 #include <openssl/rsa.h>

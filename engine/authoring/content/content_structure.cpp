@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
-#include "engine/search/field_search.h"
+#include "engine/model/matching/field_search.h"
 #include "engine/text/json_tree.h"
 
 #include <QHash>

@@ -3,7 +3,7 @@
 
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/json_tokenizer.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <algorithm>
 #include <optional>

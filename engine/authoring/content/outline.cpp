@@ -6,7 +6,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/datatype/xml/xml_outline.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <cstdint>
 

@@ -3,7 +3,7 @@
 
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/text/json_tokenizer.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <algorithm>
 

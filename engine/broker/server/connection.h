@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/transport.h"
 #include "engine/broker/server/endpoint.h"
 #include "engine/broker/server/sasl_server.h"
+#include "engine/net/amqp/transport.h"
 
 #include <map>
 

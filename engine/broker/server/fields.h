@@ -4,8 +4,8 @@
 /// \file
 /// Reads and writes the fields of frames that Proton leaves to the application.
 
-#include "engine/amqp/value_codec.h"
 #include "engine/base/result.h"
+#include "engine/net/amqp/value_codec.h"
 
 #include <proton/codec.h>
 #include <proton/condition.h>

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/events/event_bus.h"
 #include "engine/model/errors/error_text.h"
 #include "engine/model/errors/warning_state.h"
+#include "engine/model/event_bus/event_bus.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/channel/faults/error_events.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 
 #include <QDateTime>
 

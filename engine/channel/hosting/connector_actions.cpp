@@ -5,7 +5,7 @@
 #include "engine/channel/hosting/channel_connector_context.h"
 #include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/validation/setting_check.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/problem_report.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <mutex>
 

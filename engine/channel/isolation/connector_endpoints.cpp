@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/isolation/connector_endpoints.h"
 
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 namespace millrace {
 

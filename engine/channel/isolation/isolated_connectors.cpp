@@ -5,7 +5,7 @@
 #include "engine/channel/hosting/channel_connector_context.h"
 #include "engine/channel/isolation/connector_endpoints.h"
 #include "engine/channel/isolation/simulated_destination.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -2,7 +2,7 @@
 #include "engine/channel/isolation/simulated_destination.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/java/java_needs.h"
 
+#include "engine/base/jvm/java_installation.h"
+#include "engine/base/jvm/java_members.h"
 #include "engine/channel/java/literal_needs.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/db/jdbc_url.h"
-#include "engine/jvm/java_installation.h"
-#include "engine/jvm/java_members.h"
 #include "engine/model/scripts/script_text.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/java_uses.h"
 #include "engine/script/built_in_classes.h"
 #include "engine/script/step_generator.h"
-#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/java/java_plan.h"
 
+#include "engine/base/jvm/java_installation.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/java/resource_files.h"
 #include "engine/channel/validation/problem_report.h"
-#include "engine/jvm/java_installation.h"
 #include "engine/model/scripts/script_text.h"
 
 namespace millrace {

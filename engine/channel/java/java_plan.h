@@ -6,8 +6,8 @@
 /// list the directories of resources, but start no JVM and run no code of the user. They report
 /// everything as problems. Thread-safe.
 
+#include "engine/base/jvm/class_path.h"
 #include "engine/channel/java/java_needs.h"
-#include "engine/jvm/class_path.h"
 #include "engine/model/workspace/java_settings.h"
 #include "engine/script/script_access.h"
 

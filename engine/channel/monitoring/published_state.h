@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 
 #include <QDateTime>
 

@@ -11,8 +11,8 @@
 #include "engine/model/config/channel_config.h"
 #include "engine/model/message/run_record.h"
 #include "engine/model/secrets/credentials.h"
-#include "engine/settings/property_values.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>

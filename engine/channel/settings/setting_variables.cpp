@@ -2,7 +2,7 @@
 #include "engine/channel/settings/setting_variables.h"
 
 #include "engine/base/literals.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <algorithm>
 

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "engine/base/budget.h"
+#include "engine/base/jvm/class_path.h"
 #include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/channel/spi/dispatch_result.h"
 #include "engine/channel/spi/outgoing_message.h"
 #include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/template_text.h"
-#include "engine/jvm/class_path.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/monitoring/channel_state.h"
 #include "engine/model/secrets/certificate.h"

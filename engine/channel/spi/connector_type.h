@@ -4,7 +4,7 @@
 #include "engine/channel/spi/connector.h"
 #include "engine/channel/spi/external_resource.h"
 #include "engine/model/config/connector_type_info.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <QStringList>
 

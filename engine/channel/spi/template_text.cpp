@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log_redirect.h"
 #include "engine/channel/spi/template_values.h"
-#include "engine/template/template_tools.h"
+#include "engine/script/template/template_tools.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>

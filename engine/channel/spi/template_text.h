@@ -4,7 +4,7 @@
 #include "engine/channel/spi/rendered_text.h"
 #include "engine/model/message/message.h"
 #include "engine/script/script_context.h"
-#include "engine/template/velocity_template.h"
+#include "engine/script/template/velocity_template.h"
 
 #include <QByteArray>
 

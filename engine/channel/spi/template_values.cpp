@@ -12,8 +12,8 @@
 #include "engine/model/values/sql_date_value.h"
 #include "engine/model/values/stored_object.h"
 #include "engine/script/callable_object.h"
-#include "engine/template/template_methods.h"
-#include "engine/template/template_tools.h"
+#include "engine/script/template/template_methods.h"
+#include "engine/script/template/template_tools.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/java/java_hash_order.h"
 

@@ -6,7 +6,7 @@
 /// cannot fail and can be called from any thread.
 
 #include "engine/model/message/message.h"
-#include "engine/template/template_value.h"
+#include "engine/script/template/template_value.h"
 
 namespace millrace {
 

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/step_generator.h"
-#include "engine/settings/property_values.h"
 
 namespace millrace {
 

@@ -3,10 +3,10 @@
 
 #include "engine/channel/validation/channel_check.h"
 #include "engine/model/scripts/script_text.h"
+#include "engine/model/settings/connector_content.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/step_generator.h"
-#include "engine/settings/connector_content.h"
-#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -6,9 +6,9 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/model/secrets/jdbc_paths.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/analysis/script_tokens.h"
-#include "engine/settings/property_values.h"
 
 #include <QRegularExpression>
 

@@ -6,8 +6,8 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/analysis_cache.h"
 #include "engine/channel/validation/channel_scripts.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/script/analysis/name_uses.h"
-#include "engine/settings/property_values.h"
 
 namespace millrace {
 

@@ -14,13 +14,13 @@
 #include "engine/channel/validation/template_index.h"
 #include "engine/channel/validation/variable_uses.h"
 #include "engine/model/config/bridgelink.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/model/values/shared_variables.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/script_lookups.h"
 #include "engine/script/script_reference.h"
 #include "engine/script/step_generator.h"
-#include "engine/settings/property_values.h"
-#include "engine/template/template_methods.h"
+#include "engine/script/template/template_methods.h"
 
 #include <QRegularExpression>
 

@@ -2,7 +2,7 @@
 #include "engine/channel/validation/named_items.h"
 
 #include "engine/channel/validation/channel_check.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 namespace millrace {
 

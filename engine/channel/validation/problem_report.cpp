@@ -4,10 +4,10 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/db/jdbc_url.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/model/settings/setting_schema.h"
 #include "engine/script/analysis/script_check.h"
-#include "engine/settings/property_values.h"
-#include "engine/settings/setting_schema.h"
-#include "engine/template/template_check.h"
+#include "engine/script/template/template_check.h"
 
 namespace millrace {
 

@@ -5,9 +5,9 @@
 #include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/validation/channel_check.h"
 #include "engine/datatype/data_type.h"
+#include "engine/model/settings/setting_schema.h"
 #include "engine/script/analysis/element_check.h"
 #include "engine/script/step_generator.h"
-#include "engine/settings/setting_schema.h"
 
 #include <QRegularExpression>
 

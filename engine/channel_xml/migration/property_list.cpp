@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <QRegularExpression>
 

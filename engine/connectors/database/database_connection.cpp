@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/db/jdbc_url.h"
-#include "engine/script_database/sql_script_databases.h"
+#include "engine/script/database/sql_script_databases.h"
 
 #include <QFile>
 

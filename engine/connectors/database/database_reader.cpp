@@ -8,7 +8,7 @@
 #include "engine/connectors/database/row_formatter.h"
 #include "engine/connectors/database/sample_row.h"
 #include "engine/connectors/shared_properties.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <QRegularExpression>
 

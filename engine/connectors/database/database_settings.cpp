@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/database/database_settings.h"
 
+#include "engine/base/jvm/java_installation.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/database/database_connection.h"
 #include "engine/connectors/database/statement_generator.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/db/jdbc_url.h"
-#include "engine/jvm/java_installation.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/jdbc_paths.h"
 

@@ -2,7 +2,7 @@
 #include "engine/connectors/database/row_formatter.h"
 
 #include "engine/base/literals.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QRegularExpression>
 #include <QSet>

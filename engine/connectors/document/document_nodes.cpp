@@ -3,7 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/document/rtf_styles.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QHash>
 #include <QRegularExpression>

@@ -14,9 +14,9 @@
 #include "engine/connectors/output_names.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/model/settings/connector_content.h"
+#include "engine/model/settings/property_values.h"
 #include "engine/net/files/remote_file_system.h"
-#include "engine/settings/connector_content.h"
-#include "engine/settings/property_values.h"
 #include "engine/store/spool/spool.h"
 
 #include <QDateTime>

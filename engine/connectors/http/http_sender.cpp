@@ -17,9 +17,9 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/secrets/credentials.h"
+#include "engine/model/settings/connector_content.h"
 #include "engine/model/values/multi_map.h"
 #include "engine/net/mime.h"
-#include "engine/settings/connector_content.h"
 
 #include <QRegularExpression>
 #include <QUrl>

@@ -5,7 +5,7 @@
 #include "engine/base/nesting.h"
 #include "engine/net/in_flight_budget.h"
 #include "engine/net/mime.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QByteArrayList>
 #include <QRegularExpression>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_descriptor.h"
 
-#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_plugins.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/net/amqp/broker_list.h"
 
 namespace millrace {
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_listener.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/byte_source.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -9,6 +8,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QCryptographicHash>
 

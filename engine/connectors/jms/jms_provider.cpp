@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_provider.h"
 
-#include "engine/amqp/broker_list.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/secrets/credentials.h"
+#include "engine/net/amqp/broker_list.h"
 
 #include <QRegularExpression>
 

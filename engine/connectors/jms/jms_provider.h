@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/client.h"
 #include "engine/model/config/property_tree.h"
+#include "engine/net/amqp/client.h"
 
 namespace millrace {
 

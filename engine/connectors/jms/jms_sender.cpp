@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/jms/jms_sender.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/jms/jms_descriptor.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
+#include "engine/net/amqp/message_codec.h"
 
 #include <QDateTime>
 #include <QUuid>

@@ -9,7 +9,7 @@
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/model/config/property_spec.h"
 #include "engine/model/config/property_tree.h"
-#include "engine/settings/setting_schema.h"
+#include "engine/model/settings/setting_schema.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/connectors/web_service/wsdl.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 namespace millrace::default_service {
 

@@ -2,7 +2,7 @@
 #include "engine/connectors/web_service/sample_envelope.h"
 
 #include "engine/base/literals.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QByteArrayList>
 

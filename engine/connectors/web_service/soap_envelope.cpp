@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "engine/net/http_content.h"
 #include "engine/text/byte_order_mark.h"
-#include "engine/xml/xml_encoding.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_encoding.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QHash>
 #include <QSet>

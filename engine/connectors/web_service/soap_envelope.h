@@ -6,7 +6,7 @@
 /// called from any thread.
 
 #include "engine/net/mime.h"
-#include "engine/xml/xml_element.h"
+#include "engine/text/xml/xml_element.h"
 
 #include <optional>
 

@@ -7,7 +7,7 @@
 #include "engine/connectors/tls_properties.h"
 #include "engine/connectors/web_service/sample_envelope.h"
 #include "engine/connectors/web_service/soap_client.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 
 #include <map>
 

@@ -2,7 +2,7 @@
 #include "engine/base/byte_builder.h"
 #include "engine/datatype/delimited/delimited_reader.h"
 #include "engine/datatype/delimiter.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 namespace millrace {
 

@@ -8,7 +8,7 @@
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_values.h"
 #include "engine/datatype/xml_text_writer.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <algorithm>
 #include <functional>

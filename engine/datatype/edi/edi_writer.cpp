@@ -2,8 +2,8 @@
 #include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/edi/edi.h"
-#include "engine/xml/part_name.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/part_name.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/datatype/hl7v2/er7.h"
-#include "engine/xml/lazy_xml.h"
+#include "engine/text/xml/lazy_xml.h"
 
 namespace millrace {
 

@@ -3,8 +3,8 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/er7_view.h"
-#include "engine/xml/part_name.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/part_name.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 
 #include "engine/datatype/delimiter.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <algorithm>
 #include <array>

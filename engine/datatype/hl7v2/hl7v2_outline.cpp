@@ -4,7 +4,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/text/byte_order_mark.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <QHash>
 

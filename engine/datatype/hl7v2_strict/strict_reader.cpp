@@ -6,8 +6,8 @@
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/hl7v2_strict/strict_value.h"
 #include "engine/datatype/xml_text_writer.h"
-#include "engine/xml/original_value.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/original_value.h"
+#include "engine/text/xml/xml_escaping.h"
 
 namespace millrace {
 

@@ -4,8 +4,8 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/hl7v2_strict/strict_parser.h"
 #include "engine/datatype/hl7v2_strict/strict_value.h"
-#include "engine/xml/original_value.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/original_value.h"
+#include "engine/text/xml/xml_reader.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/property_specs.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 namespace millrace {
 

@@ -3,7 +3,7 @@
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/ncpdp/ncpdp.h"
 #include "engine/datatype/ncpdp/ncpdp_vocabulary.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <vector>
 

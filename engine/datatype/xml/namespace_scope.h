@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 #include <QHash>
 

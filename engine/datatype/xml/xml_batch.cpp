@@ -4,8 +4,8 @@
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/xml/xml_batch_reader.h"
-#include "engine/xml/narrative.h"
-#include "engine/xml/xpath_query.h"
+#include "engine/text/xml/narrative.h"
+#include "engine/text/xml/xpath_query.h"
 
 #include <deque>
 

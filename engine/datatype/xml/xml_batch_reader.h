@@ -3,8 +3,8 @@
 
 #include "engine/datatype/batch_splitter.h"
 #include "engine/datatype/xml/namespace_scope.h"
-#include "engine/xml/libxml.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/libxml.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <set>
 

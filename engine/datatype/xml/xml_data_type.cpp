@@ -7,7 +7,7 @@
 #include "engine/datatype/property_specs.h"
 #include "engine/datatype/xml/xml_batch.h"
 #include "engine/datatype/xml/xml_outline.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
 #include "engine/datatype/outline_builder.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/config/property_tree.h"
 
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 namespace millrace {
 

@@ -5,7 +5,7 @@
 #include "engine/base/log.h"
 #include "engine/broker/administration.h"
 #include "engine/db/writer_pool.h"
-#include "engine/settings/broker_settings.h"
+#include "engine/model/settings/broker_settings.h"
 #include "engine/store/backup/restore_hold.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/certificate_store.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/messaging/workspace_as4.h"
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
 #include "engine/channel/message_trail.h"
+#include "engine/model/settings/broker_settings.h"
+#include "engine/net/amqp/message_codec.h"
 #include "engine/runtime/message_router.h"
-#include "engine/settings/broker_settings.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/certificate_store.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/client.h"
 #include "engine/as4/http/http_transport.h"
 #include "engine/as4/msh.h"
 #include "engine/connectors/as4/as4_access.h"
+#include "engine/net/amqp/client.h"
 #include "engine/workspace/as4_configuration_store.h"
 
 namespace millrace {

@@ -5,7 +5,7 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/hosting/connector_host.h"
-#include "engine/events/event_bus.h"
+#include "engine/model/event_bus/event_bus.h"
 #include "engine/workspace/channel_repository.h"
 
 #include <QDateTime>

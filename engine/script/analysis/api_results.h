@@ -3,7 +3,7 @@
 
 /// \file
 /// Tells what the methods of OIE's own classes and of Log4j return, where that is an object with
-/// methods that are not built in. engine/jvm/java_members.h does this for other classes.
+/// methods that are not built in. engine/base/jvm/java_members.h does this for other classes.
 /// Thread-safe.
 
 #include <QString>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/analysis/java_uses.h"
 
+#include "engine/base/jvm/java_members.h"
 #include "engine/base/literals.h"
-#include "engine/jvm/java_members.h"
 #include "engine/script/analysis/api_results.h"
 #include "engine/script/analysis/name_uses.h"
 #include "engine/script/analysis/script_tokens.h"

@@ -13,7 +13,7 @@
 #include "engine/model/values/value.h"
 #include "engine/script/e4x/e4x_limits.h"
 #include "engine/script/e4x/rewriter.h"
-#include "engine/xml/lazy_xml.h"
+#include "engine/text/xml/lazy_xml.h"
 
 #include <quickjs/quickjs.h>
 

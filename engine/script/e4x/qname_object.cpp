@@ -3,7 +3,7 @@
 
 #include "engine/script/e4x/xml_object.h"
 #include "engine/script/native_guard.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 namespace millrace::e4x {
 

@@ -3,8 +3,8 @@
 
 #include "engine/script/e4x/xml_list_cache.h"
 #include "engine/script/e4x/xml_writer.h"
-#include "engine/xml/part_name.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/part_name.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 #include <algorithm>
 #include <variant>

@@ -6,7 +6,7 @@
 #include "engine/script/e4x/qname_object.h"
 #include "engine/script/e4x/xml_method_call.h"
 #include "engine/script/e4x/xml_object.h"
-#include "engine/xml/xml_tokenizer.h"
+#include "engine/text/xml/xml_tokenizer.h"
 
 namespace millrace::e4x {
 

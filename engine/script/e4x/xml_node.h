@@ -11,7 +11,7 @@
 
 #include "engine/model/diagnostics/diagnostic.h"
 #include "engine/script/e4x/e4x_limits.h"
-#include "engine/xml/lazy_xml.h"
+#include "engine/text/xml/lazy_xml.h"
 
 #include <algorithm>
 #include <cstdint>

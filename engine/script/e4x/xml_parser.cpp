@@ -5,9 +5,9 @@
 #include "engine/script/e4x/xml_list.h"
 #include "engine/script/e4x/xml_list_cache.h"
 #include "engine/text/byte_order_mark.h"
-#include "engine/xml/narrative.h"
-#include "engine/xml/original_value.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/narrative.h"
+#include "engine/text/xml/original_value.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 #include "engine/script/e4x/xml_writer.h"
 
 #include "engine/base/budget.h"
-#include "engine/xml/original_value.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/original_value.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <algorithm>
 #include <optional>

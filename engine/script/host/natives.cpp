@@ -24,7 +24,7 @@
 #include "engine/script/realm/unshared_data.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QUuid>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/host/unsupported_calls.h"
 
-#include "engine/jvm/java_members.h"
+#include "engine/base/jvm/java_members.h"
 #include "engine/script/js/native_function.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"

@@ -6,8 +6,8 @@
 #include "engine/script/js/native_function.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/java_errors.h"
-#include "engine/xml/libxml.h"
-#include "engine/xml/xml_json_util.h"
+#include "engine/text/xml/libxml.h"
+#include "engine/text/xml/xml_json_util.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/budget.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/charset.h"
-#include "engine/xml/xml_escaping.h"
+#include "engine/text/xml/xml_escaping.h"
 
 #include <QHash>
 

@@ -6,7 +6,7 @@
 #include "engine/script/host/xml_output.h"
 #include "engine/script/host/xslt_values.h"
 #include "engine/text/charset.h"
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 #include <QRegularExpression>
 #include <QString>

@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/script/host/xslt.h"
 #include "engine/script/host/xslt_values.h"
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 #include <QRegularExpression>
 #include <QSet>

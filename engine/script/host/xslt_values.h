@@ -8,7 +8,7 @@
 ///
 /// The functions are reentrant and cannot fail.
 
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 namespace millrace {
 

@@ -8,7 +8,7 @@
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
 #include "engine/text/byte_order_mark.h"
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 
 #include <QHash>
 

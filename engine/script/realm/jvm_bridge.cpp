@@ -2,9 +2,9 @@
 #include "engine/script/realm/jvm_bridge.h"
 #include "engine/script/realm/script_failure.h"
 
-#include "engine/jvm/java_installation.h"
-#include "engine/jvm/java_members.h"
-#include "engine/jvm/jvm.h"
+#include "engine/base/jvm/java_installation.h"
+#include "engine/base/jvm/java_members.h"
+#include "engine/base/jvm/jvm.h"
 #include "engine/script/java_classes.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"

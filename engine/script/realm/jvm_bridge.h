@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/jvm/class_path.h"
+#include "engine/base/jvm/class_path.h"
 #include "engine/script/js/js.h"
 
 #include <chrono>

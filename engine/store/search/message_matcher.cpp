@@ -2,8 +2,8 @@
 #include "engine/store/search/message_matcher.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/base64_runs.h"
-#include "engine/search/search_pattern.h"
+#include "engine/model/matching/base64_runs.h"
+#include "engine/model/matching/search_pattern.h"
 #include "engine/store/search/decoded_text.h"
 #include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/base/result.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/patient_search.h"
 #include "engine/model/queries/message_query.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/patient_search.h"
 
 #include <QRegularExpression>
 

@@ -5,7 +5,7 @@
 #include "engine/datatype/dicom/dicom_charset.h"
 #include "engine/datatype/dicom/dicom_elements.h"
 #include "engine/datatype/dicom/dicom_values.h"
-#include "engine/search/base64_runs.h"
+#include "engine/model/matching/base64_runs.h"
 #include "engine/store/search/decoded_text.h"
 #include "engine/store/search/searchable_content.h"
 

@@ -5,7 +5,7 @@
 /// Reads the patients of a message: from HL7 v2 in ER7 or XML, CDA, FHIR in JSON or XML, X12 and
 /// DICOM. Relatives and doctors are not patients. The functions are thread-safe and cannot fail.
 
-#include "engine/search/patient_search.h"
+#include "engine/model/matching/patient_search.h"
 
 namespace millrace {
 

@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/model/errors/warning_state.h"
-#include "engine/search/base64_runs.h"
+#include "engine/model/matching/base64_runs.h"
 #include "engine/store/content/content_decoder.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_removal.h"

@@ -6,8 +6,8 @@
 /// and cannot fail.
 
 #include "engine/datatype/dicom/dicom_elements.h"
+#include "engine/model/matching/field_search.h"
 #include "engine/model/message/data_format.h"
-#include "engine/search/field_search.h"
 
 #include <QByteArray>
 #include <QString>

@@ -3,8 +3,8 @@
 
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/search/base64_runs.h"
-#include "engine/search/patient_search.h"
+#include "engine/model/matching/base64_runs.h"
+#include "engine/model/matching/patient_search.h"
 #include "engine/store/search/decoded_text.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(as4_tests
     FOLDERS
+        ../connectors/as4
+        ../model/settings
         ebms
         http
-        ../connectors/as4
-        ../settings
     DEPENDS
         millrace_as4
         millrace_as4_http

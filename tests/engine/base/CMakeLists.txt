@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(foundation_tests
     FOLDERS
+        ../datatype/fhir
         ../db
-        ../events
-        ../fhir
         ../model
+        ../model/event_bus
         ../text
-        ../xml
+        ../text/xml
     DEPENDS
         millrace_db
-        millrace_events
+        millrace_event_bus
         millrace_fhir
         millrace_model
         PkgConfig::libxml2

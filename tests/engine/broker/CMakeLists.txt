@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(broker_tests
     FOLDERS
-        ../amqp
+        ../net/amqp
     DEPENDS
         millrace_broker_server
         millrace_connectors

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/message_codec.h"
 #include "engine/broker/administration.h"
 #include "engine/broker/broker.h"
+#include "engine/net/amqp/message_codec.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/engine/store/test_database.h"
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(formats_tests
     FOLDERS
-        ../template
+        ../script/template
     DEPENDS
         millrace_channel_xml
         millrace_template

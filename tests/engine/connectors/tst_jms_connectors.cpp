@@ -4,9 +4,9 @@
 #include "engine/connectors/jms/jms_listener.h"
 #include "engine/connectors/jms/jms_sender.h"
 #include "engine/connectors/tls_plugins.h"
-#include "engine/settings/property_values.h"
-#include "tests/engine/amqp/running_broker.h"
+#include "engine/model/settings/property_values.h"
 #include "tests/engine/connectors/connector_fixture.h"
+#include "tests/engine/net/amqp/running_broker.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 

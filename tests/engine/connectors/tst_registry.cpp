@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/connectors/builtin_connectors.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "tests/engine/connectors/connector_fixture.h"
 #include "tests/support/test_main.h"
 

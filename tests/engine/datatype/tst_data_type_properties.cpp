@@ -4,7 +4,7 @@
 // sets the number of random messages (default 2000).
 
 #include "engine/datatype/data_type.h"
-#include "engine/xml/xml_reader.h"
+#include "engine/text/xml/xml_reader.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/amqp/message_codec.h"
 #include "engine/base/literals.h"
+#include "engine/net/amqp/message_codec.h"
 #include "engine/publisher/dispatcher.h"
 #include "tests/support/wait.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the destination, the script API and the service in an engine, with the embedded broker.
-#include "engine/amqp/client.h"
-#include "engine/amqp/message_codec.h"
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
+#include "engine/net/amqp/client.h"
+#include "engine/net/amqp/message_codec.h"
 #include "tests/engine/publisher/fake_broker.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/engine/services/preview_fixture.h"

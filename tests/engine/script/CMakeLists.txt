@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(script_tests
     FOLDERS
-        ../script_database
+        database
     DEPENDS
         millrace_datatype
         millrace_script

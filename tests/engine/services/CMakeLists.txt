@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 millrace_add_module_tests(services_tests
     FOLDERS
-        ../message_jobs
-        ../preview
+        ../channel/preview
         ../runtime
-        ../test_peer
+        ../runtime/jobs
+        ../testing/peer
         ../workspace
-        ../workspace_files
+        ../workspace/files
     DEPENDS
         millrace_attachable
         millrace_authoring

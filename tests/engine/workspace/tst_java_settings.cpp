@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests a channel's Java setting, the workspace's resources, and the choice of Java at deployment.
 #include "engine/authoring/documents.h"
+#include "engine/base/jvm/java_installation.h"
 #include "engine/base/log.h"
-#include "engine/jvm/java_installation.h"
 #include "engine/services/engine.h"
 #include "tests/support/test_main.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the AS4 page with a fake service.
-#include "engine/settings/as4_configuration.h"
+#include "engine/model/settings/as4_configuration.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/admin_page_driver.h"
 #include "tests/ui/as4/fake_as4_service.h"

@@ -2,7 +2,7 @@
 // Tests the Summary and Destinations pages in a main window of 1280×720.
 
 #include "engine/authoring/connector_types.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"

@@ -5,7 +5,7 @@
 #include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
 #include "engine/channel_xml/channel_writer.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"

@@ -6,7 +6,7 @@
 #include "engine/api/broker_service.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
-#include "engine/settings/property_values.h"
+#include "engine/model/settings/property_values.h"
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"

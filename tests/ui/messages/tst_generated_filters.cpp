@@ -3,9 +3,9 @@
 // offers keeps or removes the message that it came from. CI takes every second message, and leaves
 // out the largest channels, which have dozens of similar destinations; MILLRACE_NIGHTLY=1 does not.
 #include "engine/base/literals.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/filter_words.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/message_filter.h"
 #include "engine/services/engine.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/idle.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the message filter's grammar, error messages and completion.
 #include "engine/base/literals.h"
-#include "engine/search/field_search.h"
-#include "engine/search/filter_time.h"
-#include "engine/search/filter_words.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/filter_time.h"
+#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/message_filter.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/filter/filter_completion.h"
 #include "ui/messages/filter/saved_searches.h"

@@ -3,7 +3,7 @@
 // filtering.
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "ui/core/message_text.h"

@@ -6,7 +6,7 @@
 // MILLRACE_SEED selects other values and damage.
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
-#include "engine/channel_tests/deidentification.h"
+#include "engine/testing/deidentification.h"
 #include "tests/support/test_main.h"
 #include "ui/messages/browser/ticket_report.h"
 #include "ui/viewer/patient_mask.h"

@@ -2,7 +2,7 @@
 // Tests what the trees, the typed text and the data types contribute to a mapping table.
 #include "engine/authoring/documents.h"
 #include "engine/authoring/samples/hl7_problems.h"
-#include "engine/fhir/validator.h"
+#include "engine/datatype/fhir/validator.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/field_search.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/list_columns.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/list_columns.h"
 #include "ui/messages/browser/message_list_model.h"
 
 #include <QSettings>

@@ -3,9 +3,9 @@
 
 #include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
-#include "engine/search/field_change_terms.h"
-#include "engine/search/field_search.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/field_change_terms.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/isolation.h"
 #include "ui/hl7/hl7_codes.h"
 #include "ui/theme/fonts.h"

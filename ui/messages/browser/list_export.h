@@ -3,7 +3,7 @@
 
 #include "engine/api/message_search.h"
 #include "engine/base/durable_file.h"
-#include "engine/search/list_columns.h"
+#include "engine/model/matching/list_columns.h"
 
 namespace millrace::ui {
 

@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
-#include "engine/search/field_stage.h"
-#include "engine/search/list_columns.h"
+#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/list_columns.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/widgets/cell_delegates.h"

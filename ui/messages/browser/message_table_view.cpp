@@ -2,8 +2,8 @@
 #include "ui/messages/browser/message_table_view.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/message_filter.h"
-#include "engine/search/patient_search.h"
+#include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/patient_search.h"
 #include "ui/core/message_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"

@@ -2,8 +2,8 @@
 #include "ui/messages/browser/messages_page.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/filter_words.h"
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/channel_list.h"
 #include "ui/core/diagnostic_menu.h"
 #include "ui/core/script_target.h"

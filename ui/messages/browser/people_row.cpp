@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/patient_search.h"
+#include "engine/model/matching/patient_search.h"
 #include "ui/messages/browser/job_scope.h"
 #include "ui/theme/fonts.h"
 #include "ui/viewer/patient_mask.h"

@@ -3,7 +3,7 @@
 
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/list_columns.h"
+#include "engine/model/matching/list_columns.h"
 #include "ui/messages/browser/copy_editor.h"
 #include "ui/messages/browser/copy_questions.h"
 #include "ui/messages/browser/people_row.h"

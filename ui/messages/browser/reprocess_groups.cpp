@@ -2,7 +2,7 @@
 #include "ui/messages/browser/reprocess_groups.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/filter_words.h"
+#include "engine/model/matching/filter_words.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/browser/reprocess_plan_text.h"
 #include "ui/theme/fonts.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messages/browser/search_scope_button.h"
 
-#include "engine/search/message_filter.h"
+#include "engine/model/matching/message_filter.h"
 #include "ui/core/channel_list.h"
 #include "ui/widgets/exclusive_choice.h"
 

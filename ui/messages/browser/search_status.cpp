@@ -3,8 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "engine/search/patient_search.h"
-#include "engine/search/value_lists.h"
+#include "engine/model/matching/patient_search.h"
+#include "engine/model/matching/value_lists.h"
 #include "ui/messages/browser/message_list_model.h"
 #include "ui/messages/filter/search_bar.h"
 #include "ui/widgets/text.h"

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/message_filter.h"
 #include "engine/model/message/message_status.h"
-#include "engine/search/filter_words.h"
-#include "engine/search/message_filter.h"
 
 #include <QCoreApplication>
 #include <QDate>

@@ -2,7 +2,7 @@
 #include "ui/messages/filter/filter_line.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/filter_words.h"
+#include "engine/model/matching/filter_words.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/small_rows.h"

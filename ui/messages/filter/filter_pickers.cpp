@@ -2,7 +2,7 @@
 #include "ui/messages/filter/filter_pickers.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/filter_words.h"
+#include "engine/model/matching/filter_words.h"
 #include "ui/core/isolation.h"
 #include "ui/core/message_text.h"
 #include "ui/messages/filter/filter_line.h"

@@ -2,7 +2,7 @@
 #include "ui/messages/filter/saved_searches.h"
 
 #include "engine/base/literals.h"
-#include "engine/search/field_stage.h"
+#include "engine/model/matching/field_stage.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,7 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/net/certificates.h"
 #include "engine/store/spool/spool.h"
-#include "engine/xml/libxml.h"
+#include "engine/text/xml/libxml.h"
 #include "tests/support/test_main.h"
 
 #include <QCryptographicHash>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/rpc/remote_engine.h"
-#include "tests/engine/rpc/served_engine.h"
+#include "engine/services/rpc/remote_engine.h"
 #include "tests/engine/services/folder_fixture.h"
+#include "tests/engine/services/rpc/served_engine.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "tests/ui/workspace_fixture.h"

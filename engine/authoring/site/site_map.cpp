@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/site/site_map.h"
+
+#include "engine/authoring/channel_routes.h"
+#include "engine/authoring/site/connector_address.h"
+#include "engine/model/config/property_spec.h"
+#include "engine/model/settings/property_values.h"
+
+#include <QCoreApplication>
+
+namespace millrace::site {
+
+namespace {
+
+// Returns the port of a listener's or host's address, or the variable that stands for it.
+QString portOf(const ConnectorAddress &address)
+{
+    const QString afterHost = address.place.section(u']', -1);
+    if (afterHost.contains(u':'))
+        return afterHost.section(u':', -1);
+    return address.encryption == ConnectorAddress::Encryption::Tls ? u"443"_s : u"80"_s;
+}
+
+bool isOnThisMachine(const ConnectorAddress &address)
+{
+    const QString host = address.place.chopped(
+        address.place.endsWith(u':' + portOf(address)) ? portOf(address).size() + 1 : 0);
+    return host.isEmpty() || HostAndPort{host}.isLoopback();
+}
+
+// Is the same for a listener and for the senders that reach it.
+QString socketKey(const ConnectorAddress &address)
+{
+    return isOnThisMachine(address) ? portOf(address) : address.place.toLower();
+}
+
+class MapBuilder
+{
+public:
+    MapBuilder(const Site &site, MapUse use)
+        : m_site(site), m_use(use), m_finder(site.libraries, site.globalScripts)
+    {}
+
+    SiteMap build(const EndpointList &used)
+    {
+        for (const ChannelConfig &channel : m_site.channels) {
+            const QString detail = channel.enabled ? QString() : text(SpecText::tr("Disabled"));
+            m_byId[channel.id] = m_byName[channel.name] = node(
+                channel.id, {MapNode::Kind::Channel, channel.name, detail, channel.id});
+        }
+        for (const ChannelConfig &channel : m_site.channels)
+            addSource(channel);
+        for (const ChannelConfig &channel : m_site.channels)
+            addOutputs(channel);
+        for (const EndpointRow &row : used.rows)
+            addScriptUses(row);
+        return std::move(m_map);
+    }
+
+private:
+    QString text(const QString &english) const
+    {
+        return m_use == MapUse::Window
+            ? QCoreApplication::translate("PropertySpec", qUtf8Printable(english))
+            : english;
+    }
+
+    ConnectorAddress address(const ConnectorConfig &connector) const
+    {
+        return addressOf(connector, m_site.configuration,
+                         m_use == MapUse::Window ? ConfigurationValues::Shown
+                                                 : ConfigurationValues::Omitted);
+    }
+
+    // Adds `wanted`, unless a node with the same texts has been added for `scope`.
+    size_t node(const QString &scope, const MapNode &wanted)
+    {
+        const auto [entry, isNew] = m_nodes.try_emplace(
+            std::tuple(wanted.kind, scope, wanted.title, wanted.detail), m_map.nodes.size());
+        if (isNew)
+            m_map.nodes.push_back(wanted);
+        return entry->second;
+    }
+
+    void connect(size_t from, size_t to, const ChannelId &channel,
+                 std::optional<MetaDataId> connector)
+    {
+        const auto [entry, isNew] = m_routes.try_emplace({from, to}, m_map.routes.size());
+        if (isNew)
+            m_map.routes.push_back({from, to, channel});
+        if (connector)
+            m_map.routes[entry->second].connectors.insert(*connector);
+    }
+
+    QString protocolText(const ConnectorAddress &address) const
+    {
+        if (address.encryption != ConnectorAddress::Encryption::Tls || address.protocol == u"HTTPS")
+            return address.protocol;
+        return text(SpecText::tr("%1 with TLS")).arg(address.protocol);
+    }
+
+    size_t nodeOf(const ChannelId &channel, const ConnectorConfig &connector,
+                  const ConnectorAddress &address)
+    {
+        using enum ConnectorAddress::Kind;
+        if (address.kind == Unknown) {
+            const QString title = connector.isSource() ? text(SpecText::tr("Unknown sender"))
+                                                       : connector.name;
+            return node(channel, {MapNode::Kind::Unknown, title, connector.transportName});
+        }
+
+        QString detail = protocolText(address);
+        if (address.isComputed) {
+            return node(channel,
+                        {MapNode::Kind::Unknown, text(SpecText::tr("Unknown address")),
+                         detail + u' ' + address.place});
+        }
+        if (address.place.isEmpty())
+            return node(channel, {MapNode::Kind::System, connector.transportName});
+
+        const QString title = address.kind == Listener && isOnThisMachine(address)
+            ? text(SpecText::tr("Port %1")).arg(portOf(address))
+            : address.place;
+        if (address.kind == Storage && !address.path.isEmpty())
+            detail += u' ' + Endpoint::ofFolder(address.path, {}).address;
+        // What is written to a host or database need not be what is read from it.
+        const bool isOnlyRead = connector.isSource() && address.kind != Storage;
+        return node(isOnlyRead ? u"source"_s : QString(), {MapNode::Kind::System, title, detail});
+    }
+
+    void addSource(const ChannelConfig &channel)
+    {
+        const ConnectorAddress source = address(channel.source);
+        if (source.kind == ConnectorAddress::Kind::None)
+            return;
+        const size_t sender = nodeOf(channel.id, channel.source, source);
+        connect(sender, m_byId[channel.id], channel.id, sourceMetaDataId);
+        if (source.kind == ConnectorAddress::Kind::Listener && !source.isComputed
+            && channel.enabled)
+            m_listeners[socketKey(source)].insert(sender);
+    }
+
+    size_t targetOf(const ChannelId &channel, const authoring::ChannelRoute &route)
+    {
+        using enum authoring::ChannelRoute::By;
+        const auto unknown = [&](const QString &why) {
+            return node(channel,
+                        {MapNode::Kind::Unknown, text(SpecText::tr("Unknown channel")), why});
+        };
+        if (route.by == Computed)
+            return unknown(text(SpecText::tr("chosen by a script")));
+
+        const QString target = route.isChannelWriter
+            ? withConfiguration(route.target, m_site.configuration)
+            : route.target;
+        const std::map<QString, size_t> &channels = route.by == Id ? m_byId : m_byName;
+        if (const auto found = channels.find(target); found != channels.end())
+            return found->second;
+        if (route.isChannelWriter && hasVariable(target.toUtf8()))
+            return unknown(text(SpecText::tr("chosen by a variable")));
+        return node(
+            {},
+            {MapNode::Kind::Unknown, route.target, text(SpecText::tr("not in this workspace"))});
+    }
+
+    void addOutputs(const ChannelConfig &channel)
+    {
+        const size_t from = m_byId[channel.id];
+        for (const authoring::ChannelRoute &route : m_finder.routesOf(channel)) {
+            if (!route.isChannelWriter)
+                connect(from, targetOf(channel.id, route), channel.id, std::nullopt);
+            else if (!route.target.isEmpty() && route.target != u"none")
+                connect(from, targetOf(channel.id, route), channel.id, route.connector);
+        }
+
+        for (const ConnectorConfig &destination : channel.destinations) {
+            const ConnectorAddress target = address(destination);
+            if (!destination.enabled || target.kind == ConnectorAddress::Kind::None)
+                continue;
+            const auto local = target.kind == ConnectorAddress::Kind::Host
+                    && !target.place.isEmpty()
+                ? m_listeners.find(socketKey(target))
+                : m_listeners.end();
+            const std::set<size_t> receivers = local == m_listeners.end()
+                ? std::set{nodeOf(channel.id, destination, target)}
+                : local->second;
+            for (const size_t receiver : receivers)
+                connect(from, receiver, channel.id, destination.metaDataId);
+        }
+    }
+
+    void addScriptUses(const EndpointRow &row)
+    {
+        const Endpoint &endpoint = row.rule.endpoint;
+        if (endpoint.kind != Endpoint::Kind::Host && endpoint.kind != Endpoint::Kind::Database)
+            return;
+        for (const EndpointUser &user : row.users) {
+            if (user.kind != EndpointUser::Kind::Script || !m_byId.contains(user.channel))
+                continue;
+            const MapNode used{MapNode::Kind::System, endpoint.address,
+                               text(SpecText::tr("used by a script"))};
+            if (endpoint.role == Endpoint::Role::Source)
+                connect(node(u"source"_s, used), m_byId[user.channel], user.channel, std::nullopt);
+            else
+                connect(m_byId[user.channel], node({}, used), user.channel, std::nullopt);
+        }
+    }
+
+    const Site &m_site;
+    const MapUse m_use;
+    const authoring::RouteFinder m_finder;
+    SiteMap m_map;
+    std::map<std::tuple<MapNode::Kind, QString, QString, QString>, size_t> m_nodes;
+    std::map<std::pair<size_t, size_t>, size_t> m_routes;
+    std::map<QString, size_t> m_byId;
+    std::map<QString, size_t> m_byName;
+    std::map<QString, std::set<size_t>> m_listeners; // By socketKey().
+};
+
+} // namespace
+
+Site readSite(const EngineServices &services)
+{
+    Site site{{},
+              services.configuration.codeTemplateLibraries(),
+              services.configuration.globalScripts(),
+              services.configuration.configurationMap()};
+    for (const ChannelSnapshot &snapshot : services.channels.snapshots()) {
+        if (Result<ChannelConfig> channel = services.channels.channelConfig(snapshot.id))
+            site.channels.push_back(std::move(*channel)); // Otherwise it has just been deleted.
+    }
+    return site;
+}
+
+SiteMap mapOf(const Site &site, MapUse use, const EndpointList &used)
+{
+    return MapBuilder(site, use).build(used);
+}
+
+SiteMap partOf(const SiteMap &map, const std::set<ChannelId> &channels)
+{
+    const auto isChosen = [&](size_t node) { return channels.contains(map.nodes[node].channel); };
+    std::set<size_t> written; // The systems that a chosen channel sends to.
+    std::set<size_t> read;
+    for (const MapRoute &route : map.routes) {
+        if (isChosen(route.from) && map.nodes[route.to].channel.isEmpty())
+            written.insert(route.to);
+        if (isChosen(route.to) && map.nodes[route.from].channel.isEmpty())
+            read.insert(route.from);
+    }
+
+    SiteMap part;
+    std::map<size_t, size_t> indexes;
+    const auto keep = [&](size_t node) {
+        const auto [entry, isNew] = indexes.try_emplace(node, part.nodes.size());
+        if (isNew) {
+            MapNode &kept = part.nodes.emplace_back(map.nodes[node]);
+            kept.isNeighbor = kept.kind == MapNode::Kind::Channel && !isChosen(node);
+        }
+        return entry->second;
+    };
+    for (size_t node = 0; node < map.nodes.size(); ++node) {
+        if (isChosen(node))
+            keep(node);
+    }
+    for (const MapRoute &route : map.routes) {
+        if (isChosen(route.from) || isChosen(route.to) || written.contains(route.from)
+            || read.contains(route.to))
+            part.routes.push_back(
+                {keep(route.from), keep(route.to), route.channel, route.connectors});
+    }
+    return part;
+}
+
+} // namespace millrace::site

@@ -1,8 +1,0 @@
-# SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module(millrace_events
-    DEPENDS
-        millrace_base
-        millrace_model
-    SOURCES
-        event_bus.cpp
-)

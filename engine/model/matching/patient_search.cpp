@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/model/matching/patient_search.h"
+
+#include "engine/base/literals.h"
+#include "engine/model/matching/filter_words.h"
+
+#include <QCryptographicHash>
+#include <QDate>
+#include <QLocale>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+constexpr int personKeyDigits = 8;
+
+// Unicode does not decompose these letters, but keyboards without them write them like this.
+const char *plainSpellingOf(char32_t letter)
+{
+    switch (letter) {
+    case U'ß': return "ss";
+    case U'æ': return "ae";
+    case U'œ': return "oe";
+    case U'ø': return "o";
+    case U'ł': return "l";
+    case U'đ':
+    case U'ð': return "d";
+    case U'ħ': return "h";
+    case U'ı': return "i";
+    case U'þ': return "th";
+    default: return nullptr;
+    }
+}
+
+void appendWithoutAccent(char32_t original, QString &text)
+{
+    const char32_t c = QChar::toCaseFolded(original);
+    const bool isAccent = c >= 0x300 && c <= 0x36f;
+    const bool isApostrophe = c == 0x2bc; // Unicode calls this one a letter.
+    if (isAccent || c == QChar::ByteOrderMark)
+        return;
+
+    if (isApostrophe || (!QChar::isLetterOrNumber(c) && !QChar::isMark(c))) {
+        text += u' ';
+    } else if (const char *plain = plainSpellingOf(c)) {
+        text += QLatin1String(plain);
+    } else if (QChar::decompositionTag(c) == QChar::NoDecomposition) {
+        text += QStringView(QChar::fromUcs4(c));
+    } else {
+        for (const char32_t part : QChar::decomposition(c).toUcs4())
+            appendWithoutAccent(part, text);
+    }
+}
+
+bool isDigitAt(const QByteArray &text, qsizetype at)
+{
+    return at >= 0 && at < text.size() && text[at] >= '0' && text[at] <= '9';
+}
+
+// Punctuation between digits does not end a word, so that 123 is no word of 123-45-6789.
+QByteArrayList wordsOfPatient(const QString &text)
+{
+    QByteArray folded = withoutAccents(text.toUtf8()).toLower();
+    for (qsizetype at = 0; at < folded.size(); ++at) {
+        const char c = folded[at];
+        const bool joinsDigits = (c == '-' || c == '.' || c == '/') && isDigitAt(folded, at - 1)
+            && isDigitAt(folded, at + 1);
+        if (uchar(c) < 0x80 && !QChar::isLetterOrNumber(uchar(c)) && !joinsDigits)
+            folded[at] = ' ';
+    }
+    QByteArrayList words = folded.split(' ');
+    words.removeAll(QByteArray());
+    return words;
+}
+
+// Turns "11 Feb 1944" and "February 11, 1944" into "1944-2-11". Without the spaces, it could be an
+// identifier.
+QString withNumberedMonths(QString text)
+{
+    static const QRegularExpression date(
+        uR"((?<!\S)(?|(\d\d?)\.? +([a-z]{3,9})|()([a-z]{3,9})\.? +(\d\d?))[.,]? +(\d{4})(?!\S))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = date.match(text);
+    for (int month = 1; match.hasMatch() && month <= 12; ++month) {
+        if (!QLocale::c().monthName(month).startsWith(match.captured(2), Qt::CaseInsensitive))
+            continue;
+        const QString day = match.captured(1) + match.captured(3);
+        return text.replace(match.capturedStart(), match.capturedLength(),
+                            u"%1-%2-%3"_s.arg(match.captured(4), QString::number(month), day));
+    }
+    return text;
+}
+
+QByteArrayList birthDatesMeantBy(const QByteArray &word)
+{
+    static const QRegularExpression yearFirst(
+        uR"(\A(?|(\d{4})(\d\d)(\d\d)|(\d{4})[-./](\d\d?)[-./](\d\d?))\z)"_s);
+    static const QRegularExpression yearLast(uR"(\A(\d\d?)[-./](\d\d?)[-./](\d\d|\d{4})\z)"_s);
+    QByteArrayList dates;
+    const auto add = [&dates](const QString &year, const QString &month, const QString &day) {
+        constexpr int leapYear = 2000;
+        if (QDate::isValid(leapYear, month.toInt(), day.toInt()))
+            dates += u"%1%2%3"_s
+                         .arg(year, month.rightJustified(2, u'0'), day.rightJustified(2, u'0'))
+                         .toLatin1();
+    };
+
+    const QString text = QString::fromUtf8(word);
+    if (const QRegularExpressionMatch iso = yearFirst.match(text); iso.hasMatch()) {
+        add(iso.captured(1), iso.captured(2), iso.captured(3));
+    } else if (const QRegularExpressionMatch local = yearLast.match(text); local.hasMatch()) {
+        add(local.captured(3), local.captured(1), local.captured(2));
+        add(local.captured(3), local.captured(2), local.captured(1));
+    }
+    return dates;
+}
+
+bool isBornOn(const Patient &patient, const QByteArray &date)
+{
+    const QByteArray born = patient.birthDate.toLatin1();
+    if (date.size() == 6)
+        return born.size() == 8 && born.endsWith(date);
+    return born.startsWith(date);
+}
+
+const QRegularExpression &personKeyPattern()
+{
+    static const QRegularExpression key(uR"((?<!\S)#p([0-9a-f]{%1})(?!\S))"_s.arg(personKeyDigits));
+    return key;
+}
+
+QString spacedPatientWords(QString text)
+{
+    static const QRegularExpression separator(uR"([,·…*"])"_s);
+    return text.replace(separator, u" "_s).simplified();
+}
+
+} // namespace
+
+QByteArray withoutAccents(const QByteArray &text)
+{
+    uchar all = 0;
+    for (const char c : text)
+        all |= uchar(c);
+    if (all < 0x80)
+        return text;
+
+    const auto isAsciiByte = [](char c) { return uchar(c) < 0x80; };
+    QByteArray result;
+    result.reserve(text.size());
+    for (const char *at = text.begin(); at != text.end();) {
+        const char *const start = std::find_if_not(at, text.end(), isAsciiByte);
+        const char *const end = std::find_if(start, text.end(), isAsciiByte);
+        QString plain;
+        for (const char32_t c : QString::fromUtf8(start, end - start).toUcs4())
+            appendWithoutAccent(c, plain);
+        result.append(at, start - at).append(plain.toUtf8());
+        at = end;
+    }
+    return result;
+}
+
+Person Patient::person() const
+{
+    const auto shown = std::ranges::find(identifiers, false, &PatientIdentifier::isConfidential);
+    PatientIdentifier identifier = identifiers.empty() ? PatientIdentifier() : identifiers.front();
+    if (shown != identifiers.end())
+        identifier = *shown;
+
+    const QByteArrayList parts{identifier.value.toUtf8(), identifier.authority.toUtf8(),
+                               wordsOfPatient(name).join(' '), birthDate.toLatin1()};
+    const QByteArray digest = QCryptographicHash::hash(parts.join('\n'),
+                                                       QCryptographicHash::Sha256);
+    if (identifier.isConfidential)
+        identifier = {};
+
+    QStringList date{birthDate.left(4), birthDate.mid(4, 2), birthDate.mid(6)};
+    date.removeAll(QString());
+    return {name, date.join(u'-'), identifier.value, identifier.authority,
+            QString::fromLatin1(digest.toHex().first(personKeyDigits))};
+}
+
+PatientSearch::PatientSearch(const QString &text)
+    : m_key(personKeyPattern().match(text).captured(1))
+{
+    const QString typed = withNumberedMonths(QString(text).remove(personKeyPattern()));
+    for (const QString &token : spacedPatientWords(typed).split(u' ')) {
+        const QByteArrayList parts = wordsOfPatient(token);
+        if (parts.size() > 1 && std::ranges::any_of(token, [](QChar c) { return c.isDigit(); }))
+            m_identifiers.push_back(parts);
+    }
+
+    const QByteArrayList words = wordsOfPatient(typed);
+    for (const QByteArray &word : words) {
+        // A number that stands alone is an identifier.
+        const bool mayBeYear = words.size() > 1 && word.size() == 4 && word.toInt() >= 1800;
+        m_words.push_back({word, mayBeYear ? QByteArrayList{word} : birthDatesMeantBy(word)});
+    }
+}
+
+bool PatientSearch::matches(const Patient &patient) const
+{
+    QStringList texts = patient.nameParts;
+    for (const PatientIdentifier &identifier : patient.identifiers)
+        texts += identifier.value;
+    const QByteArrayList known = wordsOfPatient(texts.join(u' '));
+
+    const auto isKnown = [&](const Word &word) {
+        return known.contains(word.text)
+            || std::ranges::any_of(word.dates, std::bind_front(isBornOn, std::cref(patient)));
+    };
+    const auto isInOneText = [&texts](const QByteArrayList &parts) {
+        return std::ranges::any_of(texts, [&parts](const QString &text) {
+            const QByteArrayList words = wordsOfPatient(text);
+            return !std::ranges::search(words, parts).empty();
+        });
+    };
+    return !isEmpty() && std::ranges::all_of(m_words, isKnown)
+        && std::ranges::all_of(m_identifiers, isInOneText)
+        && (m_key.isEmpty() || m_key == patient.person().key);
+}
+
+QStringList searchedPatients(const MessageQuery &query)
+{
+    QStringList terms;
+    for (const ContentCondition &condition : query.contents) {
+        if (condition.kind == ContentCondition::Kind::Patient
+            && condition.wanted == Wanted::Present)
+            terms += condition.text;
+    }
+    return terms;
+}
+
+bool searchesPatient(const MessageQuery &query)
+{
+    return !searchedPatients(query).isEmpty();
+}
+
+QString personLabel(const Person &person, const std::vector<Person> &all)
+{
+    const bool hasLookalike = std::ranges::any_of(all, [&person](const Person &other) {
+        return other.identifier == person.identifier && other.authority != person.authority;
+    });
+    QStringList parts{person.name, person.birthDate, person.identifier};
+    if (hasLookalike && !person.authority.isEmpty())
+        parts.last() += u" (%1)"_s.arg(person.authority);
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+QString patientTerm(const QString &text)
+{
+    return u"patient:\"%1\""_s.arg(spacedPatientWords(text));
+}
+
+QString personTerm(const Person &person)
+{
+    // The words let the word lists help, and tell the user whom the key stands for.
+    return patientTerm(u"%1 %2 #p%3"_s.arg(person.name, person.identifier, person.key));
+}
+
+QString withPatientAsText(const QString &line)
+{
+    QStringList parts;
+    for (const FilterTerm &term : splitFilter(line)) {
+        const FilterKeyword *keyword = filterKeyword(term.key);
+        if (!keyword || keyword->key != FilterKey::Patient || term.op != FilterOperator::Colon
+            || term.isNegated) {
+            parts += line.mid(term.start, term.length);
+            continue;
+        }
+
+        static const QRegularExpression plain(uR"(\A\w[\w./-]*\z)"_s,
+                                              QRegularExpression::UseUnicodePropertiesOption);
+        const QString words = spacedPatientWords(QString(term.value).remove(personKeyPattern()));
+        for (const QString &word : words.split(u' ', Qt::SkipEmptyParts))
+            parts += word.contains(plain) ? word : u"\"%1\""_s.arg(word);
+    }
+    return parts.join(u' ');
+}
+
+} // namespace millrace

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_testing
+    DEPENDS
+        millrace_base
+        millrace_model
+        millrace_authoring
+        millrace_store
+    PRIVATE_DEPENDS
+        millrace_channel
+        millrace_channel_xml
+        millrace_preview
+        millrace_script
+        millrace_xml
+    SOURCES
+        assumptions.cpp
+        changing_values.cpp
+        channel_edits.cpp
+        channel_runner.cpp
+        code_units.cpp
+        deidentification.cpp
+        effect_collector.cpp
+        effect_count.cpp
+        history_aggregator.cpp
+        history_check.cpp
+        hl7_xml_values.cpp
+        ignore_rules.cpp
+        imported_results.cpp
+        message_results.cpp
+        oie_syntax.cpp
+        output_comparison.cpp
+        sample_outcomes.cpp
+        saved_tests.cpp
+        script_lists.cpp
+        stored_input.cpp
+        stored_samples.cpp
+        test_files.cpp
+)
