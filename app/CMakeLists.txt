@@ -24,7 +24,6 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/channel_control.cpp
         cli/commands/channels.cpp
         cli/commands/connector_action.cpp
-        cli/commands/console.cpp
         cli/commands/endpoints.cpp
         cli/commands/engine_access.cpp
         cli/commands/events.cpp
@@ -35,7 +34,6 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/history.cpp
         cli/commands/import.cpp
         cli/commands/java.cpp
-        cli/commands/listing.cpp
         cli/commands/lookup.cpp
         cli/commands/message_jobs.cpp
         cli/commands/message_queries.cpp
@@ -44,23 +42,15 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/oie.cpp
         cli/commands/preview.cpp
         cli/commands/preview_options.cpp
-        cli/commands/problem_places.cpp
-        cli/commands/progress_line.cpp
         cli/commands/pruner.cpp
         cli/commands/publish.cpp
-        cli/commands/record_text.cpp
         cli/commands/relay.cpp
         cli/commands/report.cpp
-        cli/commands/reprocess_plan_output.cpp
         cli/commands/serve.cpp
         cli/commands/storage.cpp
-        cli/commands/table_layouts.cpp
-        cli/commands/terminal.cpp
         cli/commands/test_peer.cpp
-        cli/commands/test_report.cpp
         cli/commands/test_updates.cpp
         cli/commands/testing.cpp
-        cli/commands/text_table.cpp
         cli/commands/warnings.cpp
         cli/commands/workspace.cpp
         cli/commands/workspace_check.cpp
@@ -68,6 +58,16 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/message_json.cpp
         cli/message_selection.cpp
         cli/monitor_json.cpp
+        cli/output/console.cpp
+        cli/output/listing.cpp
+        cli/output/problem_places.cpp
+        cli/output/progress_line.cpp
+        cli/output/record_text.cpp
+        cli/output/reprocess_plan_output.cpp
+        cli/output/table_layouts.cpp
+        cli/output/terminal.cpp
+        cli/output/test_report.cpp
+        cli/output/text_table.cpp
         cli/program.cpp
         cli/ssh_dialer.cpp
         cli/workspace_folder.cpp

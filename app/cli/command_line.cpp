@@ -2,7 +2,7 @@
 #include "app/cli/command_line.h"
 
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/table_layouts.h"
+#include "app/cli/output/table_layouts.h"
 #include "app/cli/workspace_folder.h"
 #include "engine/base/literals.h"
 #include "engine/script/near_miss.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/desktop/application.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
 #include "app/cli/control_socket.h"
+#include "app/cli/output/console.h"
 #include "app/cli/ssh_dialer.h"
 #include "app/cli/workspace_folder.h"
 #include "app/desktop/desktop_keyring.h"

@@ -6,8 +6,8 @@
 #include "app/server/engine_process.h"
 #include "engine/services/engine.h"
 #include "engine/services/rpc/remote_engine.h"
-#include "ui/shell/attach_dialog.h"
 #include "ui/shell/attached_engine.h"
+#include "ui/shell/dialogs/attach_dialog.h"
 
 #include <QLockFile>
 #include <QObject>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/commands/console.h"
+#include "app/cli/output/console.h"
 #include "app/cli/program.h"
 #include "app/version.h"
 #include "engine/base/large_blocks.h"

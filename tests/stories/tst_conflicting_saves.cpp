@@ -13,7 +13,7 @@
 #include "ui/endpoints/endpoint_labels.h"
 #include "ui/servers/server_dialogs.h"
 #include "ui/settings/resource_dialog.h"
-#include "ui/shell/tags_dialog.h"
+#include "ui/shell/dialogs/tags_dialog.h"
 #include "ui/testing/recorded_calls_dialog.h"
 #include "ui/widgets/error_line.h"
 #include "ui/widgets/message_bar.h"

@@ -14,7 +14,7 @@
 #include "ui/document/channel_documents.h"
 #include "ui/document/channel_edits.h"
 #include "ui/document/step_edits.h"
-#include "ui/shell/locator.h"
+#include "ui/shell/locator/locator.h"
 #include "ui/shell/page_panes.h"
 
 #include <QFileDialog>

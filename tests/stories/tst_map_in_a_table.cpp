@@ -12,7 +12,7 @@
 #include "ui/document/field_rule.h"
 #include "ui/document/step_text.h"
 #include "ui/search/searched_fields.h"
-#include "ui/shell/remedy_dialogs.h"
+#include "ui/shell/dialogs/remedy_dialogs.h"
 #include "ui/steps/step_delegate.h"
 #include "ui/steps/step_list_pane.h"
 #include "ui/widgets/message_bar.h"

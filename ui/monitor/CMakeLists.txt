@@ -20,6 +20,6 @@ millrace_add_module(millrace_ui_monitor AUTOMOC COLD
         state_panel.cpp
         tail_panel.cpp
         timings_panel.cpp
-        trace_page.cpp
-        trace_view.cpp
+        trace/trace_page.cpp
+        trace/trace_view.cpp
 )

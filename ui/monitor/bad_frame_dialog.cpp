@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/theme/fonts.h"
-#include "ui/viewer/hex_view.h"
+#include "ui/viewer/documents/hex_view.h"
 #include "ui/widgets/text.h"
 
 #include <QDialogButtonBox>

@@ -6,8 +6,8 @@
 #include "ui/core/value_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/status_chip.h"
-#include "ui/viewer/display_text.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/viewer/text/display_text.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/preview/content_changes.h"
 
-#include "ui/viewer/named_fields.h"
+#include "ui/viewer/text/named_fields.h"
 
 #include <QCoreApplication>
 

@@ -10,8 +10,8 @@
 #include "ui/document/channel_edits.h"
 #include "ui/preview/sample_menu.h"
 #include "ui/preview/script_texts.h"
-#include "ui/viewer/display_text.h"
 #include "ui/viewer/stage_content.h"
+#include "ui/viewer/text/display_text.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>

@@ -5,7 +5,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/steps/rule_fields.h"
 
 #include <QCoreApplication>

@@ -36,49 +36,49 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         millrace_ui_start
         millrace_ui_testing
     SOURCES
-        attach_dialog.cpp
         bottom_panel.cpp
-        channel_dialogs.cpp
         channel_switcher.cpp
-        deploy_check.cpp
-        edit_commands.cpp
+        commands/edit_commands.cpp
+        commands/look_commands.cpp
+        commands/mask_command.cpp
+        commands/test_commands.cpp
+        commands/undo_commands.cpp
+        commands/workspace_commands.cpp
+        dialogs/attach_dialog.cpp
+        dialogs/channel_dialogs.cpp
+        dialogs/import_dialogs.cpp
+        dialogs/remedy_dialogs.cpp
+        dialogs/remove_examples_dialog.cpp
+        dialogs/tags_dialog.cpp
+        edits/deploy_check.cpp
+        edits/follow_up_notice.cpp
+        edits/page_editors.cpp
+        edits/page_recovery.cpp
+        edits/recovery_notices.cpp
+        edits/revision_watch.cpp
+        edits/unsaved_edits.cpp
         environment_label.cpp
         example_links.cpp
         file_drops.cpp
-        follow_up_notice.cpp
         hold_banner.cpp
-        import_dialogs.cpp
         keys_page.cpp
-        locator.cpp
-        locator_index.cpp
-        look_commands.cpp
+        locator/locator.cpp
+        locator/locator_index.cpp
+        locator/phrase_match.cpp
         main_window.cpp
-        mask_command.cpp
         moved_workspace.cpp
         navigation_history.cpp
         page_area.cpp
-        page_editors.cpp
         page_outline.cpp
         page_pane.cpp
         page_panes.cpp
         page_rail.cpp
-        page_recovery.cpp
         pages.cpp
         path_feed.cpp
-        phrase_match.cpp
         rail_groups.cpp
-        recovery_notices.cpp
-        remedy_dialogs.cpp
-        remove_examples_dialog.cpp
-        revision_watch.cpp
         stall_watchdog.cpp
         status_line.cpp
-        tags_dialog.cpp
-        test_commands.cpp
-        undo_commands.cpp
-        unsaved_edits.cpp
         window_menus.cpp
-        workspace_commands.cpp
         workspace_pane.cpp
         workspace_tree.cpp
 )

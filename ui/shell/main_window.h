@@ -13,8 +13,8 @@
 #include "ui/endpoints/isolation_offer.h"
 #include "ui/preview/previews.h"
 #include "ui/problems/problem_list.h"
-#include "ui/shell/attach_dialog.h"
 #include "ui/shell/attached_engine.h"
+#include "ui/shell/dialogs/attach_dialog.h"
 #include "ui/theme/language.h"
 #include "ui/theme/theme.h"
 

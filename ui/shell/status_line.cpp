@@ -6,7 +6,7 @@
 #include "ui/core/activity.h"
 #include "ui/core/undelivered_feed.h"
 #include "ui/messages/browser/messages_page.h"
-#include "ui/shell/deploy_check.h"
+#include "ui/shell/edits/deploy_check.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/message_bar.h"

@@ -4,7 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/core/command_registry.h"
-#include "ui/shell/edit_commands.h"
+#include "ui/shell/commands/edit_commands.h"
 
 #include <QMainWindow>
 #include <QMenuBar>

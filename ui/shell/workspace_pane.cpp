@@ -2,7 +2,7 @@
 #include "ui/shell/workspace_pane.h"
 
 #include "engine/base/literals.h"
-#include "ui/shell/tags_dialog.h"
+#include "ui/shell/dialogs/tags_dialog.h"
 #include "ui/shell/workspace_tree.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"

@@ -17,16 +17,17 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         millrace_ui_viewer
         millrace_ui_preview
     SOURCES
-        condition_dialog.cpp
-        conversions.cpp
-        value_choices.cpp
-        drop_question.cpp
         fhir_tree.cpp
         field_drag.cpp
         format_tree.cpp
+        mapping_table/condition_dialog.cpp
+        mapping_table/conversions.cpp
+        mapping_table/drop_question.cpp
+        mapping_table/row_results.cpp
+        mapping_table/row_text.cpp
+        mapping_table/table_editor.cpp
+        mapping_table/value_choices.cpp
         message_trees.cpp
-        row_results.cpp
-        row_text.cpp
         rule_fields.cpp
         sample_pane.cpp
         sample_tree.cpp
@@ -41,7 +42,6 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         step_preview.cpp
         step_view.cpp
         steps_page.cpp
-        table_editor.cpp
         template_choices.cpp
         template_commands.cpp
         typed_values.cpp

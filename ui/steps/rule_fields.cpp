@@ -6,7 +6,7 @@
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
 #include "ui/document/step_text.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/steps/typed_values.h"
 
 #include <QRegularExpression>

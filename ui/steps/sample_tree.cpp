@@ -6,7 +6,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/mask_switch.h"

@@ -5,7 +5,7 @@
 #include "ui/document/step_edits.h"
 #include "ui/preview/script_marks.h"
 #include "ui/steps/field_drag.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/steps/step_fields.h"
 
 #include <QAbstractItemModel>

@@ -11,7 +11,7 @@
 #include "ui/core/message_text.h"
 #include "ui/core/write_file.h"
 #include "ui/document/step_text.h"
-#include "ui/steps/drop_question.h"
+#include "ui/steps/mapping_table/drop_question.h"
 #include "ui/steps/rule_fields.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"

@@ -8,7 +8,7 @@
 #include "ui/document/channel_edits.h"
 #include "ui/document/data_type_edits.h"
 #include "ui/hl7/hl7_codes.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/small_rows.h"
 

@@ -3,7 +3,7 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/viewer/content_editor.h"
-#include "ui/viewer/hex_view.h"
+#include "ui/viewer/documents/hex_view.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/widgets/color_label.h"
 #include "ui/widgets/mask_switch.h"

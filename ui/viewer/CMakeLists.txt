@@ -7,22 +7,22 @@ millrace_add_module(millrace_ui_viewer_content AUTOMOC
         millrace_ui_hl7
         millrace_ui_core
     SOURCES
-        base64_fold.cpp
-        change_history.cpp
+        changes/change_history.cpp
+        changes/field_differences.cpp
+        changes/message_changes.cpp
+        changes/value_origins.cpp
         content_search.cpp
         content_tree.cpp
-        display_text.cpp
-        field_differences.cpp
-        field_map.cpp
-        level_lines.cpp
-        message_changes.cpp
-        named_fields.cpp
-        named_places.cpp
         patient_mask.cpp
         sent_properties.cpp
         stage_content.cpp
-        value_origins.cpp
-        x12_names.cpp
+        text/base64_fold.cpp
+        text/display_text.cpp
+        text/field_map.cpp
+        text/level_lines.cpp
+        text/named_fields.cpp
+        text/named_places.cpp
+        text/x12_names.cpp
 )
 
 millrace_add_module(millrace_ui_viewer AUTOMOC COLD
@@ -38,16 +38,20 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         millrace_ui_messages_filter
         millrace_ui_viewer_content
     SOURCES
-        attachments_page.cpp
-        changes_page.cpp
-        code_spans.cpp
+        changes/changes_page.cpp
         content_editor.cpp
         content_header.cpp
         content_menu.cpp
         content_pane.cpp
         content_text.cpp
         content_views.cpp
-        hex_view.cpp
+        documents/attachments_page.cpp
+        documents/hex_view.cpp
+        documents/pdf_view.cpp
+        documents/picture_decoder.cpp
+        documents/picture_view.cpp
+        documents/readable_tables.cpp
+        documents/readable_view.cpp
         maps_page.cpp
         message_details.cpp
         message_panes.cpp
@@ -59,13 +63,9 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         pane_links.cpp
         pane_panels.cpp
         pane_tools.cpp
-        pdf_view.cpp
-        picture_decoder.cpp
-        picture_view.cpp
-        readable_tables.cpp
-        readable_view.cpp
         save_content.cpp
         stack_frames.cpp
+        text/code_spans.cpp
+        text/value_wrap.cpp
         tree_page.cpp
-        value_wrap.cpp
 )

@@ -9,8 +9,8 @@
 #include "engine/model/matching/message_filter.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
-#include "ui/viewer/named_fields.h"
 #include "ui/viewer/patient_mask.h"
+#include "ui/viewer/text/named_fields.h"
 
 #include <QApplication>
 #include <QClipboard>

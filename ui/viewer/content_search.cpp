@@ -6,7 +6,7 @@
 #include "engine/model/matching/base64_runs.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/search_pattern.h"
-#include "ui/viewer/named_fields.h"
+#include "ui/viewer/text/named_fields.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/model/matching/field_search.h"
-#include "ui/viewer/field_differences.h"
+#include "ui/viewer/changes/field_differences.h"
 #include "ui/viewer/stage_content.h"
 
 #include <QRegularExpression>

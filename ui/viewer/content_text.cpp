@@ -4,8 +4,8 @@
 #include "engine/base/literals.h"
 #include "ui/core/inline_or_async.h"
 #include "ui/theme/fonts.h"
-#include "ui/viewer/value_wrap.h"
-#include "ui/viewer/x12_names.h"
+#include "ui/viewer/text/value_wrap.h"
+#include "ui/viewer/text/x12_names.h"
 
 #include <QApplication>
 #include <QHelpEvent>

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/authoring/hl7_names.h"
-#include "ui/viewer/code_spans.h"
-#include "ui/viewer/display_text.h"
-#include "ui/viewer/field_differences.h"
-#include "ui/viewer/field_map.h"
+#include "ui/viewer/changes/field_differences.h"
+#include "ui/viewer/text/code_spans.h"
+#include "ui/viewer/text/display_text.h"
+#include "ui/viewer/text/field_map.h"
 
 #include <QPlainTextEdit>
 #include <QPointer>

@@ -3,7 +3,7 @@
 
 #include "engine/authoring/hl7_names.h"
 #include "engine/base/literals.h"
-#include "ui/viewer/x12_names.h"
+#include "ui/viewer/text/x12_names.h"
 
 #include <algorithm>
 #include <map>

@@ -5,8 +5,8 @@
 /// Turns the engine's outline of a content into the rows of a tree view. The functions are
 /// thread-safe.
 
-#include "ui/viewer/display_text.h"
-#include "ui/viewer/field_map.h"
+#include "ui/viewer/text/display_text.h"
+#include "ui/viewer/text/field_map.h"
 
 #include <QAbstractItemModel>
 

@@ -4,7 +4,7 @@
 #include "engine/base/latest_request.h"
 #include "ui/viewer/content_search.h"
 #include "ui/viewer/content_text.h"
-#include "ui/viewer/readable_tables.h"
+#include "ui/viewer/documents/readable_tables.h"
 #include "ui/viewer/stage_content.h"
 
 #include <QStackedWidget>

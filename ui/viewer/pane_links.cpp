@@ -5,14 +5,14 @@
 #include "ui/core/inline_or_async.h"
 #include "ui/core/message_text.h"
 #include "ui/core/script_target.h"
-#include "ui/viewer/changes_page.h"
-#include "ui/viewer/level_lines.h"
+#include "ui/viewer/changes/changes_page.h"
+#include "ui/viewer/changes/value_origins.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
-#include "ui/viewer/named_places.h"
 #include "ui/viewer/pane_find_bar.h"
 #include "ui/viewer/patient_mask.h"
-#include "ui/viewer/value_origins.h"
+#include "ui/viewer/text/level_lines.h"
+#include "ui/viewer/text/named_places.h"
 
 #include <QScopedValueRollback>
 #include <QScrollBar>

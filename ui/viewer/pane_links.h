@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/latest_request.h"
+#include "ui/viewer/changes/message_changes.h"
 #include "ui/viewer/content_pane.h"
-#include "ui/viewer/message_changes.h"
 
 namespace millrace::ui {
 

@@ -3,8 +3,8 @@
 
 #include "engine/authoring/content/harmless_characters.h"
 #include "engine/model/message/message.h"
-#include "ui/viewer/display_text.h"
-#include "ui/viewer/field_map.h"
+#include "ui/viewer/text/display_text.h"
+#include "ui/viewer/text/field_map.h"
 
 #include <QByteArrayList>
 #include <QSet>

@@ -8,7 +8,7 @@
 #include "ui/core/message_text.h"
 #include "ui/theme/status_chip.h"
 #include "ui/viewer/patient_mask.h"
-#include "ui/viewer/x12_names.h"
+#include "ui/viewer/text/x12_names.h"
 
 #include <QCoreApplication>
 #include <QStringList>

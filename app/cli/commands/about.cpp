@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
+#include "app/cli/output/console.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 

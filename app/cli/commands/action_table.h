@@ -4,8 +4,8 @@
 /// \file
 /// What the commands of the form `millrace COMMAND ACTION [ARGUMENT...]` share.
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/engine_access.h"
+#include "app/cli/output/console.h"
 #include "engine/base/literals.h"
 #include "engine/base/result.h"
 

@@ -2,8 +2,8 @@
 // The actions of `millrace as4`.
 #include "app/cli/commands/action_table.h"
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
 #include "engine/api/as4_service.h"
 #include "engine/model/settings/as4_configuration.h"
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that control the channels of a running engine.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/workspace_check.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/api/endpoint_service.h"
 #include "engine/authoring/connector_forms.h"
 #include "engine/base/literals.h"

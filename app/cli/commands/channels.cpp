@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that read the channels of a workspace or of a folder of plain files, without an engine.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
 #include "engine/authoring/export_file.h"
 #include "engine/base/literals.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The connector-action command. It prefers a running engine, which has the global maps.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/progress_line.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"

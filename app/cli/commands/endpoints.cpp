@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The commands that list and redirect endpoints, and that allow code which cannot be isolated.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
 #include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 

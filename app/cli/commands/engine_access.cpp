@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/engine_access.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/control_socket.h"
+#include "app/cli/output/console.h"
 #include "app/cli/ssh_dialer.h"
 #include "app/cli/workspace_folder.h"
 #include "engine/base/literals.h"

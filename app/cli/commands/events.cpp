@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands for alerts, events and settings.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
-#include "app/cli/commands/progress_line.h"
-#include "app/cli/commands/terminal.h"
 #include "app/cli/commands/warnings.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/progress_line.h"
+#include "app/cli/output/terminal.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>

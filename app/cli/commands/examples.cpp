@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that create channels from the built-in templates and examples.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/workspace_check.h"
+#include "app/cli/output/console.h"
 #include "engine/api/as4_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/authoring/adt_example.h"

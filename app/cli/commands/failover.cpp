@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/failover.h"
 
-#include "app/cli/commands/console.h"
+#include "app/cli/output/console.h"
 #include "app/server/engine_process.h"
 #include "app/server/service_notifier.h"
 #include "engine/base/literals.h"

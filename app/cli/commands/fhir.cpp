@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/test_report.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/test_report.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/fhir/validator.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/folder_workspace.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/output/console.h"
 #include "app/cli/workspace_folder.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The history and folder commands. They change the workspace through the running engine, if any.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
-#include "app/cli/commands/terminal.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/terminal.h"
 #include "engine/authoring/document_changes.h"
 #include "engine/base/literals.h"
 

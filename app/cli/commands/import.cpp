@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The import command. It uses the running engine if there is one, or else opens the workspace.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/workspace_check.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/import_conflicts.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands for resources and for a channel's Java setting.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command for lookup tables.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
 #include "engine/authoring/mapping/lookup_files.h"
 #include "engine/base/literals.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Bulk operations on stored messages.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
-#include "app/cli/commands/progress_line.h"
-#include "app/cli/commands/reprocess_plan_output.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/progress_line.h"
+#include "app/cli/output/reprocess_plan_output.h"
 #include "engine/api/message_deletion.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/message_queries.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/names.h"
-#include "app/cli/commands/terminal.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/terminal.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/message_filter.h"

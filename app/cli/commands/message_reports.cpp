@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that sum up the messages that match a search.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
 #include "engine/model/matching/field_change_terms.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command that works with OIE servers.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/preview_options.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/report_file.h"
-#include "app/cli/commands/terminal.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/progress_line.h"
+#include "app/cli/output/terminal.h"
 #include "engine/api/server_service.h"
 #include "engine/base/durable_file.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
-#include "app/cli/commands/terminal.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/terminal.h"
 #include "engine/authoring/message_file.h"
 #include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_content.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/preview_options.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/engine_access.h"
 #include "app/cli/commands/report_file.h"
 #include "app/cli/message_selection.h"
+#include "app/cli/output/console.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/target_file.h"

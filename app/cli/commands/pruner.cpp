@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Data Pruner commands.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands for the publisher.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
+#include "app/cli/output/console.h"
 #include "engine/api/publisher_service.h"
 #include "engine/authoring/schema_file.h"
 #include "engine/base/literals.h"

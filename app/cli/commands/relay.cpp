@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/control_socket.h"
+#include "app/cli/output/console.h"
 
 #include <array>
 #include <csignal>

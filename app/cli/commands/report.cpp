@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The command that describes all channels in an HTML file.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/report_file.h"
+#include "app/cli/output/console.h"
 #include "engine/authoring/site/site_report.h"
 #include "engine/base/durable_file.h"
 

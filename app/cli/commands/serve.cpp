@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/failover.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/workspace_check.h"
+#include "app/cli/output/console.h"
 #include "app/cli/workspace_folder.h"
 #include "app/server/control_server.h"
 #include "app/server/engine_process.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that back up, restore, compact and check a workspace, and manage its key.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/monitor_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/progress_line.h"
 #include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 #include "engine/services/workspace_damage.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The test sender and listener. They need neither a workspace nor a running engine.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/message_json.h"
+#include "app/cli/output/console.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 

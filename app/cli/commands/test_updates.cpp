@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/test_updates.h"
 
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/preview_options.h"
-#include "app/cli/commands/test_report.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/test_report.h"
 #include "engine/authoring/message_file.h"
 #include "engine/base/literals.h"
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The commands that validate channels, and that run saved tests and the check against history.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
 #include "app/cli/commands/folder_workspace.h"
 #include "app/cli/commands/preview_options.h"
-#include "app/cli/commands/progress_line.h"
 #include "app/cli/commands/report_file.h"
-#include "app/cli/commands/test_report.h"
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/progress_line.h"
+#include "app/cli/output/test_report.h"
 #include "engine/model/testing/replay_verdict.h"
 
 #include <QFileInfo>

@@ -3,9 +3,9 @@
 #include "app/cli/commands/warnings.h"
 
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/names.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
 #include "engine/authoring/documents.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/errors/warning_levels.h"

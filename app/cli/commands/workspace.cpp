@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands that read the workspace directly, whether or not an engine is running.
 #include "app/cli/commands/commands.h"
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/listing.h"
 #include "app/cli/commands/message_queries.h"
-#include "app/cli/commands/record_text.h"
 #include "app/cli/message_json.h"
 #include "app/cli/message_selection.h"
 #include "app/cli/monitor_json.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/listing.h"
+#include "app/cli/output/record_text.h"
 #include "engine/api/message_search.h"
 #include "engine/authoring/content/attachment_file.h"
 #include "engine/authoring/sent_request.h"

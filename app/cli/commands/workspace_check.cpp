@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/workspace_check.h"
 
-#include "app/cli/commands/console.h"
-#include "app/cli/commands/terminal.h"
+#include "app/cli/output/console.h"
+#include "app/cli/output/terminal.h"
 #include "engine/base/literals.h"
 
 #include <QDir>

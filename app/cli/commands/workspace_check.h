@@ -5,7 +5,7 @@
 /// The validation of `millrace validate`, and of the commands that test, import or deploy channels.
 /// Main thread only, unless the engine is in this process.
 
-#include "app/cli/commands/problem_places.h"
+#include "app/cli/output/problem_places.h"
 #include "engine/model/errors/problem_groups.h"
 
 namespace millrace::commands {

@@ -3,10 +3,10 @@
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
 #include "ui/steps/sample_tree.h"
-#include "ui/viewer/code_spans.h"
 #include "ui/viewer/content_tree.h"
 #include "ui/viewer/patient_mask.h"
 #include "ui/viewer/sent_properties.h"
+#include "ui/viewer/text/code_spans.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -3,11 +3,11 @@
 #include "engine/model/config/code_template.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/browser/copy_editor.h"
-#include "ui/viewer/changes_page.h"
+#include "ui/messages/browser/reprocess/copy_editor.h"
+#include "ui/viewer/changes/changes_page.h"
+#include "ui/viewer/changes/value_origins.h"
 #include "ui/viewer/message_details.h"
-#include "ui/viewer/named_places.h"
-#include "ui/viewer/value_origins.h"
+#include "ui/viewer/text/named_places.h"
 
 #include <QLabel>
 #include <QScrollBar>

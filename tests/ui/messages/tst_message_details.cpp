@@ -6,10 +6,10 @@
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/documents/attachments_page.h"
+#include "ui/viewer/documents/picture_view.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/patient_mask.h"
-#include "ui/viewer/picture_view.h"
 #include "ui/viewer/tree_page.h"
 #include "ui/widgets/link_button.h"
 

@@ -20,7 +20,7 @@
 #include "ui/monitor/tail_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/viewer/hex_view.h"
+#include "ui/viewer/documents/hex_view.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
 #include "ui/viewer/message_path.h"

@@ -11,7 +11,7 @@
 #include "ui/messages/browser/message_table_view.h"
 #include "ui/messages/browser/messages_page.h"
 #include "ui/messages/browser/ticket_report.h"
-#include "ui/viewer/changes_page.h"
+#include "ui/viewer/changes/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
 #include "ui/viewer/patient_mask.h"

@@ -6,7 +6,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
 #include "ui/messages/browser/ticket_report.h"
-#include "ui/viewer/hex_view.h"
+#include "ui/viewer/documents/hex_view.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/pane_panels.h"
 #include "ui/viewer/patient_mask.h"

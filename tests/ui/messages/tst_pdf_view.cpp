@@ -6,8 +6,8 @@
 #include "tests/ui/screens.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
-#include "ui/viewer/attachments_page.h"
-#include "ui/viewer/pdf_view.h"
+#include "ui/viewer/documents/attachments_page.h"
+#include "ui/viewer/documents/pdf_view.h"
 
 #include <QBuffer>
 #include <QLabel>

@@ -6,9 +6,9 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/attachments_page.h"
+#include "ui/viewer/documents/attachments_page.h"
+#include "ui/viewer/documents/picture_view.h"
 #include "ui/viewer/message_details.h"
-#include "ui/viewer/picture_view.h"
 #include "ui/widgets/link_button.h"
 #include "ui/widgets/message_bar.h"
 

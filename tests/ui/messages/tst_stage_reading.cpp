@@ -2,11 +2,11 @@
 // Tests what makes the stages readable: wrapping, scrolling together, the path and other formats.
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/changes_page.h"
+#include "ui/viewer/changes/changes_page.h"
+#include "ui/viewer/documents/pdf_view.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_path.h"
-#include "ui/viewer/pdf_view.h"
-#include "ui/viewer/value_wrap.h"
+#include "ui/viewer/text/value_wrap.h"
 #include "ui/widgets/link_button.h"
 
 #include <QBuffer>

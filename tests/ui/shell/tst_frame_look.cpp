@@ -14,7 +14,7 @@
 #include "ui/core/command_registry.h"
 #include "ui/monitor/state_panel.h"
 #include "ui/shell/bottom_panel.h"
-#include "ui/shell/locator.h"
+#include "ui/shell/locator/locator.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/stall_watchdog.h"

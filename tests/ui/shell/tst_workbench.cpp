@@ -11,7 +11,7 @@
 #include "ui/channel/connector_pane.h"
 #include "ui/dashboard/dashboard_model.h"
 #include "ui/document/channel_edits.h"
-#include "ui/shell/locator.h"
+#include "ui/shell/locator/locator.h"
 #include "ui/shell/page_outline.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/workspace_pane.h"

@@ -6,7 +6,7 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/commands/channel_template.h"
-#include "ui/shell/tags_dialog.h"
+#include "ui/shell/dialogs/tags_dialog.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/shell/workspace_tree.h"
 #include "ui/theme/theme.h"

@@ -5,7 +5,7 @@
 #include "ui/document/data_type_edits.h"
 #include "ui/document/field_rule.h"
 #include "ui/document/table_edits.h"
-#include "ui/steps/row_text.h"
+#include "ui/steps/mapping_table/row_text.h"
 #include "ui/steps/rule_fields.h"
 #include "ui/widgets/code_table_editor.h"
 #include "ui/widgets/link_button.h"

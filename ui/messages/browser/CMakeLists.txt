@@ -14,10 +14,6 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         millrace_ui_viewer
     SOURCES
         compare_page.cpp
-        copy_editor.cpp
-        copy_questions.cpp
-        earlier_jobs.cpp
-        earlier_run_window.cpp
         error_groups_view.cpp
         field_columns.cpp
         fields_view.cpp
@@ -35,11 +31,15 @@ millrace_add_module(millrace_ui_messages_browser AUTOMOC COLD
         messages_page.cpp
         pending_selection.cpp
         people_row.cpp
-        preview_comparison.cpp
-        reprocess_form.cpp
-        reprocess_groups.cpp
-        reprocess_plan_text.cpp
-        reprocess_ways.cpp
+        reprocess/copy_editor.cpp
+        reprocess/copy_questions.cpp
+        reprocess/earlier_jobs.cpp
+        reprocess/earlier_run_window.cpp
+        reprocess/preview_comparison.cpp
+        reprocess/reprocess_form.cpp
+        reprocess/reprocess_groups.cpp
+        reprocess/reprocess_plan_text.cpp
+        reprocess/reprocess_ways.cpp
         search_results_model.cpp
         search_scope_button.cpp
         search_status.cpp

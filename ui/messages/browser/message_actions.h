@@ -4,7 +4,7 @@
 #include "engine/api/deployment_service.h"
 #include "engine/api/message_service.h"
 #include "ui/messages/browser/job_panel.h"
-#include "ui/messages/browser/reprocess_form.h"
+#include "ui/messages/browser/reprocess/reprocess_form.h"
 
 #include <QAction>
 #include <QFuture>

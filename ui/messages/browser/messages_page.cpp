@@ -13,7 +13,7 @@
 #include "ui/messages/browser/message_browser.h"
 #include "ui/messages/browser/search_scope_button.h"
 #include "ui/theme/icons.h"
-#include "ui/viewer/changes_page.h"
+#include "ui/viewer/changes/changes_page.h"
 #include "ui/viewer/message_details.h"
 #include "ui/viewer/message_panes.h"
 
