@@ -3,7 +3,7 @@
 """Generates engine/datatype/fhir/definitions.txt and resources/hl7/codes.txt from FHIR R4 (CC0).
 
 The build reads the committed files, so run this only to update them. It fetches two packages with
-npm. engine/datatype/fhir/definitions.cpp and ui/hl7/hl7_codes.cpp describe the formats.
+npm. engine/datatype/fhir/definitions.cpp and ui/common/hl7/hl7_codes.cpp describe the formats.
 """
 import json
 import pathlib

@@ -17,8 +17,8 @@
 #include "engine/services/workspace_damage.h"
 #include "engine/workspace/files/isolation_mark.h"
 #include "engine/workspace/files/project_folder.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QCryptographicHash>

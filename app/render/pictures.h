@@ -4,7 +4,7 @@
 /// \file
 /// Decodes files for the viewer. Call these functions only in a process with resource limits.
 
-#include "ui/viewer/documents/decoded_picture.h"
+#include "ui/common/viewer/documents/decoded_picture.h"
 
 namespace millrace {
 

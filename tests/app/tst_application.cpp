@@ -4,8 +4,8 @@
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QApplication>

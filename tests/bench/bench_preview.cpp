@@ -5,8 +5,8 @@
 #include "tests/bench/stall_meter.h"
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/targets.h"
-#include "ui/code/script_editor.h"
-#include "ui/preview/preview_session.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/editor/preview/preview_session.h"
 #include "ui/shell/main_window.h"
 
 #include <algorithm>

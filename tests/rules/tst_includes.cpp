@@ -178,7 +178,7 @@ void IncludesTest::checkerReportsViolations_data()
     row("network in the store", "engine/store/a.cpp", "#include <QTcpSocket>",
         "may not use QtNetwork");
     row("mutex of Qt", "engine/store/a.cpp", "#include <QMutex>", "std primitives only");
-    row("XML parser in the UI", "ui/steps/a.cpp", "#include <QXmlStreamReader>",
+    row("XML parser in the UI", "ui/editor/steps/a.cpp", "#include <QXmlStreamReader>",
         "through engine/authoring");
     row("std header", "engine/store/a.cpp", "#include <mutex>", "");
     row("connector and pipeline", "engine/connectors/tcp/a.cpp",
@@ -221,11 +221,12 @@ void IncludesTest::checkerReportsViolations_data()
     row("app and window", "app/desktop/main.cpp", "#include \"ui/shell/main_window.h\"", "");
     row("app and store", "app/desktop/main.cpp", "#include \"engine/store/message_store.h\"",
         "app/ may not include it");
-    row("page and core", "ui/dashboard/a.cpp", "#include \"ui/core/page.h\"", "");
-    row("page and shell", "ui/dashboard/a.cpp", "#include \"ui/shell/pages.h\"",
+    row("page and core", "ui/monitor/dashboard/a.cpp", "#include \"ui/common/core/page.h\"", "");
+    row("page and shell", "ui/monitor/dashboard/a.cpp", "#include \"ui/shell/pages.h\"",
         "may not include it");
-    row("core and page", "ui/core/a.cpp", "#include \"ui/steps/a.h\"", "may not include it");
-    row("viewer and browser", "ui/viewer/a.cpp", "#include \"ui/messages/browser/a.h\"",
+    row("core and page", "ui/common/core/a.cpp", "#include \"ui/editor/steps/a.h\"",
+        "may not include it");
+    row("viewer and browser", "ui/common/viewer/a.cpp", "#include \"ui/messages/a.h\"",
         "may not include it");
     row("loose engine file", "engine/a.cpp", "", "belongs to no module");
     row("unlisted UI module", "ui/new/a.cpp", "", "belongs to no module");

@@ -37,7 +37,7 @@ QStringList decisionProblems(const QString &text)
 
 // Returns those of `folders` that `text` does not name. A name counts in a code span, or as a word
 // of a diagram, but not in prose, where "text" or "start" may mean anything. A folder within a
-// module, such as ui/messages/filter/, is covered by that module.
+// module, such as ui/common/message_filter/, is covered by that module.
 QStringList unnamedModules(const QString &text, const QStringList &folders)
 {
     static const QRegularExpression code("```.*?```|`.*?`",

@@ -3,8 +3,8 @@
 
 #include "tests/stories/preview_user.h"
 #include "tests/ui/drop.h"
-#include "ui/steps/sample_tree.h"
-#include "ui/steps/step_list_model.h"
+#include "ui/editor/steps/sample_tree.h"
+#include "ui/editor/steps/step_list_model.h"
 
 #include <QApplication>
 #include <QDialog>

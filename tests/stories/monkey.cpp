@@ -5,10 +5,10 @@
 #include "engine/base/when_ready.h"
 #include "tests/support/idle.h"
 #include "tests/ui/targets.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/mask_switch.h"
 #include "ui/shell/page_area.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/mask_switch.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -3,10 +3,10 @@
 
 #include "tests/stories/simulated_user.h"
 #include "tests/ui/preview_channel.h"
-#include "ui/code/code_area.h"
-#include "ui/code/line_overlay.h"
-#include "ui/code/script_editor.h"
-#include "ui/viewer/content_text.h"
+#include "ui/common/code_editor/code_area.h"
+#include "ui/common/code_editor/line_overlay.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/viewer/content_text.h"
 
 #include <QLabel>
 #include <QTextBrowser>

@@ -5,11 +5,11 @@
 #include "tests/stories/story_inspector.h"
 #include "tests/support/idle.h"
 #include "tests/ui/drop.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/segmented_switch.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/segmented_switch.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -3,7 +3,7 @@
 
 #include "engine/services/engine.h"
 #include "tests/ui/screens.h"
-#include "ui/core/page.h"
+#include "ui/common/core/page.h"
 #include "ui/shell/main_window.h"
 
 #include <QAbstractItemView>

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "tests/ui/layout_flaws.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QComboBox>

@@ -7,9 +7,9 @@
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/viewer/message_panes.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/messages/message_table_view.h"
+#include "ui/messages/messages_page.h"
 
 #include <QLabel>
 #include <QLineEdit>

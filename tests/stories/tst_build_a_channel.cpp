@@ -7,15 +7,15 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/channel/destination_table.h"
-#include "ui/channel/destination_table_model.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_table_model.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/viewer/content_pane.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/editor/channel/destination_table.h"
+#include "ui/editor/channel/destination_table_model.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_table_model.h"
+#include "ui/messages/message_table_view.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/viewer/content_pane.h"
-#include "ui/viewer/message_panes.h"
 
 #include <QAbstractButton>
 #include <QDir>

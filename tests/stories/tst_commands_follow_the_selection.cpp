@@ -8,12 +8,12 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/core/command_registry.h"
-#include "ui/core/diagnostic_menu.h"
-#include "ui/dashboard/dashboard_page.h"
-#include "ui/document/channel_documents.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/core/diagnostic_menu.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/monitor/dashboard/dashboard_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QMenu>

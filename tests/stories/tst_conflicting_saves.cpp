@@ -8,15 +8,15 @@
 #include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/admin/form_dialog.h"
-#include "ui/endpoints/endpoint_dialogs.h"
-#include "ui/endpoints/endpoint_labels.h"
-#include "ui/servers/server_dialogs.h"
-#include "ui/settings/resource_dialog.h"
+#include "ui/common/tabbed_page/form_dialog.h"
+#include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/tests/recorded_calls_dialog.h"
 #include "ui/shell/dialogs/tags_dialog.h"
-#include "ui/testing/recorded_calls_dialog.h"
-#include "ui/widgets/error_line.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/workspace/endpoints/endpoint_dialogs.h"
+#include "ui/workspace/endpoints/endpoint_labels.h"
+#include "ui/workspace/servers/server_dialogs.h"
+#include "ui/workspace/settings/resource_dialog.h"
 
 #include <QJsonArray>
 #include <QLineEdit>

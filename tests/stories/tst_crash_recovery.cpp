@@ -7,8 +7,8 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -8,8 +8,8 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/scripts/code_templates_page.h"
-#include "ui/scripts/global_scripts_page.h"
+#include "ui/editor/shared_code/code_templates_page.h"
+#include "ui/editor/shared_code/global_scripts_page.h"
 
 #include <QLineEdit>
 #include <QPointer>

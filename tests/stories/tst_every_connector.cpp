@@ -13,8 +13,8 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/channel/connector_pane.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/channel/connector_pane.h"
 
 #include <QCheckBox>
 #include <QClipboard>

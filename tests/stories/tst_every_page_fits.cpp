@@ -11,9 +11,9 @@
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
-#include "ui/document/step_edits.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/document/step_edits.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/page_panes.h"
 

@@ -7,13 +7,13 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_table_view.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/viewer/message_panes.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>

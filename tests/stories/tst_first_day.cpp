@@ -8,12 +8,12 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/code/script_editor.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/messages_page.h"
 
 #include <QClipboard>
 #include <QComboBox>

@@ -4,10 +4,10 @@
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
-#include "ui/core/command_registry.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/preview/preview_session.h"
-#include "ui/preview/previews.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/editor/preview/preview_session.h"
+#include "ui/editor/preview/previews.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
 
 #include <QListWidget>

@@ -6,11 +6,11 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/channel/destination_table.h"
-#include "ui/channel/destination_table_model.h"
-#include "ui/code/script_editor.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/editor/channel/destination_table.h"
+#include "ui/editor/channel/destination_table_model.h"
 
 #include <QLineEdit>
 #include <QTabBar>

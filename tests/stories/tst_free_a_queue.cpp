@@ -8,11 +8,11 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/core/command_registry.h"
-#include "ui/dashboard/attention_list.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_table_view.h"
+#include "ui/messages/messages_page.h"
+#include "ui/monitor/dashboard/attention_list.h"
 
 #include <QAbstractButton>
 #include <QLabel>

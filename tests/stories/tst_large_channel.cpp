@@ -5,9 +5,9 @@
 #include "tests/stories/story_inspector.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
-#include "ui/widgets/elided_label.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/widgets/elided_label.h"
 
 #include <QMenu>
 #include <QPushButton>

@@ -6,12 +6,12 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
-#include "ui/code/completion_popup.h"
-#include "ui/core/command_registry.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/code_editor/completion_popup.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/steps/step_list_model.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/steps/step_list_model.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QInputDialog>
 #include <QMessageBox>

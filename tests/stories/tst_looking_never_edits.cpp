@@ -5,11 +5,11 @@
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/channel/destination_table_model.h"
-#include "ui/code/script_editor.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
-#include "ui/document/step_edits.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/document/step_edits.h"
+#include "ui/editor/channel/destination_table_model.h"
 #include "ui/shell/page_outline.h"
 
 #include <QCheckBox>

@@ -6,8 +6,8 @@
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/viewer/message_panes.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/messages/messages_page.h"
 
 #include <QClipboard>
 #include <QDialog>

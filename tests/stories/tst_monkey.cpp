@@ -10,7 +10,7 @@
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
-#include "ui/commands/channel_template.h"
+#include "ui/common/channel_commands/channel_template.h"
 
 #include <QDesktopServices>
 #include <QProcess>

@@ -11,15 +11,15 @@
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/alerts/alerts_page.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
-#include "ui/monitor/event_model.h"
-#include "ui/monitor/events_page.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/monitor/alerts/alerts_page.h"
+#include "ui/monitor/panels/event_model.h"
+#include "ui/monitor/panels/events_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/error_line.h"
-#include "ui/widgets/mask_switch.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
 #include <QComboBox>

@@ -5,13 +5,13 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/code/script_editor.h"
-#include "ui/core/command_registry.h"
-#include "ui/history/files_page.h"
-#include "ui/search/search_page.h"
-#include "ui/search/search_results.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/editor/replace/search_page.h"
+#include "ui/editor/replace/search_results.h"
+#include "ui/editor/revisions/files_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/theme/fonts.h"
 
 #include <QLabel>
 #include <QListView>

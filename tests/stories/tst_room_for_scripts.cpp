@@ -3,12 +3,12 @@
 #include "tests/stories/preview_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
-#include "ui/core/command_registry.h"
-#include "ui/preview/preview_session.h"
-#include "ui/preview/previews.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/editor/preview/preview_session.h"
+#include "ui/editor/preview/previews.h"
+#include "ui/editor/steps/sample_tree.h"
+#include "ui/editor/steps/step_list_model.h"
 #include "ui/shell/page_panes.h"
-#include "ui/steps/sample_tree.h"
-#include "ui/steps/step_list_model.h"
 
 #include <QScrollArea>
 #include <QScrollBar>

@@ -5,13 +5,13 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/code/script_editor.h"
-#include "ui/core/command_registry.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
-#include "ui/document/data_type_edits.h"
-#include "ui/steps/sample_tree.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/document/data_type_edits.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/steps/sample_tree.h"
 
 #include <QDialog>
 #include <QLabel>

@@ -6,10 +6,10 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/core/command_registry.h"
-#include "ui/map/map_view.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/messages_page.h"
+#include "ui/monitor/map/map_view.h"
 
 #include <QLabel>
 #include <QScopeGuard>

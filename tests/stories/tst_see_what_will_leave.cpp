@@ -8,13 +8,13 @@
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/messages/browser/reprocess/earlier_run_window.h"
-#include "ui/viewer/content_text.h"
-#include "ui/viewer/documents/attachments_page.h"
-#include "ui/viewer/message_details.h"
-#include "ui/viewer/message_panes.h"
+#include "ui/common/viewer/content_text.h"
+#include "ui/common/viewer/documents/attachments_page.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/messages_page.h"
+#include "ui/messages/reprocess/earlier_run_window.h"
 
 #include <QAbstractButton>
 #include <QLabel>

@@ -6,13 +6,13 @@
 #include "tests/ui/example_lab.h"
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/targets.h"
-#include "ui/code/script_editor.h"
-#include "ui/commands/channel_template.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/viewer/message_panes.h"
-#include "ui/widgets/mask_switch.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/messages_page.h"
 
 #include <QAbstractButton>
 #include <QDialog>

@@ -10,9 +10,9 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
 
-#include "ui/preview/preview_session.h"
-#include "ui/preview/previews.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/preview/preview_session.h"
+#include "ui/editor/preview/previews.h"
 
 #include <QCheckBox>
 #include <QComboBox>

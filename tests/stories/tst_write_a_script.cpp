@@ -4,11 +4,11 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/targets.h"
-#include "ui/code/completion_popup.h"
-#include "ui/core/command_registry.h"
-#include "ui/preview/previews.h"
-#include "ui/search/search_results.h"
-#include "ui/steps/step_list_model.h"
+#include "ui/common/code_editor/completion_popup.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/editor/preview/previews.h"
+#include "ui/editor/replace/search_results.h"
+#include "ui/editor/steps/step_list_model.h"
 
 #include <QHelpEvent>
 #include <QLineEdit>

@@ -11,27 +11,27 @@ millrace_add_module(millrace_layout_flaws COLD
 
 millrace_add_module_tests(ui_tests
     FOLDERS
-        as4
-        broker
-        channel
-        code
-        commands
-        dashboard
-        document
-        endpoints
-        forms
-        help
-        hl7
-        lookup
+        common/channel_commands
+        common/code_editor
+        common/document
+        common/forms
+        common/hl7
+        common/theme
+        editor/channel
+        editor/preview
+        editor/problems
+        editor/shared_code
+        editor/steps
         messages
-        preview
-        problems
-        scripts
-        settings
+        messaging/as4
+        messaging/broker
+        monitor/dashboard
         shell
         shell/attached
-        steps
-        theme
+        shell/help
+        workspace/endpoints
+        workspace/lookup
+        workspace/settings
     DEPENDS
         millrace_layout_flaws
         millrace_rpc

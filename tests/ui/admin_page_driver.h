@@ -3,12 +3,12 @@
 
 #include "engine/base/literals.h"
 #include "tests/ui/targets.h"
-#include "ui/admin/admin_page.h"
-#include "ui/admin/feed.h"
-#include "ui/admin/form_dialog.h"
-#include "ui/admin/row_table.h"
-#include "ui/viewer/content_pane.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/tabbed_page/admin_page.h"
+#include "ui/common/tabbed_page/feed.h"
+#include "ui/common/tabbed_page/form_dialog.h"
+#include "ui/common/tabbed_page/row_table.h"
+#include "ui/common/viewer/content_pane.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QAction>
 #include <QCoreApplication>

@@ -6,9 +6,9 @@
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
 #include "tests/ui/adt_channel.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_table_model.h"
-#include "ui/messages/browser/message_table_view.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_table_model.h"
+#include "ui/messages/message_table_view.h"
 
 #include <QApplication>
 #include <QLineEdit>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
-#include "ui/commands/channel_template.h"
+#include "ui/common/channel_commands/channel_template.h"
 
 #include <QTest>
 

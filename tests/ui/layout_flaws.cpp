@@ -2,7 +2,7 @@
 #include "tests/ui/layout_flaws.h"
 
 #include "engine/base/literals.h"
-#include "ui/widgets/elided_label.h"
+#include "ui/common/widgets/elided_label.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

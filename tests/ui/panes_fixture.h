@@ -6,9 +6,9 @@
 
 #include "engine/base/literals.h"
 #include "tests/ui/screens.h"
-#include "ui/viewer/content_pane.h"
-#include "ui/viewer/message_panes.h"
-#include "ui/widgets/mask_switch.h"
+#include "ui/common/viewer/content_pane.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/common/widgets/mask_switch.h"
 
 #include <QAction>
 #include <QApplication>

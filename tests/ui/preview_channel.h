@@ -7,9 +7,9 @@
 #include "engine/authoring/documents.h"
 #include "engine/model/config/code_template.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/document/channel_edits.h"
-#include "ui/document/step_edits.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/document/step_edits.h"
 
 namespace millrace::ui::test {
 

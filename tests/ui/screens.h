@@ -7,7 +7,7 @@
 
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
-#include "ui/theme/theme.h"
+#include "ui/common/theme/theme.h"
 
 #include <QApplication>
 #include <QDir>

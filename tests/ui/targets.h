@@ -4,7 +4,7 @@
 /// \file
 /// Navigation targets in the short form of saved sessions, for tests that list many places.
 
-#include "ui/core/navigation_target.h"
+#include "ui/common/core/navigation_target.h"
 
 #include <QStringList>
 #include <QUrl>

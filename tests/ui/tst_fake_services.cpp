@@ -3,9 +3,9 @@
 #include "engine/base/literals.h"
 #include "engine/base/shared_promise.h"
 #include "tests/support/test_main.h"
-#include "ui/settings/configuration_page.h"
-#include "ui/theme/theme.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/workspace/settings/configuration_page.h"
 
 #include <QApplication>
 #include <QTableView>

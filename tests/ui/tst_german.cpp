@@ -8,13 +8,13 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/language.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/language.h"
 
 #include <QAbstractButton>
 #include <QComboBox>

@@ -3,12 +3,12 @@
 
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
 
 namespace millrace::ui::test {
 

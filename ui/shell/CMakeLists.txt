@@ -8,33 +8,33 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
-        millrace_ui_review
+        millrace_ui_diff
         millrace_ui_document
-        millrace_ui_commands
+        millrace_ui_channel_commands
         millrace_ui_problems
         millrace_ui_help
         millrace_ui_viewer
-        millrace_ui_messages_browser
-        millrace_ui_messages_send
+        millrace_ui_messages
+        millrace_ui_send
         millrace_ui_effects
         millrace_ui_preview
-        millrace_ui_scripts
+        millrace_ui_shared_code
         millrace_ui_steps
         millrace_ui_lookup
         millrace_ui_channel
         millrace_ui_dashboard
         millrace_ui_settings
         millrace_ui_alerts
-        millrace_ui_monitor
+        millrace_ui_panels
         millrace_ui_test_peer
         millrace_ui_broker
         millrace_ui_as4
         millrace_ui_servers
         millrace_ui_endpoints
-        millrace_ui_history
-        millrace_ui_search
+        millrace_ui_revisions
+        millrace_ui_replace
         millrace_ui_start
-        millrace_ui_testing
+        millrace_ui_tests_page
     SOURCES
         bottom_panel.cpp
         channel_switcher.cpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/bottom_panel.h"
 
-#include "ui/theme/fonts.h"
+#include "ui/common/theme/fonts.h"
 
 #include <QKeyEvent>
 #include <QStatusBar>

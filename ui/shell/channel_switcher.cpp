@@ -2,12 +2,12 @@
 #include "ui/shell/channel_switcher.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/channel_header.h"
-#include "ui/core/channel_list.h"
-#include "ui/widgets/filter_edit.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/selection_highlight.h"
-#include "ui/widgets/small_rows.h"
+#include "ui/common/core/channel_list.h"
+#include "ui/common/widgets/filter_edit.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/selection_highlight.h"
+#include "ui/common/widgets/small_rows.h"
+#include "ui/editor/channel/channel_header.h"
 
 #include <QAction>
 #include <QBoxLayout>

@@ -2,8 +2,8 @@
 #include "ui/shell/environment_label.h"
 
 #include "engine/base/literals.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/tokens.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/tokens.h"
 
 #include <QPainter>
 

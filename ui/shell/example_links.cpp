@@ -4,10 +4,10 @@
 #include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/connector_forms.h"
-#include "ui/commands/channel_maker.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
+#include "ui/common/channel_commands/channel_maker.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
+#include "ui/messages/messages_page.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/navigation_target.h"
-#include "ui/widgets/link_button.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/common/widgets/link_button.h"
 
 namespace millrace::ui {
 

@@ -5,7 +5,7 @@
 #include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/core/undelivered_feed.h"
+#include "ui/common/core/undelivered_feed.h"
 
 namespace millrace::ui {
 

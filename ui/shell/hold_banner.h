@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
 
 namespace millrace::ui {
 

@@ -2,11 +2,11 @@
 #include "ui/shell/keys_page.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/command_registry.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/filter_edit.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/filter_edit.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QAbstractTableModel>
 #include <QHBoxLayout>

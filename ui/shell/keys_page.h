@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/page.h"
+#include "ui/common/core/page.h"
 
 #include <QKeySequence>
 

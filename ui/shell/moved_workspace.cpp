@@ -4,7 +4,7 @@
 #include "engine/api/endpoint_service.h"
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/commands/channel_commands.h"
+#include "ui/common/channel_commands/channel_commands.h"
 
 #include <QSettings>
 

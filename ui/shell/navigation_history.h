@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/navigation_target.h"
+#include "ui/common/core/navigation_target.h"
 
 #include <QList>
 #include <QObject>

@@ -2,14 +2,14 @@
 #include "ui/shell/page_area.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/command_registry.h"
-#include "ui/document/channel_documents.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/focus_target.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/popups.h"
 #include "ui/shell/page_outline.h"
 #include "ui/shell/page_pane.h"
 #include "ui/shell/page_panes.h"
-#include "ui/widgets/focus_target.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/popups.h"
 
 #include <QActionEvent>
 #include <QApplication>

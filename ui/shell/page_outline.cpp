@@ -2,14 +2,14 @@
 #include "ui/shell/page_outline.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/destinations_view.h"
-#include "ui/problems/problem_list.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/exclusive_choice.h"
+#include "ui/common/widgets/popups.h"
+#include "ui/common/widgets/selection_highlight.h"
+#include "ui/editor/channel/destinations_view.h"
+#include "ui/editor/problems/problem_list.h"
 #include "ui/shell/rail_groups.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/exclusive_choice.h"
-#include "ui/widgets/popups.h"
-#include "ui/widgets/selection_highlight.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/channel/outline_rows.h"
+#include "ui/editor/channel/outline_rows.h"
 
 #include <QTreeWidget>
 

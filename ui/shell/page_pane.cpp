@@ -2,14 +2,14 @@
 #include "ui/shell/page_pane.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/channel_header.h"
-#include "ui/core/channel_list.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/core/channel_list.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/status_chip.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/channel/channel_header.h"
 #include "ui/shell/page_outline.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/theme/status_chip.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QGuiApplication>

@@ -2,12 +2,12 @@
 #include "ui/shell/page_panes.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/outline_rows.h"
-#include "ui/core/isolation.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/engine_path.h"
-#include "ui/widgets/notice_area.h"
+#include "ui/common/core/isolation.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/engine_path.h"
+#include "ui/common/widgets/notice_area.h"
+#include "ui/editor/channel/outline_rows.h"
+#include "ui/messages/messages_page.h"
 
 #include <QApplication>
 #include <QCloseEvent>

@@ -2,10 +2,10 @@
 #include "ui/shell/page_rail.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/style.h"
 #include "ui/shell/rail_groups.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/theme/style.h"
 
 #include <QAbstractButton>
 #include <QPainter>

@@ -5,7 +5,7 @@
 /// The registry of page types. To add a page, add a row to pageTypes(). UI thread only.
 
 #include "engine/api/engine_services.h"
-#include "ui/core/page.h"
+#include "ui/common/core/page.h"
 
 #include <functional>
 #include <vector>

@@ -5,12 +5,12 @@
 #include "engine/api/monitor_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/base/when_ready.h"
-#include "ui/as4/as4_text.h"
-#include "ui/core/message_text.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/theme/status_chip.h"
-#include "ui/viewer/message_panes.h"
-#include "ui/widgets/text.h"
+#include "ui/common/core/message_text.h"
+#include "ui/common/theme/status_chip.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/common/widgets/text.h"
+#include "ui/messages/messages_page.h"
+#include "ui/messaging/as4/as4_text.h"
 
 #include <QCoreApplication>
 

@@ -6,7 +6,7 @@
 #include "engine/base/coalesced_task.h"
 #include "engine/model/messaging/publisher.h"
 #include "engine/model/queries/message_trace.h"
-#include "ui/viewer/message_path.h"
+#include "ui/common/viewer/message_path.h"
 
 #include <QTimer>
 

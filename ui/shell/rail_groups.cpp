@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/rail_groups.h"
 
-#include "ui/settings/settings_page.h"
 #include "ui/shell/page_rail.h"
 #include "ui/shell/pages.h"
+#include "ui/workspace/settings/settings_page.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 /// The places of the workspace: which pages each button of the rail leads to. No function can fail.
 /// UI thread only.
 
-#include "ui/channel/outline_rows.h"
+#include "ui/editor/channel/outline_rows.h"
 
 namespace millrace::ui {
 

@@ -3,15 +3,15 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/message_filter.h"
-#include "ui/core/activity.h"
-#include "ui/core/undelivered_feed.h"
-#include "ui/messages/browser/messages_page.h"
+#include "ui/common/core/activity.h"
+#include "ui/common/core/undelivered_feed.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/notice_area.h"
+#include "ui/common/widgets/text.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/edits/deploy_check.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/elided_label.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/notice_area.h"
-#include "ui/widgets/text.h"
 
 #include <QLabel>
 #include <QMenu>

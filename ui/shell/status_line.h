@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/channel_list.h"
-#include "ui/core/navigation_target.h"
-#include "ui/theme/theme.h"
+#include "ui/common/core/channel_list.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/common/theme/theme.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/core/command_registry.h"
 #include "ui/shell/commands/edit_commands.h"
 
 #include <QMainWindow>

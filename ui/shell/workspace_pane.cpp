@@ -2,14 +2,14 @@
 #include "ui/shell/workspace_pane.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/widgets/filter_edit.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/popups.h"
+#include "ui/common/widgets/tag_chips.h"
 #include "ui/shell/dialogs/tags_dialog.h"
 #include "ui/shell/workspace_tree.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/widgets/filter_edit.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/popups.h"
-#include "ui/widgets/tag_chips.h"
 
 #include <QHBoxLayout>
 #include <QInputDialog>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/commands/channel_commands.h"
+#include "ui/common/channel_commands/channel_commands.h"
 
 #include <QWidget>
 

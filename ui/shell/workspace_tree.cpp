@@ -2,12 +2,12 @@
 #include "ui/shell/workspace_tree.h"
 
 #include "engine/base/literals.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/status_chip.h"
-#include "ui/widgets/cell_delegates.h"
-#include "ui/widgets/revision_text.h"
-#include "ui/widgets/tag_chips.h"
-#include "ui/widgets/text.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/status_chip.h"
+#include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/revision_text.h"
+#include "ui/common/widgets/tag_chips.h"
+#include "ui/common/widgets/text.h"
 
 #include <QDrag>
 #include <QDragEnterEvent>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/core/channel_list.h"
+#include "ui/common/core/channel_list.h"
 
 #include <QCollator>
 #include <QHash>

@@ -2,11 +2,11 @@
 #include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/steps/sample_tree.h"
-#include "ui/viewer/content_tree.h"
-#include "ui/viewer/patient_mask.h"
-#include "ui/viewer/sent_properties.h"
-#include "ui/viewer/text/code_spans.h"
+#include "ui/common/viewer/content_tree.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/common/viewer/sent_properties.h"
+#include "ui/common/viewer/text/code_spans.h"
+#include "ui/editor/steps/sample_tree.h"
 
 #include <QRandomGenerator>
 #include <QTest>

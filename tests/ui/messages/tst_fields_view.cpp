@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/browser/fields_view.h"
+#include "ui/messages/fields_view.h"
 
 #include <QTest>
 #include <QTreeWidget>

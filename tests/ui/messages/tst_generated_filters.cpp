@@ -12,12 +12,12 @@
 #include "tests/support/need.h"
 #include "tests/support/nightly.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/viewer/content_menu.h"
-#include "ui/viewer/content_pane.h"
-#include "ui/viewer/content_text.h"
-#include "ui/viewer/message_panes.h"
+#include "ui/common/viewer/content_menu.h"
+#include "ui/common/viewer/content_pane.h"
+#include "ui/common/viewer/content_text.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_table_view.h"
 
 #include <QDir>
 #include <QJsonArray>

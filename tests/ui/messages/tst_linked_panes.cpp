@@ -3,11 +3,11 @@
 #include "engine/model/config/code_template.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/browser/reprocess/copy_editor.h"
-#include "ui/viewer/changes/changes_page.h"
-#include "ui/viewer/changes/value_origins.h"
-#include "ui/viewer/message_details.h"
-#include "ui/viewer/text/named_places.h"
+#include "ui/common/viewer/changes/changes_page.h"
+#include "ui/common/viewer/changes/value_origins.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/viewer/text/named_places.h"
+#include "ui/messages/reprocess/copy_editor.h"
 
 #include <QLabel>
 #include <QScrollBar>

@@ -4,14 +4,14 @@
 #include "engine/authoring/content/indentation.h"
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/viewer/changes/field_differences.h"
-#include "ui/viewer/content_search.h"
-#include "ui/viewer/content_tree.h"
-#include "ui/viewer/sent_properties.h"
-#include "ui/viewer/stage_content.h"
-#include "ui/viewer/text/code_spans.h"
-#include "ui/viewer/text/display_text.h"
-#include "ui/viewer/text/field_map.h"
+#include "ui/common/viewer/changes/field_differences.h"
+#include "ui/common/viewer/content_search.h"
+#include "ui/common/viewer/content_tree.h"
+#include "ui/common/viewer/sent_properties.h"
+#include "ui/common/viewer/stage_content.h"
+#include "ui/common/viewer/text/code_spans.h"
+#include "ui/common/viewer/text/display_text.h"
+#include "ui/common/viewer/text/field_map.h"
 
 #include <QTest>
 

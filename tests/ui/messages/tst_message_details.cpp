@@ -6,12 +6,12 @@
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/documents/attachments_page.h"
-#include "ui/viewer/documents/picture_view.h"
-#include "ui/viewer/message_details.h"
-#include "ui/viewer/patient_mask.h"
-#include "ui/viewer/tree_page.h"
-#include "ui/widgets/link_button.h"
+#include "ui/common/viewer/documents/attachments_page.h"
+#include "ui/common/viewer/documents/picture_view.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/common/viewer/tree_page.h"
+#include "ui/common/widgets/link_button.h"
 
 #include <QBuffer>
 #include <QClipboard>

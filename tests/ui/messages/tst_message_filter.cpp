@@ -6,8 +6,8 @@
 #include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/filter/filter_completion.h"
-#include "ui/messages/filter/saved_searches.h"
+#include "ui/common/message_filter/filter_completion.h"
+#include "ui/common/message_filter/saved_searches.h"
 
 #include <QSettings>
 #include <QTest>

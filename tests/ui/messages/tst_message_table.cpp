@@ -6,12 +6,12 @@
 #include "engine/model/matching/message_filter.h"
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
-#include "ui/core/message_text.h"
-#include "ui/messages/browser/message_table_model.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/filter/filter_line.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/tokens.h"
+#include "ui/common/core/message_text.h"
+#include "ui/common/message_filter/filter_line.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/tokens.h"
+#include "ui/messages/message_table_model.h"
+#include "ui/messages/message_table_view.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

@@ -5,12 +5,12 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/messages/browser/message_actions.h"
-#include "ui/messages/browser/message_browser.h"
-#include "ui/messages/browser/message_list_model.h"
-#include "ui/messages/browser/message_table_view.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/viewer/message_panes.h"
+#include "ui/common/viewer/message_panes.h"
+#include "ui/messages/message_actions.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/message_list_model.h"
+#include "ui/messages/message_table_view.h"
+#include "ui/messages/messages_page.h"
 
 #include <QAbstractButton>
 #include <QClipboard>

@@ -5,10 +5,10 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/documents/hex_view.h"
-#include "ui/viewer/pane_find_bar.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/viewer/documents/hex_view.h"
+#include "ui/common/viewer/pane_find_bar.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QClipboard>
 #include <QLabel>

@@ -5,11 +5,11 @@
 #include "tests/support/marked_message.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/messages/browser/ticket_report.h"
-#include "ui/viewer/documents/hex_view.h"
-#include "ui/viewer/message_details.h"
-#include "ui/viewer/pane_panels.h"
-#include "ui/viewer/patient_mask.h"
+#include "ui/common/viewer/documents/hex_view.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/viewer/pane_panels.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/messages/ticket_report.h"
 
 #include <QCheckBox>
 #include <QClipboard>

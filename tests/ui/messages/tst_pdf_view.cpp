@@ -4,10 +4,10 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/theme.h"
-#include "ui/viewer/documents/attachments_page.h"
-#include "ui/viewer/documents/pdf_view.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/viewer/documents/attachments_page.h"
+#include "ui/common/viewer/documents/pdf_view.h"
 
 #include <QBuffer>
 #include <QLabel>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests which row the Message Browser selects next, without a window.
 #include "tests/support/test_main.h"
-#include "ui/messages/browser/pending_selection.h"
+#include "ui/messages/pending_selection.h"
 
 #include <QTest>
 

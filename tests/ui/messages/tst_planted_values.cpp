@@ -8,8 +8,8 @@
 #include "engine/base/literals.h"
 #include "engine/testing/deidentification.h"
 #include "tests/support/test_main.h"
-#include "ui/messages/browser/ticket_report.h"
-#include "ui/viewer/patient_mask.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/messages/ticket_report.h"
 
 #include <QDate>
 #include <QDirIterator>

@@ -6,11 +6,11 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/documents/attachments_page.h"
-#include "ui/viewer/documents/picture_view.h"
-#include "ui/viewer/message_details.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/viewer/documents/attachments_page.h"
+#include "ui/common/viewer/documents/picture_view.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QBuffer>
 #include <QDialog>

@@ -2,12 +2,12 @@
 // Tests what makes the stages readable: wrapping, scrolling together, the path and other formats.
 #include "tests/support/test_main.h"
 #include "tests/ui/panes_fixture.h"
-#include "ui/viewer/changes/changes_page.h"
-#include "ui/viewer/documents/pdf_view.h"
-#include "ui/viewer/message_details.h"
-#include "ui/viewer/message_path.h"
-#include "ui/viewer/text/value_wrap.h"
-#include "ui/widgets/link_button.h"
+#include "ui/common/viewer/changes/changes_page.h"
+#include "ui/common/viewer/documents/pdf_view.h"
+#include "ui/common/viewer/message_details.h"
+#include "ui/common/viewer/message_path.h"
+#include "ui/common/viewer/text/value_wrap.h"
+#include "ui/common/widgets/link_button.h"
 
 #include <QBuffer>
 #include <QLabel>

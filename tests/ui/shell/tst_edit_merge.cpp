@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "tests/support/test_main.h"
-#include "ui/core/edit_merge.h"
+#include "ui/common/core/edit_merge.h"
 
 namespace tst_edit_merge {
 

@@ -5,17 +5,17 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/locator/phrase_match.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/pages.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/mask_switch.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractItemModelTester>
 #include <QKeySequenceEdit>

@@ -5,8 +5,8 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/core/command_registry.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
 

@@ -4,8 +4,8 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/problems/problem_model.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/problems/problem_model.h"
 
 #include <QFileInfo>
 #include <QLineEdit>

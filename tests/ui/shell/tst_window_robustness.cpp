@@ -4,9 +4,9 @@
 #include "tests/support/idle.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/admin/row_table.h"
-#include "ui/document/channel_documents.h"
-#include "ui/messages/send/send_dialog.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/tabbed_page/row_table.h"
+#include "ui/editor/send/send_dialog.h"
 #include "ui/shell/pages.h"
 
 #include <QDirIterator>

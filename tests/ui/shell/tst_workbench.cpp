@@ -7,15 +7,15 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/channel/channel_page.h"
-#include "ui/channel/connector_pane.h"
-#include "ui/dashboard/dashboard_model.h"
-#include "ui/document/channel_edits.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/channel/channel_page.h"
+#include "ui/editor/channel/connector_pane.h"
+#include "ui/monitor/dashboard/dashboard_model.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/page_outline.h"
 #include "ui/shell/page_panes.h"
 #include "ui/shell/workspace_pane.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QAbstractButton>
 #include <QClipboard>

@@ -5,14 +5,14 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/commands/channel_template.h"
+#include "ui/common/channel_commands/channel_template.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/filter_edit.h"
+#include "ui/common/widgets/link_button.h"
 #include "ui/shell/dialogs/tags_dialog.h"
 #include "ui/shell/workspace_pane.h"
 #include "ui/shell/workspace_tree.h"
-#include "ui/theme/theme.h"
-#include "ui/widgets/error_line.h"
-#include "ui/widgets/filter_edit.h"
-#include "ui/widgets/link_button.h"
 
 #include <QAbstractItemModelTester>
 #include <QDropEvent>

@@ -2,16 +2,16 @@
 #include "ui/shell/commands/edit_commands.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/connector_pane.h"
-#include "ui/channel/destination_table.h"
-#include "ui/code/code_area.h"
-#include "ui/code/script_editor.h"
-#include "ui/core/command_registry.h"
+#include "ui/common/code_editor/code_area.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/widgets/filter_edit.h"
+#include "ui/editor/channel/connector_pane.h"
+#include "ui/editor/channel/destination_table.h"
+#include "ui/editor/steps/step_pane.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/page_area.h"
 #include "ui/shell/page_outline.h"
-#include "ui/steps/step_pane.h"
-#include "ui/widgets/filter_edit.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>

@@ -2,9 +2,9 @@
 #include "ui/shell/commands/look_commands.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/command_registry.h"
-#include "ui/theme/language.h"
-#include "ui/theme/theme.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/language.h"
+#include "ui/common/theme/theme.h"
 
 #include <QActionGroup>
 #include <QLocale>

@@ -2,9 +2,9 @@
 #include "ui/shell/commands/mask_command.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/command_registry.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/mask_switch.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/mask_switch.h"
 
 #include <QCoreApplication>
 #include <QSettings>

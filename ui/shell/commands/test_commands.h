@@ -4,8 +4,8 @@
 /// \file
 /// Connects the tests of channels to the rest of the window. No function can fail. UI thread only.
 
+#include "ui/editor/tests/test_display.h"
 #include "ui/shell/pages.h"
-#include "ui/testing/test_display.h"
 
 namespace millrace::ui {
 

@@ -2,15 +2,15 @@
 #include "ui/shell/commands/undo_commands.h"
 
 #include "engine/base/literals.h"
-#include "ui/channel/data_types_dialog.h"
-#include "ui/code/script_editor.h"
-#include "ui/core/command_registry.h"
-#include "ui/document/change_location.h"
-#include "ui/document/channel_documents.h"
-#include "ui/problems/problem_list.h"
-#include "ui/search/search_page.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/document/change_location.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/theme/icons.h"
+#include "ui/editor/channel/data_types_dialog.h"
+#include "ui/editor/problems/problem_list.h"
+#include "ui/editor/replace/search_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/theme/icons.h"
 
 #include <QAction>
 #include <QApplication>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/commands/workspace_commands.h"
 
-#include "ui/code/script_editor.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/core/command_registry.h"
-#include "ui/core/history_target.h"
-#include "ui/search/search_page.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/code_editor/script_editor.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/core/history_target.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/replace/search_page.h"
 #include "ui/shell/edits/page_editors.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/message_bar.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
-#include "ui/search/workspace_search.h"
+#include "ui/editor/replace/workspace_search.h"
 #include "ui/shell/locator/locator_index.h"
 
 namespace millrace::ui {

@@ -2,7 +2,7 @@
 #include "ui/shell/dialogs/attach_dialog.h"
 
 #include "engine/base/literals.h"
-#include "ui/theme/fonts.h"
+#include "ui/common/theme/fonts.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>

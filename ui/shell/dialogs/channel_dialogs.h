@@ -4,10 +4,10 @@
 #include "engine/api/engine_services.h"
 #include "engine/model/monitoring/attention.h"
 #include "engine/model/queries/message_jobs.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/commands/channel_maker.h"
-#include "ui/core/navigation_target.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/channel_commands/channel_maker.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QPointer>
 

@@ -3,12 +3,12 @@
 
 #include "engine/base/when_ready.h"
 #include "engine/model/errors/problem_groups.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/document/channel_documents.h"
-#include "ui/review/import_review_dialog.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/diff/import_review_dialog.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/dialogs/remedy_dialogs.h"
 #include "ui/shell/edits/revision_watch.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QFile>
 #include <QFileDialog>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/commands/importer.h"
-#include "ui/core/navigation_target.h"
-#include "ui/problems/problem_model.h"
+#include "ui/common/channel_commands/importer.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/editor/problems/problem_model.h"
 
 namespace millrace::ui {
 

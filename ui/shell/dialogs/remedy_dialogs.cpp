@@ -6,13 +6,13 @@
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/workspace/java_settings.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/channel_edits.h"
-#include "ui/preview/sample_setup.h"
-#include "ui/problems/problem_model.h"
-#include "ui/problems/problem_remedy.h"
-#include "ui/widgets/engine_path.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/widgets/engine_path.h"
+#include "ui/editor/preview/sample_setup.h"
+#include "ui/editor/problems/problem_model.h"
+#include "ui/editor/problems/problem_remedy.h"
 
 #include <QDir>
 #include <QFile>

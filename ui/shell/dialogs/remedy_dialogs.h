@@ -3,8 +3,8 @@
 
 #include "engine/api/engine_services.h"
 #include "engine/authoring/windows_paths.h"
-#include "ui/core/navigation_target.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/common/widgets/message_bar.h"
 
 namespace millrace::ui {
 

@@ -3,11 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/document/channel_documents.h"
-#include "ui/testing/example_tests.h"
-#include "ui/theme/fonts.h"
-#include "ui/widgets/error_line.h"
-#include "ui/widgets/text.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/text.h"
+#include "ui/editor/tests/example_tests.h"
 
 #include <QDialogButtonBox>
 #include <QHeaderView>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/engine_services.h"
-#include "ui/commands/installed_examples.h"
+#include "ui/common/channel_commands/installed_examples.h"
 
 #include <QDialog>
 

@@ -2,14 +2,14 @@
 #include "ui/shell/dialogs/tags_dialog.h"
 
 #include "engine/base/literals.h"
-#include "ui/core/edit_merge.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/style.h"
-#include "ui/theme/tokens.h"
-#include "ui/widgets/color_label.h"
-#include "ui/widgets/error_line.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/tag_chips.h"
+#include "ui/common/core/edit_merge.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/style.h"
+#include "ui/common/theme/tokens.h"
+#include "ui/common/widgets/color_label.h"
+#include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/tag_chips.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>

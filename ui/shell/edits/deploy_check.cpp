@@ -3,14 +3,14 @@
 
 #include "engine/base/when_ready.h"
 #include "engine/model/matching/message_filter.h"
-#include "ui/effects/effect_text.h"
-#include "ui/preview/preview_session.h"
-#include "ui/preview/previews.h"
-#include "ui/problems/problem_list.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/preview/preview_session.h"
+#include "ui/editor/preview/previews.h"
+#include "ui/editor/problems/problem_list.h"
+#include "ui/editor/review/effects/effect_text.h"
+#include "ui/editor/tests/review_page.h"
 #include "ui/shell/page_area.h"
-#include "ui/testing/review_page.h"
-#include "ui/widgets/mask_switch.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QPointer>

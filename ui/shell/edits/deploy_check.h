@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/ids.h"
-#include "ui/core/navigation_target.h"
+#include "ui/common/core/navigation_target.h"
 
 #include <functional>
 #include <vector>

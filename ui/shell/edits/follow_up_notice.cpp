@@ -3,10 +3,10 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/model/settings/property_values.h"
-#include "ui/core/message_text.h"
-#include "ui/document/channel_document.h"
-#include "ui/forms/property_text.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/core/message_text.h"
+#include "ui/common/document/channel_document.h"
+#include "ui/common/forms/property_text.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <algorithm>
 

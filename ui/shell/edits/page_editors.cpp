@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/edits/page_editors.h"
 
-#include "ui/scripts/code_templates_page.h"
-#include "ui/scripts/global_scripts_page.h"
+#include "ui/editor/shared_code/code_templates_page.h"
+#include "ui/editor/shared_code/global_scripts_page.h"
 #include "ui/shell/page_area.h"
 
 namespace millrace::ui {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
-#include "ui/core/navigation_target.h"
-#include "ui/document/shared_code_editors.h"
+#include "ui/common/core/navigation_target.h"
+#include "ui/common/document/shared_code_editors.h"
 
 namespace millrace::ui {
 

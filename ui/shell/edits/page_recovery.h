@@ -3,7 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
-#include "ui/core/navigation_target.h"
+#include "ui/common/core/navigation_target.h"
 
 #include <QJsonObject>
 #include <QObject>

@@ -3,11 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
-#include "ui/core/channel_list.h"
-#include "ui/document/channel_documents.h"
+#include "ui/common/core/channel_list.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/edits/page_recovery.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QPointer>
 

@@ -2,7 +2,7 @@
 #include "ui/shell/edits/revision_watch.h"
 
 #include "engine/api/channel_service.h"
-#include "ui/widgets/message_bar.h"
+#include "ui/common/widgets/message_bar.h"
 
 namespace millrace::ui {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/edits/unsaved_edits.h"
 
-#include "ui/document/channel_documents.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/focus_target.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/edits/deploy_check.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/focus_target.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QApplication>
 #include <QUndoStack>

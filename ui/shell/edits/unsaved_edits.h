@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/commands/channel_commands.h"
-#include "ui/review/deploy_review.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/diff/deploy_review.h"
 
 #include <QObject>
 #include <QPointer>

@@ -2,12 +2,12 @@
 #include "ui/shell/locator/locator.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/tokens.h"
+#include "ui/common/widgets/key_cap.h"
+#include "ui/common/widgets/mask_switch.h"
 #include "ui/shell/commands/edit_commands.h"
-#include "ui/theme/fonts.h"
-#include "ui/theme/icons.h"
-#include "ui/theme/tokens.h"
-#include "ui/widgets/key_cap.h"
-#include "ui/widgets/mask_switch.h"
 
 #include <QApplication>
 #include <QFrame>

@@ -7,15 +7,15 @@
 #include "engine/base/literals.h"
 #include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/patient_search.h"
-#include "ui/commands/channel_commands.h"
-#include "ui/core/command_registry.h"
-#include "ui/core/message_text.h"
-#include "ui/document/channel_documents.h"
-#include "ui/document/step_text.h"
-#include "ui/forms/property_text.h"
-#include "ui/messages/browser/messages_page.h"
-#include "ui/settings/settings_page.h"
+#include "ui/common/channel_commands/channel_commands.h"
+#include "ui/common/core/command_registry.h"
+#include "ui/common/core/message_text.h"
+#include "ui/common/document/channel_documents.h"
+#include "ui/common/document/step_text.h"
+#include "ui/common/forms/property_text.h"
+#include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
+#include "ui/workspace/settings/settings_page.h"
 
 #include <QRegularExpression>
 

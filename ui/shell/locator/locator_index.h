@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
-#include "ui/core/navigation_target.h"
+#include "ui/common/core/navigation_target.h"
 #include "ui/shell/locator/phrase_match.h"
 
 #include <QAction>

@@ -5,11 +5,11 @@
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/common/widgets/engine_path.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
-#include "ui/widgets/engine_path.h"
-#include "ui/widgets/link_button.h"
-#include "ui/widgets/message_bar.h"
 
 #include <QInputDialog>
 #include <QSignalSpy>

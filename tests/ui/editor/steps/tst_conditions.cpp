@@ -1,0 +1,490 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the conditions of rules, rows and loops, and what typed constants and drags become.
+#include "tests/support/test_main.h"
+#include "tests/ui/editor/steps/steps_fixture.h"
+#include "ui/common/document/data_type_edits.h"
+#include "ui/common/document/field_rule.h"
+#include "ui/common/document/table_edits.h"
+#include "ui/common/widgets/code_table_editor.h"
+#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/steps/mapping_table/row_text.h"
+#include "ui/editor/steps/rule_fields.h"
+
+#include <QClipboard>
+#include <QPushButton>
+
+namespace tst_conditions {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+constexpr StepList filter{0, StepPart::Filter};
+constexpr StepList transformer{0, StepPart::Transformer};
+enum ConditionEntry { Exists, DoesNotExist, Equals, DoesNotEqual, Contains };
+enum ItemsEntry { Any, Every, Position };
+
+const QByteArray header = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\r";
+const QByteArray patient = "PID|1||9^^^^SS~1^^^^MR\rPV1|1|I\rOBR|1\r";
+const QByteArray sodium = "OBX|1|NM|NA||140|||N\r";
+const QByteArray potassium = "OBX|2|NM|K||7|||HH\r";
+const QByteArray report = "OBX|3|ED|PDF||x\rNTE|1||scan\r";
+const QByteArray sample = header + patient + sodium + potassium + report;
+
+// Sets a data type on both sides.
+ChannelDocument::Change withType(const QString &name)
+{
+    return [name](PropertyTree &tree) {
+        for (const TemplateSide side : {TemplateSide::Inbound, TemplateSide::Outbound}) {
+            setTransformerDataType(
+                tree, transformer, side,
+                *std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name));
+        }
+    };
+}
+
+// Single quotation marks stand for double ones.
+QByteArray json(QByteArray text)
+{
+    return text.replace('\'', '"');
+}
+
+class TestConditions : public QObject
+{
+    Q_OBJECT
+
+    void addRule(const QString &field, ConditionEntry condition, const QString &values = {})
+    {
+        m_editor->add(StepKind::RuleBuilder);
+        fill(field, condition, values);
+    }
+    void fill(const QString &field, ConditionEntry condition, const QString &values)
+    {
+        m_editor->typeField(field);
+        m_editor->choose("step.condition", condition);
+        if (!values.isEmpty())
+            m_editor->typeValues(values);
+    }
+    // Returns + for each input that is accepted, - if it is filtered, and ! if it fails.
+    QByteArray verdicts(const QByteArrayList &inputs)
+    {
+        QByteArray marks;
+        for (const ConnectorMessage &source : m_editor->run(inputs)) {
+            const bool isAccepted = source.status == MessageStatus::Transformed;
+            marks += isAccepted ? '+' : source.status == MessageStatus::Filtered ? '-' : '!';
+        }
+        return marks;
+    }
+    QByteArray output(const QByteArray &input = sample)
+    {
+        const ConnectorMessage source = m_editor->run({input}).front();
+        return source.encoded ? source.encoded->data : source.processingError.toUtf8();
+    }
+    QString cell(StepColumn column) const
+    {
+        return m_editor->current().siblingAtColumn(column).data().toString();
+    }
+    QString result() const { return m_editor->current().data(OutcomeRole).toString(); }
+    QModelIndex node(const QString &path) const
+    {
+        const QAbstractItemModel *model = m_editor->tree()->model();
+        return model
+            ->match(model->index(0, 0), SampleTreeModel::PathRole, path, 1,
+                    Qt::MatchStartsWith | Qt::MatchRecursive)
+            .value(0);
+    }
+    void clickConversion()
+    {
+        QTreeView *view = m_editor->steps().view();
+        const QRect rect = view->visualRect(m_editor->current().siblingAtColumn(ConversionColumn));
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, rect.center());
+        StepsEditor::settle();
+    }
+    void confirmCondition()
+    {
+        keepScreen("dialog");
+        m_editor->find<QPushButton>("conditionOk")->click();
+        m_editor->activate();
+    }
+    void keepScreen(const char *name)
+    {
+        QWidget *dialog = QApplication::activeModalWidget();
+        if (const QString folder = qEnvironmentVariable("MILLRACE_SCREENSHOTS"); !folder.isEmpty())
+            (dialog ? dialog : &m_editor->page())
+                ->grab()
+                .save(u"%1/conditions-%2.png"_s.arg(folder, QLatin1String(name)));
+    }
+
+    std::unique_ptr<StepsEditor> m_editor;
+
+private Q_SLOTS:
+    void initTestCase() { m_editor = std::make_unique<StepsEditor>(); }
+    void cleanupTestCase() { m_editor.reset(); }
+    void cleanup()
+    {
+        for (QWidget *open :
+             {QApplication::activePopupWidget(), QApplication::activeModalWidget()}) {
+            if (open)
+                open->close();
+        }
+        m_editor->steps().clearTarget();
+    }
+
+    void aRuleTestsAnyEveryOrOneValue()
+    {
+        const QByteArrayList inputs{sample, header + potassium, header + sodium, header};
+        m_editor->start(filter, sample);
+        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
+        QCOMPARE(result(), u"Accepted (tested: N, HH, '')"_s);
+        QCOMPARE(verdicts(inputs), "++--");
+        m_editor->choose("step.condition", DoesNotEqual);
+        QCOMPARE(m_editor->labels(), QStringList(u"no OBX-8.1 is HH"_s));
+        QCOMPARE(verdicts(inputs), "--++");
+        m_editor->choose("step.items", Every);
+        m_editor->choose("step.items", Any);
+        QCOMPARE(verdicts(inputs), "+-++");
+
+        m_editor->choose("step.items", Position);
+        QCOMPARE(m_editor->labels(), QStringList(u"OBX[1]-8[1].1 is not HH"_s));
+        QCOMPARE(result(), u"Accepted (tested: N)"_s);
+        QVERIFY(!fieldRuleOf(*stepElement(m_editor->document().tree(), filter, {0})));
+        m_editor->choose("step.items", Every);
+        m_editor->choose("step.condition", Equals);
+        m_editor->typeField(u"OBX-2 where OBX-3.1 is not PDF and OBX-5 exists"_s);
+        m_editor->typeValues(u"NM, ${none}"_s);
+        QCOMPARE(
+            m_editor->labels().front(),
+            u"every OBX-2.1 is NM or $('none'), where OBX-3.1 is not PDF and OBX-5.1 exists"_s);
+        QCOMPARE(verdicts({sample, header + "OBX|1|ST|X||a\r" + sodium}), "+-");
+    }
+
+    void aSecondRuleTestsTheSameItem()
+    {
+        m_editor->start(filter, sample);
+        addRule(u"OBX-3"_s, Equals, u"NA"_s);
+        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        keepScreen("same");
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is NA"_s);
+        QCOMPARE(verdicts({sample}), "-");
+
+        m_editor->steps().setCurrent({0});
+        m_editor->typeValues(u"K"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is K"_s);
+        QCOMPARE(verdicts({sample}), "+");
+        m_editor->steps().setCurrent({1});
+        m_editor->choose("step.sameItem", 1);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH"_s);
+        addRule(u"OBX-8"_s, Equals, u"N"_s);
+        QCOMPARE(verdicts({sample}), "+");
+    }
+
+    void aRuleFollowsAnotherOnlyWhileBothMustHold()
+    {
+        const auto setJoin = [this](RuleJoin join) {
+            m_editor->steps().view()->model()->setData(m_editor->current(), int(join), JoinRole);
+            StepsEditor::settle();
+        };
+        m_editor->start(filter, sample);
+        addRule(u"OBX-3"_s, Equals, u"NA"_s);
+        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        setJoin(RuleJoin::Or);
+        QCOMPARE(verdicts({header + potassium, header + sodium, header + report}), "++-");
+        setJoin(RuleJoin::And);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is NA"_s);
+
+        m_editor->steps().setCurrent({0});
+        m_editor->typeField(u"OBX-3."_s);
+        m_editor->typeField(u"OBX-3.4"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.4 is NA"_s);
+
+        QVERIFY(m_editor->document().edit(
+            u"Delete"_s, [](PropertyTree &tree) { removeRules(tree, filter, {{0}}); }));
+        StepsEditor::settle();
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
+    }
+
+    void aClickSelectsItsRowAlthoughTheListChangesItsHeight()
+    {
+        m_editor->start(transformer, sample);
+        for (int field = 11; field <= 18; ++field)
+            m_editor->typeRow(u"PV1-%1"_s.arg(field), u"x"_s);
+        m_editor->add(StepKind::JavaScript);
+
+        QTreeView *view = m_editor->steps().view();
+        const int scriptRow = m_editor->current().row();
+        for (const int row : {scriptRow - 1, scriptRow}) {
+            const QModelIndex index = view->model()->index(row, 1);
+            view->scrollTo(index);
+            QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                              view->visualRect(index).center());
+            StepsEditor::settle();
+            QCOMPARE(m_editor->current().row(), row);
+            QCOMPARE(view->selectionModel()->selectedRows(), {index.siblingAtColumn(0)});
+        }
+    }
+
+    void aSecondComparisonIsNotTakenForAValue()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"PV1-2"_s, u"Remove only if PV1-2 != I and PV1-2 != E"_s);
+        QCOMPARE(output(), sample);
+        m_editor->steps().clearTarget(); // The page does not leave a text that it has refused.
+
+        m_editor->start(filter, sample);
+        addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, Equals, u"140"_s);
+        QCOMPARE(verdicts({sample}), ""); // It is taken for code, which does not compile.
+    }
+
+    void aSavedRuleKeepsItsCodeAndShowsItsPosition()
+    {
+        for (const auto &[code, label] :
+             {std::pair("XMLList(msg['OBX'][1])['OBX.2']['OBX.2.1'].toString()",
+                        "OBX[2]-2.1 is ST"),
+              {"XMLList(msg['OBX'][0])['OBX.2']['OBX.2.1'].toString()", "OBX[1]-2.1 is ST"},
+              {"msg['OBX']['OBX.2']['OBX.2.1'].toString()", "OBX-2.1 is ST, unless it repeats"}}) {
+            PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
+            rule.set("field", code);
+            rule.set("condition", "EQUALS");
+            m_editor->start(filter, sample,
+                            [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
+            m_editor->typeValues(u"ST"_s);
+            QCOMPARE(m_editor->labels().front(), QLatin1String(label));
+            QCOMPARE(stepElement(m_editor->document().tree(), filter, {0})->value("field"), code);
+        }
+    }
+
+    void aRuleIsReadBackAfterOieHasJoinedItsLines()
+    {
+        FieldRule rule{{mapping::Format::Kind::Json}, {{{u"a'"_s}, {u"b"_s, 1}}, "NOT_CONTAIN"}};
+        rule.test.values = {u"'; }) && value.indexOf('"_s, u"f(1, ')')"_s, u"''"_s};
+        rule.where = {{{{u"a'"_s}, {u"k"_s}}, "EQUALS", {u"$('k')"_s}}};
+        const std::optional<FieldRule> read = readFieldRule(
+            fieldRuleCode(rule).replace(u'\n', u' '));
+        QVERIFY(read && read->test == rule.test && read->where == rule.where);
+        QVERIFY(!readFieldRule(fieldRuleCode(rule).replace(u"n++"_s, u"n += 2"_s)));
+    }
+
+    void aDraggedCodeIsComparedWithItsValue()
+    {
+        m_editor->start(filter, sample);
+        m_editor->dropOnEmptyArea(node(u"['OBX'][2]['OBX.2']"_s));
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-2.1 is ED"_s));
+        QCOMPARE(m_editor->find<QPlainTextEdit>("step.field")->toPlainText(), u"OBX-2.1"_s);
+    }
+
+    void aDestinationSetFilterDecidesOnce()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->add(StepKind::DestinationSetFilter);
+        m_editor->choose("step.behavior", 2);
+        fill(u"OBX-8"_s, DoesNotEqual, u"HH"_s);
+        QCOMPARE(m_editor->labels().front(), u"Remove all if no OBX-8.1 is HH"_s);
+        QVERIFY2(result().contains(u"tested: N, HH"), qPrintable(result()));
+        m_editor->add(StepKind::JavaScript);
+        m_editor->setScript(
+            u"msg['MSH']['MSH.3']['MSH.3.1'] = String(destinationSet.removeAll());"_s);
+        QVERIFY(output().startsWith("MSH|^~\\&|true|"));
+        QVERIFY(output(header + sodium).startsWith("MSH|^~\\&|false|"));
+    }
+
+    void rulesTestAllItemsOfOtherFormats()
+    {
+        const QByteArray ids = json("{'id':[{'k':'SS','v':9},{'k':'MR','v':1}]}");
+        m_editor->start(filter, ids, withType(u"JSON"_s));
+        addRule(u"id.v where id.k is MR"_s, Equals, u"1"_s);
+        QCOMPARE(m_editor->labels().front(), u"any $.id.v is 1, where $.id.k is MR"_s);
+        QCOMPARE(
+            verdicts({ids, json("{'id':{'k':'MR','v':'1'}}"), json("{'id':[null,{'v':1}]}"), "{}"}),
+            "++--");
+
+        const QByteArray names =
+            "<p xmlns='urn:x'><n use='a'><g>A</g></n><n use='b'><g>B</g></n></p>";
+        m_editor->start(filter, names, withType(u"XML"_s));
+        addRule(u"n/g where n/@use is b"_s, Equals, u"B"_s);
+        QCOMPARE(verdicts({names, "<p><n use='a'><g>B</g></n><n use='b'/></p>", "<p/>"}), "+--");
+
+        m_editor->start(filter, "mrn,flag\n1,N\n2,HH\n", [](PropertyTree &tree) {
+            withType(u"DELIMITED"_s)(tree);
+            QVERIFY(setCsvHeader(tree, transformer, TemplateSide::Inbound, true));
+        });
+        addRule(u"flag"_s, Equals, u"HH"_s);
+        QCOMPARE(m_editor->labels().front(), u"any flag is HH"_s);
+        QCOMPARE(verdicts({"mrn,flag\n1,N\n2,HH\n", "Flag,mrn\nN,HH\n", "mrn\n1\n"}), "+-!");
+    }
+
+    void aCaretSeparatesComponentsUnlessItIsQuoted()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"MSH-9"_s, u"ORU^R01"_s);
+        QCOMPARE(cell(SourceColumn) + u'|' + result(), u"ORU^R01|ORU^R01"_s);
+        m_editor->typeRow(u"MSH-6"_s, u"\"G^H\""_s);
+        QCOMPARE(result(), u"G\\S\\H"_s);
+        m_editor->typeRow(u"PV1-19"_s, u"7^^^GH&1.2.3&ISO^VN"_s);
+        m_editor->typeRow(u"OBX[1]-6"_s, u"10^9/L"_s);
+        QVERIFY(QApplication::activePopupWidget());
+        m_editor->answer(0);
+        const QByteArray sent = output();
+        for (const char *part :
+             {"|G\\S\\H|20260101||ORU^R01|", "|7^^^GH&1.2.3&ISO^VN\r", "|140|10\\S\\9/L|"})
+            QVERIFY2(sent.contains(part), sent);
+    }
+
+    void aCaretInAJoinCanSeparateComponents()
+    {
+        m_editor->start(transformer, sample);
+        for (const auto &[target, source, answer] :
+             {std::tuple(u"PV1-3"_s, u"PV1-2 + \"^\" + MSH-3"_s, 0),
+              std::tuple(u"PV1-6"_s, u"PV1-4 + \"^\" + MSH-3"_s, 0),
+              std::tuple(u"PV1-7"_s, u"PV1-2 + \"^\" + MSH-3"_s, 1)}) {
+            m_editor->typeRow(target, source);
+            QVERIFY(QApplication::activePopupWidget());
+            m_editor->answer(answer);
+            QVERIFY2(cell(SourceColumn).endsWith(u" + MSH-3"), qPrintable(cell(SourceColumn)));
+        }
+        QVERIFY2(output().contains("PV1|1|I|I^A|||^A|I\\S\\A\r"), output());
+    }
+
+    void aMisspelledColumnIsOffered()
+    {
+        const FieldLookup lookup{{.kind = mapping::Format::Kind::Csv, .hasHeader = true},
+                                 {{{u"row"_s}, {u"first"_s}}, {{u"row"_s}, {u"last"_s}}}};
+        mapping::Assignment assignment;
+        QVERIFY(!readSources(u"frist"_s, lookup, assignment));
+        QCOMPARE(correctedField(u"frist"_s, lookup), u"first"_s);
+        for (const QString &other : {u"first"_s, u"final"_s, u"\"frist\""_s})
+            QVERIFY(!correctedField(other, lookup));
+    }
+
+    void textThatLooksLikeMoreIsRefused()
+    {
+        for (const QString &text : {u"A-${id}"_s, u"ER where PV1-2 is E"_s, u"Dr. PV1-7.2"_s}) {
+            m_editor->start(transformer, sample);
+            m_editor->typeRow(u"PV1-18"_s, text);
+            QCOMPARE(output(), sample);
+            m_editor->find<MessageBar>("stepsNotice")->findChildren<LinkButton *>().last()->click();
+            StepsEditor::settle();
+            QVERIFY(output().contains('|' + text.toUtf8() + '\r'));
+        }
+    }
+
+    void aTemplateSaysWhatIsANumber()
+    {
+        m_editor->start(transformer, sample);
+        QApplication::clipboard()->setText(QString::fromUtf8(json("{'n': 15, 'text': '15'}")));
+        for (QAction *action : m_editor->page().findChildren<QAction *>()) {
+            if (action->text() == u"Paste" && action->objectName().isEmpty()
+                && action->parent()->inherits("millrace::ui::TemplateCommands")) {
+                action->trigger();
+                break;
+            }
+        }
+        StepsEditor::settle();
+        m_editor->typeRow(u"n"_s, u"PV1-1"_s);
+        m_editor->typeRow(u"text"_s, u"PV1-1"_s);
+        QCOMPARE(output().simplified().replace(' ', ""), json("{'n':1,'text':'1'}"));
+    }
+
+    void aSkippedRowShowsWhatItKeeps()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"PV1-1"_s, u"ER"_s);
+        clickConversion();
+        m_editor->answer(int(QApplication::activePopupWidget()->actions().size()) - 1);
+        fill(u"PV1-2"_s, Equals, u"E"_s);
+        confirmCondition();
+        QCOMPARE(cell(ConversionColumn), u"Only if PV1-2 = E"_s);
+        QCOMPARE(result(), u"Skipped, keeps 1 (tested: I)"_s);
+        QCOMPARE(output(), sample);
+        QCOMPARE(output(header + "PV1|1|E\r"), header + "PV1|ER|E\r");
+    }
+
+    void aConditionTestsTheRowsOwnItem()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"OBX-4"_s, u"high only if OBX-8 = HH"_s);
+        m_editor->answer(0);
+        m_editor->typeRow(u"PID-2"_s, u"PID-3.1 only if PID-3.5 = MR"_s);
+        m_editor->answer(0);
+        m_editor->typeRow(u"OBX"_s, u"Remove only if OBX-2 = ED"_s);
+        m_editor->answer(0);
+        QCOMPARE(result(), u"2 removed (tested: NM, NM, ED)"_s);
+        m_editor->typeRow(u"PID-3"_s, u"remove"_s);
+        clickConversion();
+        m_editor->activate();
+        fill(u"PID-3.5"_s, Equals, u"SS"_s);
+        confirmCondition();
+        keepScreen("rows");
+        QCOMPARE(output(),
+                 header + "PID|1|1|1^^^^MR\rPV1|1|I\rOBR|1\r" + sodium
+                     + "OBX|2|NM|K|high|7|||HH\r");
+    }
+
+    void aLoopHasTheSameEditor()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"OBX-4"_s, u"x"_s);
+        m_editor->answer(0);
+        StepPath loop = m_editor->steps().current();
+        loop.pop_back();
+        m_editor->steps().setCurrent(loop);
+        clickConversion();
+        m_editor->activate();
+        fill(u"OBX-8"_s, Contains, u"H"_s);
+        confirmCondition();
+        QCOMPARE(cell(ConversionColumn), u"any OBX-8 contains H"_s);
+        m_editor->steps().setCurrent({loop[0], loop[1], 1});
+        m_editor->add(StepKind::JavaScript);
+        QCOMPARE(m_editor->drag(node(u"['OBX'][0]['OBX.8']"_s))->text(),
+                 u"inItem2['OBX.8'][0]['OBX.8.1'].toString()"_s);
+        QCOMPARE(output(header + "OBR|1\rOBX|1|||||||N~H\rOBX|2\r"),
+                 header + "OBR|1\rOBX|1|||x||||N~H\rOBX|2\r");
+    }
+
+    void aRepeatedSegmentOffersAPlainIterator()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->dropOnEmptyArea(node(u"['OBX'][1]['OBX.5']"_s));
+        m_editor->answer(0);
+        QCOMPARE(cell(SourceColumn), u"OBX-5[1].1"_s);
+        QVERIFY(!m_editor->shows("step.mapping.problem"));
+        QCOMPARE(m_editor->document().channel().source.transformer.steps.size(), 1u);
+        QCOMPARE(m_editor->run({sample})
+                     .front()
+                     .channelMap.first()
+                     .toText()
+                     .remove(u' ')
+                     .remove(u'"')
+                     .remove(u'[')
+                     .remove(u']'),
+                 u"140,7,x"_s);
+
+        // The empty part of the form is the largest empty area.
+        QWidget *form = m_editor->find("step.mapping");
+        while (!form->inherits("millrace::ui::StepForm"))
+            form = form->parentWidget();
+        m_editor->steps().setCurrent({0});
+        QVERIFY(drop(form, form->rect().center(), *m_editor->drag(node(u"['PV1']['PV1.2']"_s)),
+                     Qt::CopyAction));
+        StepsEditor::settle();
+        keepScreen("dragged");
+        QCOMPARE(cell(SourceColumn), u"PV1-2.1"_s);
+    }
+
+    void aMeaningFollowsItsCode()
+    {
+        CodeTableEditor editor;
+        editor.suggest({{u"A"_s, u"Ambiguous"_s}, {u"F"_s, u"Female"_s}});
+        auto *table = editor.findChild<QTableWidget *>();
+        table->item(0, 0)->setText(u"F"_s);
+        QCOMPARE(table->item(0, 2)->text(), u"Female"_s);
+    }
+};
+
+MILLRACE_GUI_TEST(TestConditions)
+
+} // namespace tst_conditions
+
+#include "tst_conditions.moc"

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/channel_commands/installed_examples.h"
+
+#include "engine/authoring/adt_example.h"
+#include "engine/authoring/as4_example.h"
+#include "engine/authoring/broker_example.h"
+#include "ui/common/channel_commands/channel_template.h"
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+struct ExampleParts
+{
+    std::vector<ChannelId> channels;
+    qint64 firstMessages; // What each of them gets when the example is opened.
+};
+
+std::vector<ExampleParts> allExampleParts()
+{
+    using namespace authoring;
+    return {{{exampleChannelId(), exampleLabId()}, adt_example::sampleCount},
+            {{exampleChannelId(Example::Fhir)}, adt_example::sampleCount},
+            {{exampleChannelId(Example::Database)}, adt_example::sampleCount},
+            {{broker_example::publisherId, broker_example::subscriberId},
+             broker_example::documentCount},
+            {{as4_example::senderId, as4_example::receiverId, as4_example::receiptsId}, 1}};
+}
+
+bool sendsTo(const ChannelSnapshot &sender, const ChannelSnapshot &receiver)
+{
+    const QString address = receiver.connectors.empty() ? QString()
+                                                        : receiver.connectors.front().endpoint;
+    return std::ranges::any_of(sender.connectors, [&](const ConnectorSnapshot &connector) {
+        return connector.metaDataId != sourceMetaDataId && !connector.endpoint.isEmpty()
+            && (connector.endpoint == receiver.id || connector.endpoint == address);
+    });
+}
+
+InstalledExample examine(const ChannelSnapshot &channel, const ExampleParts &parts,
+                         const std::vector<ChannelSnapshot> &channels, const Attention &attention,
+                         const std::set<ChannelId> &edited)
+{
+    using enum InstalledExample::Use;
+    InstalledExample example{channel.id, channel.name, None, channel.statistics.lifetime.received,
+                             attention.waitingIn(channel.id) + attention.failedIn(channel.id)};
+    const auto sender = std::ranges::find_if(channels, [&](const ChannelSnapshot &other) {
+        return std::ranges::count(parts.channels, other.id) == 0 && sendsTo(other, channel);
+    });
+    if (edited.contains(channel.id)) {
+        example.use = Edited;
+    } else if (example.received > parts.firstMessages || example.undelivered > 0
+               || !channel.areStatisticsKnown) {
+        example.use = Messages;
+    } else if (sender != channels.end()) {
+        example.use = Needed;
+        example.neededBy = sender->name;
+    }
+    return example;
+}
+
+} // namespace
+
+std::vector<InstalledExample> installedExamples(const std::vector<ChannelSnapshot> &channels,
+                                                const Attention &attention,
+                                                const std::set<ChannelId> &edited)
+{
+    using enum InstalledExample::Use;
+    std::vector<InstalledExample> all;
+    for (const ExampleParts &parts : allExampleParts()) {
+        std::vector<InstalledExample> found;
+        QString kept;
+        for (const ChannelId &id : parts.channels) {
+            const auto channel = std::ranges::find(channels, id, &ChannelSnapshot::id);
+            if (channel == channels.end())
+                continue;
+            found.push_back(examine(*channel, parts, channels, attention, edited));
+            if (kept.isEmpty() && found.back().use != None)
+                kept = channel->name;
+        }
+
+        for (InstalledExample &each : found) {
+            if (each.use == None && !kept.isEmpty()) {
+                each.use = Needed;
+                each.neededBy = kept;
+            }
+            all.push_back(each);
+        }
+    }
+    return all;
+}
+
+} // namespace millrace::ui

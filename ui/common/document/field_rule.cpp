@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/document/field_rule.h"
+
+#include "engine/authoring/mapping/conditions.h"
+#include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/script_text.h"
+#include "engine/base/literals.h"
+#include "ui/common/document/table_edits.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+// Saved rules are recognized by these texts, so a change to one needs the old text as a further
+// form. OIE's editor joins the lines, so they must have no line comments.
+
+// %1 is the text of a node, and %2 the list of its children that have the name path[0].
+const char elementTextsScript[] = R"(    function texts(node, path) {
+        if (path.length === 0)
+            return [node === undefined ? '' : String(%1)];
+        if (typeof path[0] === 'function')
+            return path[0](node) ? texts(node, path.slice(1)) : [];
+        var list = node === undefined ? [] : %2, found = [];
+        if (typeof path[1] === 'number')
+            return texts(list[path[1]], path.slice(2));
+        for (var n = 0; n === 0 || list[n] !== undefined; n++)
+            found = found.concat(texts(list[n], path.slice(1)));
+        return found;
+    })";
+
+const char titledColumnsScript[] = R"(
+    function named(node, name) {
+        var found = [], titles = msg.child(0).children(), n;
+        if (!node.parent()) {
+            for (n = 1; n < msg.children().length(); n++)
+                found.push(msg.child(n)[0]);
+            return found;
+        }
+        for (n = 0; n < titles.length(); n++) {
+            if (keyOf(titles[n]) === keyOf(name))
+                return node.child(n);
+        }
+        if (/^column\d+$/.test(name))
+            return node.child(name.slice(6) - 1);
+        throw 'The header row has no column "' + name + '".';
+    }
+    function keyOf(title) {
+        return String(title).replace(/[\s"'\ufeff]/g, '').toLowerCase();
+    })";
+
+const char jsonTextsScript[] = R"(    function texts(node, path) {
+        if (typeof path[0] === 'number')
+            return texts([].concat(node)[path[0]], path.slice(1));
+        if (Array.isArray(node)) {
+            for (var n = 0, found = []; n === 0 || n < node.length; n++)
+                found = found.concat(texts(node[n], path));
+            return found;
+        }
+        if (typeof path[0] === 'function')
+            return path[0](node) ? texts(node, path.slice(1)) : [];
+        var isMissing = node === undefined || node === null;
+        if (path.length > 0)
+            return texts(isMissing ? undefined : node[path[0]], path.slice(1));
+        return [isMissing ? '' : String(node)];
+    })";
+
+const QString singleValueRemark = u"/* One value is expected. */"_s;
+
+QString textsFunction(const mapping::Format &format)
+{
+    const QString elements = QString::fromLatin1(elementTextsScript);
+    if (format.kind == mapping::Format::Kind::Json)
+        return QString::fromLatin1(jsonTextsScript);
+    if (format.kind == mapping::Format::Kind::Hl7) {
+        return elements.arg(
+            u"node.hasComplexContent() && node.parent().parent() ? node.children()[0] : node"_s,
+            u"node[path[0]]"_s);
+    }
+    if (format.kind == mapping::Format::Kind::Xml) {
+        return elements.arg(u"node"_s,
+                            u"path[0].charAt(0) === '@'\n"
+                            "            ? node.@*::[path[0].split(/[@:]/).pop()] : "
+                            "node.*::[path[0]]"_s);
+    }
+    if (!format.hasHeader)
+        return elements.arg(u"node"_s, u"node[path[0]]"_s);
+    return elements.arg(u"node"_s, u"named(node, path[0])"_s) + QLatin1String(titledColumnsScript);
+}
+
+// How each condition compares `value` with one expression, and joins several comparisons.
+struct ComparisonForm
+{
+    const char *condition;
+    const char16_t *before;
+    const char16_t *after;
+    const char16_t *joint; // Null if the condition has no values.
+};
+
+constexpr ComparisonForm comparisonForms[] = {
+    {"EXISTS", u"value.length > 0", u"", nullptr},
+    {"NOT_EXIST", u"value.length === 0", u"", nullptr},
+    {"EQUALS", u"value == ", u"", u" || "},
+    {"NOT_EQUAL", u"value != ", u"", u" && "},
+    {"CONTAINS", u"value.indexOf(", u") >= 0", u" || "},
+    {"NOT_CONTAIN", u"value.indexOf(", u") < 0", u" && "}};
+
+// Stands for a list without values, as it does in OIE.
+const QString noValues = u"\"\""_s;
+
+QString operandCode(const QString &expression)
+{
+    mapping::TextCursor cursor(expression.trimmed());
+    const std::optional<QString> text = cursor.string();
+    return text && cursor.rest().isEmpty() ? mapping::literal(*text)
+                                           : u"(%1)"_s.arg(expression.trimmed());
+}
+
+// Returns the call of some() or every() on an array of texts.
+QString quantifiedCode(const FieldTest &test)
+{
+    const auto *form = std::ranges::find_if(comparisonForms, [&test](const ComparisonForm &known) {
+        return test.condition == known.condition;
+    });
+    if (form == std::end(comparisonForms))
+        form = comparisonForms;
+
+    QString comparison = QString::fromUtf16(form->before);
+    if (form->joint) {
+        QStringList parts;
+        for (const QString &value : test.values)
+            parts << operandCode(value);
+        if (parts.isEmpty())
+            parts << noValues;
+        for (QString &part : parts)
+            part = comparison + part + QString::fromUtf16(form->after);
+        comparison = parts.join(QStringView(form->joint));
+    }
+    return u".%1(function (value) { return %2; })"_s.arg(
+        test.quantifier == mapping::Quantifier::Every ? u"every"_s : u"some"_s, comparison);
+}
+
+QStringList keysOfParts(mapping::Path::const_iterator part, mapping::Path::const_iterator end)
+{
+    QStringList keys;
+    for (; part != end; ++part) {
+        if (!part->name.isEmpty())
+            keys << mapping::literal(part->name);
+        if (part->index >= 0)
+            keys << QString::number(part->index);
+    }
+    return keys;
+}
+
+QString keysWithSelections(const FieldRule &rule)
+{
+    const mapping::Path &field = rule.test.field;
+    QStringList keys;
+    for (auto part = field.begin();; ++part) {
+        for (const FieldTest &key : rule.where) {
+            const auto [own, rest] = std::ranges::mismatch(field, key.field);
+            if (own == part) {
+                keys << u"function (item) { return texts(item, [%1])%2; }"_s.arg(
+                    keysOfParts(rest, key.field.end()).join(u", "_s), quantifiedCode(key));
+            }
+        }
+        if (part == field.end())
+            return keys.join(u", "_s);
+        keys << keysOfParts(part, part + 1);
+    }
+}
+
+// The readers only guess. readFieldRule() writes the guess again and compares the two.
+
+std::optional<QString> readOperand(mapping::TextCursor &text, const ComparisonForm &form)
+{
+    if (const std::optional<QString> constant = text.string())
+        return mapping::literal(*constant);
+    const QString close = u')' + QString::fromUtf16(form.after);
+    const QString next = QString::fromUtf16(form.joint) + QString::fromUtf16(form.before);
+    const QString operand =
+        text.rest().section(QString(close + u"; })"_s), 0, 0).section(QString(close + next), 0, 0);
+    if (!operand.startsWith(u'(') || !text.skip(QString(operand + u')')))
+        return std::nullopt;
+    return operand.mid(1);
+}
+
+bool readComparison(mapping::TextCursor &text, const ComparisonForm &form, FieldTest &test)
+{
+    test.condition = form.condition;
+    test.values.clear();
+    do {
+        if (!text.skip(form.before))
+            return false;
+        if (form.joint && !text.skip(noValues)) {
+            const std::optional<QString> operand = readOperand(text, form);
+            if (!operand)
+                return false;
+            test.values << *operand;
+        }
+        if (!text.skip(form.after))
+            return false;
+    } while (form.joint && text.skip(form.joint));
+    return text.skip(u"; })");
+}
+
+void readQuantified(mapping::TextCursor &text, FieldTest &test)
+{
+    text.skip(u".");
+    test.quantifier = text.word() == u"every" ? mapping::Quantifier::Every
+                                              : mapping::Quantifier::Any;
+    text.skip(u"(function (value) { return ");
+    for (const ComparisonForm &form : comparisonForms) {
+        if (mapping::TextCursor attempt = text; readComparison(attempt, form, test)) {
+            text = attempt;
+            return;
+        }
+    }
+}
+
+void readKeys(mapping::TextCursor &text, mapping::Path &field, std::vector<FieldTest> &where)
+{
+    do {
+        if (const std::optional<QString> name = text.string()) {
+            field.push_back({*name});
+        } else if (text.skip(u"function (item) { return texts(item, [")) {
+            FieldTest key{field};
+            readKeys(text, key.field, where);
+            readQuantified(text, key);
+            text.skip(u"; }");
+            where.push_back(key);
+        } else if (const QString number = text.word(); !number.isEmpty()) {
+            if (field.empty() || field.back().index >= 0)
+                field.emplace_back();
+            field.back().index = number.toInt();
+        }
+    } while (text.skip(u", "));
+    text.skip(u"])");
+}
+
+// The XML form of X12 has names such as NM1.03.
+bool isEdiField(const mapping::Path &field)
+{
+    static const QRegularExpression element(uR"(\A\w{2,3}\.\d\d\.\d+\z)"_s);
+    return field.size() == 3 && field.back().name.contains(element);
+}
+
+} // namespace
+
+mapping::Quantifier FieldTest::usualQuantifier() const
+{
+    using enum mapping::Condition::Test;
+    const bool isNegated = condition.startsWith("NOT_");
+    if (condition.contains("EXIST"))
+        return mapping::usualQuantifier(isNegated ? OneOf : NoneOf, {QString()});
+    const bool testsEmptiness = condition.contains("EQUAL") && values.size() == 1
+        && operandCode(values.front()) == mapping::literal({});
+    return mapping::usualQuantifier(isNegated ? NoneOf : OneOf,
+                                    QStringList(testsEmptiness ? 1 : 0));
+}
+
+QString FieldRule::nameOf(const mapping::Path &field) const
+{
+    return mapping::fieldText(field, format, mapping::FirstItem::Named, mapping::PathRoot::Shown);
+}
+
+QString fieldRuleCode(const FieldRule &rule)
+{
+    return u"(function () {%1\n"
+           "    var tested = texts(msg, [%2]);\n"
+           "    return (tested.length > 0 ? tested : [''])%3;\n"
+           "%4\n"
+           "})()"_s.arg(rule.expectsSeveral ? QString() : QString(u' ' + singleValueRemark),
+                        keysWithSelections(rule), quantifiedCode(rule.test),
+                        textsFunction(rule.format));
+}
+
+std::optional<FieldRule> readFieldRule(const QString &code)
+{
+    if (!code.startsWith(u"(function () {"))
+        return std::nullopt;
+
+    FieldRule rule;
+    const QString start = u"var tested = texts(msg, ["_s;
+    rule.expectsSeveral = !code.section(start, 0, 0).contains(singleValueRemark);
+    mapping::TextCursor text(code.section(start, 1));
+    readKeys(text, rule.test.field, rule.where);
+    text = mapping::TextCursor(text.rest().section(u"tested : [''])"_s, 1));
+    readQuantified(text, rule.test);
+    if (rule.test.field.empty())
+        return std::nullopt;
+
+    using enum mapping::Format::Kind;
+    const auto origin = isEdiField(rule.test.field) ? RecordLayout::Segments : RecordLayout::None;
+    for (const mapping::Format &format :
+         {mapping::Format{Hl7}, mapping::Format{.kind = Xml, .records = origin},
+          mapping::Format{Json}, mapping::Format{Csv},
+          mapping::Format{.kind = Csv, .hasHeader = true}}) {
+        rule.format = format;
+        if (fieldRuleCode(rule).simplified() == code.simplified())
+            return rule;
+    }
+    return std::nullopt;
+}
+
+void setFieldRule(PropertyTree &step, const FieldRule &rule)
+{
+    step.set("field", fieldRuleCode(rule).toUtf8());
+    step.set("condition", "EQUALS");
+    setComparedValues(step, {u"true"_s});
+}
+
+std::optional<FieldRule> fieldRuleOf(const PropertyTree &step)
+{
+    if (step.trimmed("condition") != u"EQUALS" || comparedValuesOf(step) != QStringList(u"true"_s))
+        return std::nullopt;
+    return readFieldRule(step.trimmed("field"));
+}
+
+QStringList comparedValuesOf(const PropertyTree &step)
+{
+    QStringList values;
+    if (const PropertyTree *list = step.child("values")) {
+        for (const PropertyTree &value : list->children)
+            values << QString::fromUtf8(value.text);
+    }
+    return values;
+}
+
+void setComparedValues(PropertyTree &step, const QStringList &values)
+{
+    if (values == comparedValuesOf(step))
+        return;
+    step.set("values", {});
+    std::vector<PropertyTree> &list = step.child("values")->children;
+    list.clear();
+    for (const QString &value : values)
+        list.push_back({"string", {}, value.toUtf8(), {}});
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/forms/form_groups.h"
+
+#include "engine/authoring/connector_forms.h"
+#include "ui/common/forms/property_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+namespace millrace::ui {
+
+namespace {
+
+struct FormGroupsTr
+{
+    Q_DECLARE_TR_FUNCTIONS(FormGroups)
+};
+
+QByteArray parentElementOf(const PropertySpec &spec)
+{
+    return spec.key.contains('/') ? spec.key.left(spec.key.indexOf('/')) : QByteArray();
+}
+
+FormGroup dataTypeGroupOf(const PropertySpec &spec)
+{
+    const QByteArray head = parentElementOf(spec);
+    if (head == "serializationProperties")
+        return {FormGroupsTr::tr("Serialization"), FormColumn::Left, {}};
+    if (head == "deserializationProperties")
+        return {FormGroupsTr::tr("Deserialization"), FormColumn::Left, {}};
+    if (head == "batchProperties")
+        return {FormGroupsTr::tr("Batch"), FormColumn::Left, {}};
+    if (head == "responseGenerationProperties")
+        return {FormGroupsTr::tr("Response generation"), FormColumn::Right, {}};
+    if (head == "responseValidationProperties")
+        return {FormGroupsTr::tr("Response validation"), FormColumn::Right, {}};
+    return {FormGroupsTr::tr("Content"), FormColumn::Left, {}};
+}
+
+// The order of a connector's groups.
+enum class GroupOrder {
+    Main,
+    Content,
+    Connection,
+    Schedule,
+    Table,
+    Authentication,
+    Tls,
+    Response,
+    Queue,
+    Options
+};
+
+struct OrderedGroup
+{
+    GroupOrder order;
+    QString title;
+};
+
+bool isSourceForm(const std::vector<PropertySpec> &specs)
+{
+    return std::ranges::count(specs, QByteArray("sourceConnectorProperties"), parentElementOf) > 0;
+}
+
+bool isTableSetting(const PropertySpec &spec)
+{
+    return spec.kind == PropertyKind::NameValues || spec.kind == PropertyKind::StringMap
+        || spec.kind == PropertyKind::Records || spec.kind == PropertyKind::TextList;
+}
+
+// Returns the table that `spec` is, or that it replaces by a variable. Otherwise returns null.
+const PropertySpec *tableSettingOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+{
+    if (isTableSetting(spec))
+        return &spec;
+
+    const bool isSwitch = spec.kind == PropertyKind::Flag && spec.shownWhenKey.isEmpty();
+    const auto flag = std::ranges::find(specs, isSwitch ? spec.key : spec.shownWhenKey,
+                                        &PropertySpec::key);
+    if (flag == specs.end() || flag->kind != PropertyKind::Flag || flag->rank != PropertyRank::Rare)
+        return nullptr;
+    const auto table = std::ranges::find_if(specs, [&flag](const PropertySpec &other) {
+        return other.shownWhenKey == flag->key && isTableSetting(other);
+    });
+    return table == specs.end() ? nullptr : &*table;
+}
+
+// Returns the group of the settings that belong to no other. It comes first if the connector cannot
+// be set up without it.
+OrderedGroup generalGroupOf(const std::vector<PropertySpec> &specs,
+                            const std::vector<PropertySpec> &address)
+{
+    const bool polls =
+        std::ranges::count(specs, QByteArray("pollConnectorProperties"), parentElementOf) > 0;
+    const bool isAboutFiles = std::ranges::any_of(address, [polls](const PropertySpec &spec) {
+        return spec.protocolKey.isEmpty() ? spec.kind == PropertyKind::Folder : polls;
+    });
+    if (isAboutFiles)
+        return {polls ? GroupOrder::Main : GroupOrder::Connection, FormGroupsTr::tr("Files")};
+    return {address.empty() ? GroupOrder::Main : GroupOrder::Connection,
+            FormGroupsTr::tr("Connection")};
+}
+
+std::optional<OrderedGroup> connectorGroupOf(const PropertySpec &spec,
+                                             const std::vector<PropertySpec> &specs)
+{
+    using enum GroupOrder;
+    if (spec.group == PropertyGroup::Authentication)
+        return OrderedGroup{Authentication, FormGroupsTr::tr("Authentication")};
+    if (spec.group == PropertyGroup::Tls)
+        return OrderedGroup{Tls, FormGroupsTr::tr("TLS")};
+    if (const PropertySpec *table = tableSettingOf(spec, specs);
+        table && table->rank == PropertyRank::Usual)
+        return OrderedGroup{Table, specText(table->label)};
+    if (spec.group == PropertyGroup::Response)
+        return OrderedGroup{Response, FormGroupsTr::tr("Response")};
+
+    const bool isRare = spec.rank == PropertyRank::Rare;
+    const bool isContent = isEditorKind(spec.kind) || spec.kind == PropertyKind::Encoding
+        || spec.group == PropertyGroup::Content;
+    const bool choosesScript = std::ranges::count(specs, spec.key, &PropertySpec::scriptWhenKey)
+        > 0;
+    if ((isContent && !isRare) || choosesScript)
+        return OrderedGroup{Content, contentTitle()};
+
+    const QByteArray head = parentElementOf(spec);
+    constexpr QByteArrayView queueElement = "destinationConnectorProperties";
+    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement))
+        return OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
+    if (head == "sourceConnectorProperties")
+        return OrderedGroup{Queue, FormGroupsTr::tr("Queue and threads")};
+    if (head == "pollConnectorProperties")
+        return OrderedGroup{Schedule, FormGroupsTr::tr("Schedule")};
+    if (isRare)
+        return OrderedGroup{Options, FormGroupsTr::tr("Options")};
+    return std::nullopt;
+}
+
+void addToGroup(std::vector<FormGroup> &groups, FormGroup group, const PropertySpec &spec)
+{
+    auto found = std::ranges::find(groups, group.title, &FormGroup::title);
+    if (found == groups.end())
+        found = groups.insert(found, std::move(group));
+    found->specs.push_back(spec);
+}
+
+// Puts each switch that no shownWhenKey names directly below its own switch, or else first.
+void raiseUnnamedSwitches(std::vector<PropertySpec> &specs)
+{
+    for (auto spec = specs.begin(); spec != specs.end(); ++spec) {
+        if (!authoring::isUnnamedSwitch(*spec))
+            continue;
+        const auto own = std::ranges::find(specs.begin(), spec, spec->shownWhenKey,
+                                           &PropertySpec::key);
+        std::rotate(own == spec ? specs.begin() : own + 1, spec, spec + 1);
+    }
+}
+
+// Moves each switch before the first setting of `specs` that it reveals. It may come from one of
+// the `later` groups.
+void raiseSwitches(std::vector<PropertySpec> &specs, std::span<FormGroup> later)
+{
+    const auto take = [](std::vector<PropertySpec> &from, size_t start, const QByteArray &key) {
+        const auto found = std::ranges::find(from.begin() + qsizetype(start), from.end(), key,
+                                             &PropertySpec::key);
+        std::optional<PropertySpec> taken;
+        if (found != from.end()) {
+            taken = *found;
+            from.erase(found);
+        }
+        return taken;
+    };
+
+    for (size_t at = 0; at < specs.size();) {
+        const QByteArray key = specs[at].shownWhenKey;
+        std::optional<PropertySpec> raised = take(specs, at + 1, key);
+        for (size_t group = 0; !raised && group < later.size(); ++group)
+            raised = take(later[group].specs, 0, key);
+        if (raised)
+            specs.insert(specs.begin() + qsizetype(at), *raised);
+        else
+            ++at;
+    }
+}
+
+} // namespace
+
+QString contentTitle()
+{
+    return FormGroupsTr::tr("Content");
+}
+
+std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
+{
+    std::vector<FormGroup> groups;
+    for (const PropertySpec &spec : specs)
+        addToGroup(groups, dataTypeGroupOf(spec), spec);
+    if (!groups.empty() && std::ranges::count(groups, FormColumn::Left, &FormGroup::column) == 0)
+        groups.back().column = FormColumn::Left;
+    std::ranges::stable_sort(groups, {}, &FormGroup::column);
+    return groups;
+}
+
+std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs)
+{
+    const std::vector<PropertySpec> address = authoring::addressSpecs(specs);
+    const OrderedGroup general = generalGroupOf(specs, address);
+    std::vector<FormGroup> groups{{{}, FormColumn::Left, address},
+                                  {contentTitle(), FormColumn::Left, {}}};
+    std::map<QString, GroupOrder> orders{{QString(), GroupOrder::Main},
+                                         {contentTitle(), GroupOrder::Content}};
+    for (const PropertySpec &spec : specs) {
+        if (std::ranges::count(address, spec.key, &PropertySpec::key) > 0)
+            continue;
+        const OrderedGroup group = connectorGroupOf(spec, specs).value_or(general);
+        orders.emplace(group.title, group.order);
+        addToGroup(groups, {group.title, FormColumn::Left, {}}, spec);
+    }
+
+    std::ranges::stable_sort(groups, {},
+                             [&orders](const FormGroup &group) { return orders.at(group.title); });
+    for (FormGroup &group : groups)
+        std::ranges::stable_sort(group.specs, {},
+                                 [](const PropertySpec &spec) { return isEditorKind(spec.kind); });
+
+    // What a switch reveals must not push it down. The groups of a source are on one page.
+    for (size_t at = 1; at < groups.size(); ++at) {
+        raiseUnnamedSwitches(groups[at].specs);
+        raiseSwitches(groups[at].specs,
+                      std::span(groups).subspan(isSourceForm(specs) ? at + 1 : groups.size()));
+    }
+    return groups;
+}
+
+} // namespace millrace::ui

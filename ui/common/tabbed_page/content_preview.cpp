@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/tabbed_page/content_preview.h"
+
+#include "ui/common/theme/fonts.h"
+#include "ui/common/viewer/content_pane.h"
+#include "ui/common/viewer/name_value_tree.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/common/widgets/mask_switch.h"
+
+namespace millrace::ui {
+
+ContentPreview::ContentPreview(const QString &title, QWidget *parent)
+    : QSplitter(Qt::Vertical, parent), m_pane(new ContentPane(this)),
+      m_properties(createNameValueTree(2, tr("Properties"), this))
+{
+    m_pane->setTitle(title);
+    m_properties->setHeaderLabels({tr("Property"), tr("Value")});
+    m_properties->setRootIsDecorated(false);
+    m_properties->hide();
+    setChildrenCollapsible(false);
+    setSizes({scaled(3000, this), scaled(2000, this)});
+    onMaskChanged(this, [this] { showContent(); });
+}
+
+void ContentPreview::setContent(const PreviewContent &content)
+{
+    m_content = content;
+    showContent();
+}
+
+void ContentPreview::setNotice(const QString &text)
+{
+    m_content.reset();
+    m_pane->setNotice(text);
+    m_properties->clear();
+    m_properties->hide();
+}
+
+void ContentPreview::showContent()
+{
+    if (!m_content)
+        return;
+
+    StageContent stage;
+    stage.content = Content{m_content->body, {}};
+    std::shared_ptr<const PatientMask> mask;
+    if (isMaskOn()) {
+        Message message;
+        message.connectorMessages.emplace_back().raw = stage.content;
+        mask = std::make_shared<PatientMask>(message);
+    }
+
+    m_pane->setContent(stage, m_content->isHarmless ? nullptr : mask);
+    m_properties->clear();
+    if (const QString &error = m_content->error; !error.isEmpty()) {
+        setFullValue(new QTreeWidgetItem(m_properties, QStringList{tr("Error")}), 1,
+                     mask ? maskedError(error) : error);
+    }
+
+    for (const auto &[name, value] : std::as_const(m_content->properties)) {
+        setFullValue(new QTreeWidgetItem(m_properties, QStringList{name}), 1,
+                     mask ? mask->hidden(value) : value);
+    }
+
+    m_properties->resizeColumnToContents(0);
+    m_properties->setVisible(m_properties->topLevelItemCount() > 0);
+}
+
+} // namespace millrace::ui
+
+#include "moc_content_preview.cpp"

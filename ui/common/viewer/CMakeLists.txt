@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# These sources go through all of a message while the user waits, so they are optimized.
+millrace_add_module(millrace_ui_viewer_content AUTOMOC
+    DEPENDS
+        millrace_matching
+        millrace_ui_hl7
+        millrace_ui_core
+    SOURCES
+        changes/change_history.cpp
+        changes/field_differences.cpp
+        changes/message_changes.cpp
+        changes/value_origins.cpp
+        content_search.cpp
+        content_tree.cpp
+        patient_mask.cpp
+        sent_properties.cpp
+        stage_content.cpp
+        text/base64_fold.cpp
+        text/display_text.cpp
+        text/field_map.cpp
+        text/level_lines.cpp
+        text/named_fields.cpp
+        text/named_places.cpp
+        text/x12_names.cpp
+)
+
+millrace_add_module(millrace_ui_viewer AUTOMOC COLD
+    DEPENDS
+        millrace_authoring
+        millrace_base
+        millrace_model
+        millrace_matching
+        millrace_ui_theme
+        millrace_ui_widgets
+        millrace_ui_hl7
+        millrace_ui_core
+        millrace_ui_message_filter
+        millrace_ui_viewer_content
+    SOURCES
+        changes/changes_page.cpp
+        content_editor.cpp
+        content_header.cpp
+        content_menu.cpp
+        content_pane.cpp
+        content_text.cpp
+        content_views.cpp
+        documents/attachments_page.cpp
+        documents/hex_view.cpp
+        documents/pdf_view.cpp
+        documents/picture_decoder.cpp
+        documents/picture_view.cpp
+        documents/readable_tables.cpp
+        documents/readable_view.cpp
+        maps_page.cpp
+        message_details.cpp
+        message_panes.cpp
+        message_path.cpp
+        name_value_tree.cpp
+        notice_page.cpp
+        pane_find_bar.cpp
+        pane_grid.cpp
+        pane_links.cpp
+        pane_panels.cpp
+        pane_tools.cpp
+        save_content.cpp
+        stack_frames.cpp
+        text/code_spans.cpp
+        text/value_wrap.cpp
+        tree_page.cpp
+)

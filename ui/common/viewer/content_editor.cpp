@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/viewer/content_editor.h"
+
+#include "engine/authoring/content/outline.h"
+#include "ui/common/theme/fonts.h"
+
+#include <QPlainTextEdit>
+
+namespace millrace::ui {
+
+QPlainTextEdit *makeContentEditor(const QString &name, const QString &label, QWidget *parent)
+{
+    auto *editor = new QPlainTextEdit(parent);
+    editor->setObjectName(name);
+    editor->setAccessibleName(label);
+    editor->setPlaceholderText(label);
+    editor->setFont(editorFont());
+    editor->setLineWrapMode(QPlainTextEdit::NoWrap);
+    editor->setTabChangesFocus(true);
+    return editor;
+}
+
+QByteArray editedContent(const QPlainTextEdit &editor)
+{
+    // toPlainText() would also replace no-break spaces.
+    QByteArray content = editor.document()
+                             ->toRawText()
+                             .replace(QChar::ParagraphSeparator, u'\n')
+                             .replace(QChar::LineSeparator, u'\n')
+                             .toUtf8();
+    return authoring::textKindOf(content, {}) == TextKind::Hl7 ? content.replace('\n', '\r')
+                                                               : content;
+}
+
+} // namespace millrace::ui

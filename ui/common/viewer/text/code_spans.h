@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Connects the engine's syntax spans to the theme and to DisplayText. The functions are
+/// thread-safe and cannot fail.
+
+#include "engine/authoring/content/syntax_spans.h"
+#include "ui/common/theme/tokens.h"
+#include "ui/common/viewer/text/display_text.h"
+
+namespace millrace::ui {
+
+/// Returns the theme color of `span`.
+Token spanColor(const SyntaxSpan &span);
+
+/// Returns the state in which each line of `text` starts, so that lines can be highlighted in any
+/// order as they become visible.
+std::vector<LineState> lineStates(const DisplayText &text, TextKind kind);
+
+} // namespace millrace::ui

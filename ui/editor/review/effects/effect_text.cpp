@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/editor/review/effects/effect_text.h"
+
+#include "engine/authoring/connector_types.h"
+#include "engine/authoring/hl7_names.h"
+#include "ui/common/core/message_text.h"
+#include "ui/common/viewer/patient_mask.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/text.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+namespace millrace::ui {
+
+namespace {
+
+struct EffectTr
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::Review)
+};
+
+QString translatedEffect(const QString &english)
+{
+    return QCoreApplication::translate("EffectText", qUtf8Printable(english));
+}
+
+// Returns an empty string unless all destinations that have the setting `key` call it the same.
+QString settingLabelOf(const QString &key)
+{
+    const QByteArray wanted = key.toUtf8();
+    std::set<QString> labels;
+    for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+        const auto spec = std::ranges::find(type.properties, wanted, &PropertySpec::key);
+        if (type.mode == ConnectorMode::Destination && spec != type.properties.end())
+            labels.insert(spec->label);
+    }
+    return labels.size() == 1
+        ? QCoreApplication::translate("PropertySpec", qUtf8Printable(*labels.begin()))
+        : QString();
+}
+
+// Turns "settings/remotePort" into "Remote port", and "channelMap/id" into "Variable id".
+QString labelWithinConnector(const QString &name)
+{
+    const QString kind = name.section(u'/', 0, 0);
+    const QString key = name.section(u'/', 1);
+    if (kind == u"settings")
+        return settingLabelOf(key).isEmpty() ? key : settingLabelOf(key);
+    if (kind.endsWith(u"Map"))
+        return EffectTr::tr("Variable %1").arg(shownFieldName(key));
+    if (kind == u"metaData")
+        return EffectTr::tr("Column %1").arg(key);
+    if (kind == u"warnings")
+        return EffectTr::tr("Warnings");
+    return resultPartLabel(name).isEmpty() ? name : resultPartLabel(name);
+}
+
+QString connectorOfEffect(const MessageEffect &effect, const EditReview &review)
+{
+    const MetaDataId id = connectorOfPart(effect.part);
+    const ConnectorConfig *connector = review.edited.channel.connector(id);
+    if (!connector && review.baseline)
+        connector = review.baseline->channel.connector(id);
+    return connectorLabel(id, connector ? connector->name : QString()).trimmed();
+}
+
+QString objectionTo(const EffectGroup &group, const EditReview &review)
+{
+    using enum MessageEffect::Kind;
+    const int count = int(group.count);
+    const QString connector = connectorOfEffect(group.effect, review);
+    switch (group.effect.kind) {
+    case Failing:
+        return EffectTr::tr("%n message(s) would fail at %1.", nullptr, count).arg(connector);
+    case NoReply:
+        return EffectTr::tr("The sender would get no reply to %n message(s).", nullptr, count);
+    case NoLongerSent:
+        return EffectTr::tr("%1 would no longer get %2 of these messages.")
+            .arg(connector, grouped(count));
+    case NoLongerFiltered:
+        return EffectTr::tr("%1 would get %n message(s) that it does not get now.", nullptr, count)
+            .arg(connector);
+    case TestDiffers:
+        return EffectTr::tr("%n saved test(s) expect another value of %1.", nullptr, count)
+            .arg(fieldLabelIn(group.effect.part, group.effect.field, review.edited.channel));
+    default: return {};
+    }
+}
+
+QString messageCountsOf(const EditEffect &effect)
+{
+    const int total = int(effect.total);
+    if (effect.compared() == 0)
+        return EffectTr::tr("%n message(s) not checked", nullptr, total);
+
+    QStringList parts;
+    for (const auto &[count, words, kind] : effectCounts(effect)) {
+        if (parts.isEmpty()) {
+            parts << EffectTr::tr("%1 of %n message(s) %2", nullptr, total)
+                         .arg(grouped(count), translatedEffect(words));
+        } else if (kind != MessageEffect::Kind::Same) {
+            parts << grouped(count) + u' ' + translatedEffect(words);
+        }
+    }
+    if (effect.isPartlyChecked() && effect.countOf(MessageEffect::Kind::PartlyChecked) == 0)
+        parts << translatedEffect(u"partly checked"_s);
+    return parts.join(u", "_s);
+}
+
+} // namespace
+
+QString partLabel(const QString &part, const ChannelConfig &channel)
+{
+    const QString first = part.section(u'/', 0, 0);
+    const QString rest = part.section(u'/', 1);
+    if (part == ReviewedMessage::inputPart)
+        return EffectTr::tr("Input");
+    if (rest.isEmpty())
+        return part == u"refused" ? resultPartLabel(u"error"_s) : part;
+
+    const auto numberAfter = [&first](QStringView word) { return first.mid(word.size()); };
+    if (first.startsWith(u"message"))
+        return EffectTr::tr("Message %1 · %2")
+            .arg(numberAfter(u"message"), partLabel(rest, channel));
+    if (first == u"deploy")
+        return EffectTr::tr("Deploy script");
+    if (first.startsWith(u"attachment"))
+        return EffectTr::tr("Attachment %1").arg(numberAfter(u"attachment"));
+    if (first.startsWith(u"write")) {
+        return EffectTr::tr("Write %1 · %2")
+            .arg(numberAfter(u"write"),
+                 rest == u"call" ? EffectTr::tr("Call") : EffectTr::tr("Content"));
+    }
+
+    const MetaDataId id = connectorOfPart(part);
+    const ConnectorConfig *connector = channel.connector(id);
+    return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
+                            labelWithinConnector(rest));
+}
+
+QString shownFieldName(const QString &name)
+{
+    static const QRegularExpression harmless(
+        uR"(^([A-Z][A-Z0-9]{2}(\[[\d*]+\])?(\^[A-Z0-9]{0,3}|-[\d.*\[\]]+)?)?$)"_s);
+    return isMaskOn() && !name.contains(harmless) ? masked(name) : name;
+}
+
+QString fieldLabelIn(const QString &part, const QString &field, const ChannelConfig &channel)
+{
+    if (field.isEmpty())
+        return partLabel(part, channel);
+
+    static const QRegularExpression hl7(
+        uR"(\A([A-Z][A-Z0-9]{2})(?:\[\d+\])?-(\d+)(?:\[\d+\])?(?:\.(\d+))?)"_s);
+    const QRegularExpressionMatch match = hl7.match(field);
+    if (!match.hasMatch())
+        return shownFieldName(field);
+    const QString name = Hl7Names().label(match.captured(1), match.captured(2).toInt(),
+                                          match.captured(3).toInt());
+    return QString(shownFieldName(field) + u' ' + name).trimmed();
+}
+
+QString effectText(const MessageEffect &effect, const EditReview &review)
+{
+    const ChannelConfig &channel = review.edited.channel;
+    QString field = fieldLabelIn(effect.part, effect.field, channel);
+    if (effect.kind == MessageEffect::Kind::OtherChange && !effect.field.isEmpty())
+        field = partLabel(effect.part, channel) + u": "_s + field;
+
+    // A title may lack either placeholder, so both are added and then cut off again.
+    const QString title = translatedEffect(effectTitle(effect)) + u"\n%1%2"_s;
+    return title.arg(connectorOfEffect(effect, review).simplified(), field.simplified())
+        .section(u'\n', 0, 0);
+}
+
+Token effectColor(MessageEffect::Kind kind)
+{
+    using enum MessageEffect::Kind;
+    if (kind <= NoLongerSent)
+        return Token::Error;
+    if (kind <= DestinationGone || kind == PartlyChecked)
+        return Token::Warning;
+    return kind == Same ? Token::Text2 : Token::Text;
+}
+
+QString uncheckedReasonText(const UncheckedMessages &unchecked)
+{
+    return translatedEffect(unchecked.reasonText());
+}
+
+QString reviewCountText(const EditReview &review)
+{
+    QStringList parts;
+    if (!review.problem.isEmpty())
+        parts << EffectTr::tr("The edit has a problem");
+    if (review.changesSourceType())
+        parts << EffectTr::tr("Another type of source");
+    if (review.changesSourceAddress())
+        parts << EffectTr::tr("The source has another address");
+    if (review.effect.total > 0)
+        parts << messageCountsOf(review.effect);
+    if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
+        parts << EffectTr::tr("%n test(s) expect another result", nullptr, int(tests));
+
+    // "No change" alone would promise more than the messages can show.
+    if (parts.size() == 1 && review.effect.different() == 0 && review.uncheckedEdits > 0)
+        parts << EffectTr::tr("%n edit(s) not checked", nullptr, review.uncheckedEdits);
+    return parts.isEmpty() ? EffectTr::tr("No messages to check") : parts.join(u" · "_s);
+}
+
+Token reviewCountColor(const EditReview &review)
+{
+    if (!review.problem.isEmpty() || review.changesSourceType())
+        return Token::Error;
+    if (review.changesSourceAddress() && !review.effect.isHarmful())
+        return Token::Warning;
+    if (review.effect.total > 0 && review.effect.groups.empty())
+        return Token::Warning;
+    return effectColor(review.effect.worstKind());
+}
+
+QStringList objectionsTo(const EditReview &review)
+{
+    QStringList sentences;
+    if (!review.problem.isEmpty())
+        sentences << (isMaskOn() ? masked(review.problem) : review.problem);
+    if (review.changesSourceType()) {
+        sentences << EffectTr::tr("The source would change from %1 to %2.")
+                         .arg(review.baseline->channel.source.transportName,
+                              review.edited.channel.source.transportName);
+    }
+    for (const EffectGroup &group : review.effect.groups) {
+        if (group.effect.isHarmful())
+            sentences << objectionTo(group, review);
+    }
+    return sentences;
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Puts the effect of an edit into words, so that the header, the list of samples, Review and the
+/// question before a deployment agree. Mask applies. No function can fail. UI thread only.
+
+#include "ui/common/theme/tokens.h"
+#include "ui/editor/review/effects/edit_review.h"
+
+namespace millrace::ui {
+
+/// Returns a label such as "D1 Lab · Encoded" for a key of TestResults.
+QString partLabel(const QString &part, const ChannelConfig &channel);
+/// Returns the name of a field or of a kind of message. Outside HL7, it may be data and is masked.
+QString shownFieldName(const QString &name);
+/// Returns a label such as "OBX[2]-6 Units" for `field` of `part`, or the partLabel() if it is
+/// empty.
+QString fieldLabelIn(const QString &part, const QString &field, const ChannelConfig &channel);
+
+/// Returns a title such as "Would now fail at D1 Lab" or "D1 Lab: OBX-6 Units would change".
+QString effectText(const MessageEffect &effect, const EditReview &review);
+/// Returns the color that says how serious an effect is.
+Token effectColor(MessageEffect::Kind kind);
+/// Returns text such as "too large".
+QString uncheckedReasonText(const UncheckedMessages &unchecked);
+
+/// Returns text such as "12 of 200 messages would now fail, 151 would change".
+QString reviewCountText(const EditReview &review);
+Token reviewCountColor(const EditReview &review);
+/// Returns a sentence for each reason why a deployment stops, the worst first.
+QStringList objectionsTo(const EditReview &review);
+
+} // namespace millrace::ui

@@ -1,0 +1,903 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/editor/steps/mapping_table/row_text.h"
+
+#include "engine/authoring/hl7_names.h"
+#include "engine/authoring/mapping/conditions.h"
+#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/several_values.h"
+#include "engine/base/literals.h"
+#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
+#include "ui/common/document/step_text.h"
+#include "ui/editor/steps/typed_values.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+using mapping::FirstItem;
+using mapping::Path;
+using mapping::PathPart;
+using mapping::quotedConstant;
+using FormatKind = mapping::Format::Kind;
+using SourceKind = mapping::Source::Kind;
+
+struct RowText
+{
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::RowText)
+};
+
+bool isHl7Segment(const PathPart &part)
+{
+    return !part.name.contains(u'.');
+}
+
+std::vector<std::pair<QString, mapping::Source>> namedSources()
+{
+    return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
+            {u"#"_s, {SourceKind::Counter}},
+            {RowText::tr("Remove"), {SourceKind::Removal}},
+            {RowText::tr("Remove with notes"), {SourceKind::RemovalWithNotes}},
+            {u"Remove"_s, {SourceKind::Removal}},
+            {RowText::tr("Current time"), currentTimeSource()},
+            {RowText::tr("Message ID"), messageIdSource()}};
+}
+
+QString shownSource(const mapping::Source &source, const mapping::Format &inbound)
+{
+    for (const auto &[name, named] : namedSources()) {
+        if (source == named)
+            return name;
+    }
+    return source.kind == SourceKind::Field && inbound.kind == FormatKind::Csv
+        ? shownField(source.field, inbound, FirstItem::Named)
+        : mapping::sourceText(source, inbound, mapping::PathRoot::Shown);
+}
+
+QString conversionText(const mapping::Conversion &conversion)
+{
+    using Kind = mapping::Conversion::Kind;
+    if (conversion.kind == Kind::Codes)
+        return RowText::tr("Table, %n codes", nullptr, int(conversion.codes.size()));
+    if (conversion.kind == Kind::Expression)
+        return conversion.expression;
+    const QString name = conversionName(conversion.kind);
+    if (conversion.kind == Kind::Date)
+        return u"%1 %2 → %3"_s.arg(name, conversion.from, conversion.to);
+    return conversion.kind == Kind::Default
+        ? name + u' ' + quotedConstant(conversion.fallback.value_or(QString()))
+        : name;
+}
+
+// Returns the parts as they are typed. One without an index is PathPart::single.
+Path typedHl7Path(const QString &text)
+{
+    static const QRegularExpression whole(
+        uR"(^((?:\w{3}(?:\[\d+\])?/)*[A-Z][A-Z0-9]{2}(?:\[\d+\])?)((?:[-.]\d+(?:\[\d+\])?)(?:\.\d+){0,2})?$)"_s);
+    static const QRegularExpression part(uR"((\w+)(?:\[(\d+)\])?)"_s);
+    const QRegularExpressionMatch match = whole.match(text.toUpper());
+    Path path;
+    for (const int group : {1, 2}) {
+        for (auto parts = part.globalMatch(match.captured(group)); parts.hasNext();) {
+            const QRegularExpressionMatch one = parts.next();
+            if (one.captured(2) == u"0")
+                return {};
+            const QString name = one.captured(1);
+            path.push_back({group == 1 ? name : QString(path.back().name + u'.' + name),
+                            one.captured(2).toInt() - 1});
+        }
+    }
+    return path;
+}
+
+Path typedCsvPath(const QString &text)
+{
+    static const QRegularExpression numbered(uR"(^\D+ (\d+): (.+)$)"_s);
+    const QString first = RowText::tr("first row: %1").arg(QString());
+    if (text.startsWith(first))
+        return {{u"row"_s, 0}, {text.mid(first.size())}};
+    if (const auto match = numbered.match(text); match.captured(1).toInt() > 0)
+        return {{u"row"_s, match.captured(1).toInt() - 1}, {match.captured(2)}};
+    return {{u"row"_s}, {text}};
+}
+
+Path typedTreePath(const QString &text, QChar separator, int firstIndex)
+{
+    static const QRegularExpression index(uR"(\[(\d+)\])"_s);
+    static const QRegularExpression part(uR"(^([^\[\]]*)((?:\[\d+\])*)$)"_s);
+    Path path;
+    for (const QString &piece : text.split(separator)) {
+        const QRegularExpressionMatch match = part.match(piece);
+        if (!match.hasMatch() || piece.isEmpty())
+            return {};
+        path.push_back({match.captured(1)});
+        for (auto indexes = index.globalMatch(match.captured(2)); indexes.hasNext();) {
+            if (path.back().index != PathPart::single)
+                path.emplace_back();
+            path.back().index = indexes.next().captured(1).toInt() - firstIndex;
+            if (path.back().index < 0)
+                return {};
+        }
+    }
+    return path;
+}
+
+// Returns whether `text` starts as the paths of `format` do in a search.
+bool isRootedPath(const QString &text, const mapping::Format &format)
+{
+    const QChar root(format.kind == FormatKind::Json ? u'$' : u'/');
+    return format.kind != FormatKind::Hl7 && text.startsWith(root) && FieldSelector::parse(text);
+}
+
+// A row needs a definite field, so it cannot search the message as `*`, `[*]` and `//` do. Records
+// are the exception, where `//` stands for the root that only their XML form has.
+bool namesOneField(const QString &text, const mapping::Format &format)
+{
+    const bool hasRecords = format.kind == FormatKind::Csv
+        || format.records == RecordLayout::Fields;
+    const QString belowRoot = text.mid(text.startsWith(u"/*/") ? 2 : 0);
+    const bool hasWildcard = belowRoot.contains(u"[*]") || belowRoot.contains(u"/*")
+        || belowRoot.contains(u".*");
+    return !hasWildcard && (hasRecords || !text.startsWith(u"//"));
+}
+
+// Reads a path as a search has it. Returns an empty one if `text` is none of this format.
+Path typedFullPath(const QString &text, const mapping::Format &format)
+{
+    using Syntax = FieldSelector::Syntax;
+    const Result<FieldSelector> selector = FieldSelector::parse(text);
+    if (!selector || selector->hasQualifier() || !namesOneField(text, format))
+        return {};
+    const auto indexAt = [](int position) {
+        return position > 0 ? position - 1 : PathPart::single;
+    };
+
+    Path path;
+    if (selector->syntax() == Syntax::Hl7) {
+        if (format.records != RecordLayout::Segments)
+            return {};
+        const FieldPath &field = selector->field();
+        const QString element = u"%1.%2"_s.arg(field.segment).arg(field.field, 2, 10, QChar(u'0'));
+        path = {{field.segment, indexAt(field.occurrence)}, {element, indexAt(field.repetition)}};
+        // In the XML form, even a simple element has its value in a first component.
+        path.push_back({u"%1.%2"_s.arg(element).arg(std::max(1, field.component))});
+        return path;
+    }
+
+    const bool isJson = selector->syntax() == Syntax::Json;
+    if (isJson != (format.kind == FormatKind::Json))
+        return {};
+    for (const FieldSelector::Step &step : selector->steps()) {
+        if (!step.name.isEmpty() || path.empty() || path.back().index != PathPart::single)
+            path.push_back({isJson ? step.name : step.name.section(u':', -1)});
+        path.back().index = indexAt(step.position);
+    }
+    if (!isJson && !text.startsWith(u"//"))
+        path.erase(path.begin()); // The root element.
+    if (!selector->attribute().isEmpty())
+        path.push_back({u'@' + selector->attribute()});
+
+    // A search counts the header as a row, whereas a table begins after it.
+    const bool countsHeader = format.kind == FormatKind::Csv && format.hasHeader && !path.empty()
+        && path.front().index >= 0;
+    if (countsHeader && --path.front().index < 0)
+        return {};
+    return path;
+}
+
+bool haveSameNames(const Path &one, const Path &other)
+{
+    return std::ranges::equal(one, other, {}, &PathPart::name, &PathPart::name);
+}
+
+// Returns `known` with its last parts replaced by the typed ones, which keep an index that they
+// have.
+Path withTypedIndexes(Path known, const Path &typed, const FieldLookup &lookup)
+{
+    const auto untyped = [&lookup](const PathPart &part) {
+        return part.name.isEmpty() ? 0 : lookup.untypedIndex;
+    };
+    for (PathPart &part : known)
+        part.index = part.index >= 0 ? untyped(part) : part.index;
+    known = withCurrentItems(std::move(known), lookup.lists);
+    for (size_t at = 0; at < known.size(); ++at) {
+        const size_t fromEnd = known.size() - at;
+        if (fromEnd > typed.size() || typed[typed.size() - fromEnd].index < 0)
+            continue;
+        known[at].index = typed[typed.size() - fromEnd].index;
+        for (size_t inner = at + 1; inner < known.size(); ++inner) {
+            if (known[inner].index == PathPart::current)
+                known[inner].index = untyped(known[inner]);
+        }
+    }
+    return known;
+}
+
+struct FoundField
+{
+    Path path;
+    bool isKnown = false; // Whether the tree or the standard has it.
+};
+
+FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
+{
+    const Path segments = firstParts(typed, size_t(std::ranges::count_if(typed, isHl7Segment)));
+    const auto endsAlike = [&segments](const Path &known) {
+        return isHl7Segment(known.back()) && known.size() >= segments.size()
+            && haveSameNames({known.end() - std::ssize(segments), known.end()}, segments);
+    };
+
+    Path path = segments;
+    for (PathPart &part : path)
+        part.index = mapping::hl7SegmentMayRepeat(part.name) ? 0 : PathPart::single;
+
+    // The segment of a loop comes first, then one in the group of the innermost loop, then any.
+    std::vector<Path> candidates(lookup.lists.rbegin(), lookup.lists.rend());
+    for (const Path &list : std::vector(candidates)) {
+        std::ranges::copy_if(lookup.fields, std::back_inserter(candidates), [&](const Path &known) {
+            return endsAlike(known) && known.size() > list.size()
+                && haveSameNames(firstParts(known, list.size()), list);
+        });
+    }
+
+    // Outside loops, OBX[3] is the third of the message.
+    if (segments.front().index < 0)
+        std::ranges::copy_if(lookup.fields, std::back_inserter(candidates), endsAlike);
+    const auto found = std::ranges::find_if(candidates, endsAlike);
+    if (found != candidates.end())
+        path = *found;
+    path.insert(path.end(), typed.begin() + std::ssize(segments), typed.end());
+    const QString &segment = segments.back().name;
+    const Hl7Names names;
+
+    // A field without a component stands for all its repetitions.
+    if (typed.size() > segments.size() + 1) {
+        PathPart &field = *(path.end() - (std::ssize(typed) - std::ssize(segments)));
+        if (names.element(segment, field.name.section(u'.', -1).toInt()).repeats)
+            field.index = 0;
+    }
+
+    return {withTypedIndexes(path, typed, lookup),
+            typed.size() > segments.size()
+                && (segment.startsWith(u'Z') || !names.segment(segment).isEmpty())};
+}
+
+enum class TypedFrom { Root, Loop };
+
+FoundField findNamedField(const Path &typed, const FieldLookup &lookup, TypedFrom start)
+{
+    std::vector<Path> bases(lookup.lists.rbegin(), lookup.lists.rend());
+    bases.emplace_back();
+    // The text of the current item itself is the name of its list.
+    for (const Path &list : lookup.lists)
+        bases.push_back(firstParts(list, list.size() - 1));
+    if (start == TypedFrom::Root)
+        bases.assign(1, Path());
+    const auto joined = [&typed](Path base) {
+        base.insert(base.end(), typed.begin(), typed.end());
+        return base;
+    };
+
+    for (const Path &base : bases) {
+        const Path *found = nullptr;
+        const Path wanted = joined(base);
+        for (const Path &known : lookup.fields) {
+            // In JSON, the items of an array come after the array, which has the same names.
+            if (haveSameNames(known, wanted) && (!found || found->back().index < 0))
+                found = &known;
+        }
+        if (found)
+            return {withTypedIndexes(*found, typed, lookup), true};
+    }
+
+    if (lookup.format.kind != FormatKind::Csv)
+        return {start == TypedFrom::Root ? withTypedIndexes(typed, typed, lookup)
+                                         : joined(bases.front())};
+    Path column = typed;
+    column.front().index = 0;
+    static const QRegularExpression numbered(uR"(^column\d+$)"_s);
+    return {withTypedIndexes(column, typed, lookup), typed.back().name.contains(numbered)};
+}
+
+// A copied path can begin with a stage. In a table, the column says which message is meant.
+QString withoutStage(const QString &text)
+{
+    const QString path = StagedField::parse(text).path;
+    return FieldSelector::parse(path) ? path : text;
+}
+
+FoundField findField(const QString &written, const FieldLookup &lookup)
+{
+    const QString text = withoutStage(written);
+    const bool hasNames = lookup.format.kind != FormatKind::Hl7
+        && lookup.format.kind != FormatKind::Other;
+    Path typed = hasNames ? typedFullPath(text, lookup.format) : Path();
+    if (!typed.empty())
+        return findNamedField(typed, lookup, TypedFrom::Root);
+    if (isRootedPath(text, lookup.format))
+        return {};
+
+    switch (text.isEmpty() ? FormatKind::Other : lookup.format.kind) {
+    case FormatKind::Hl7:
+        typed = typedHl7Path(text);
+        return typed.empty() ? FoundField() : findHl7Field(typed, lookup);
+    case FormatKind::Csv: typed = typedCsvPath(text); break;
+    case FormatKind::Xml: typed = typedTreePath(text, u'/', 1); break;
+    case FormatKind::Json: typed = typedTreePath(text, u'.', 0); break;
+    case FormatKind::Other: break;
+    }
+    return typed.empty() ? FoundField() : findNamedField(typed, lookup, TypedFrom::Loop);
+}
+
+// Matches a call such as f(), f('a') or f(msg…), but not a text such as "Glucose (fasting)".
+bool looksLikeCall(const QString &text)
+{
+    static const QRegularExpression call(uR"([\w$]\((?:\)|['"]|msg\b|tmp\b|\$\w*\())"_s);
+    return text.contains(call);
+}
+
+bool isInboundAccessor(const QString &text)
+{
+    static const QRegularExpression accessor(uR"(\A(XMLList\()*msg\[)"_s);
+    return text.contains(accessor);
+}
+
+// Returns whether `text` is a join as withJoinedComponents() writes it.
+bool isJoinOfComponents(const QString &text)
+{
+    return std::ranges::any_of(splitOutsideQuotes(text, u"+"_s), [](const QString &piece) {
+        return unquotedConstant(piece).value_or(QString()).contains(mapping::componentMark);
+    });
+}
+
+// Returns nothing if `text` is neither a known field nor has the form of another source.
+std::optional<mapping::Source> findSource(const QString &text, const FieldLookup &lookup)
+{
+    if (const std::optional<QString> constant = unquotedConstant(text))
+        return mapping::Source{SourceKind::Constant, {}, *constant};
+    if (text.contains(mapping::componentMark) && !isJoinOfComponents(text))
+        return mapping::Source{SourceKind::Constant, {}, text};
+    if (const std::optional<QString> name = variableIn(text))
+        return mapping::Source{SourceKind::Variable, {}, *name};
+    // A rule shows a dragged field as JavaScript, which the user may copy from there.
+    if (lookup.format.kind == FormatKind::Hl7 && isInboundAccessor(text)) {
+        if (const FoundField found = findField(fieldLabel(text), lookup); found.isKnown)
+            return mapping::Source{SourceKind::Field, found.path};
+    }
+
+    const bool isForced = text.startsWith(u"msg.");
+    if (const FoundField found = findField(text.mid(isForced ? 4 : 0), lookup);
+        found.isKnown || (isForced && !found.path.empty()))
+        return mapping::Source{SourceKind::Field, found.path};
+    for (const auto &[name, named] : namedSources()) {
+        if (text.compare(name, Qt::CaseInsensitive) == 0)
+            return named;
+    }
+    return std::nullopt;
+}
+
+QRegularExpressionMatch matchPickedField(const QString &text)
+{
+    static const QRegularExpression form(
+        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<key>.+?) (?:is|==?) (?<value>.+?)(?<optional>,? if any)?)$)"_s);
+    return form.match(text);
+}
+
+// Reads a field with a choice among its values, such as "first of PID-3.1".
+std::optional<mapping::Source> findPickedField(const QString &text, const FieldLookup &lookup)
+{
+    using Pick = mapping::Source::Pick;
+    const QRegularExpressionMatch match = matchPickedField(text);
+    std::optional<mapping::Source> source = findSource(match.captured(2) + match.captured(3),
+                                                       lookup);
+    if (!source || source->kind != SourceKind::Field)
+        return std::nullopt;
+    if (!match.captured(u"take").isEmpty()) {
+        source->pick = match.captured(u"take") == u"all" ? Pick::All : Pick::First;
+        return source;
+    }
+
+    const Path key = findField(match.captured(u"key"), lookup).path;
+    const Result<QString> value = readOneValue(match.captured(u"value"));
+    if (key.empty() || !value)
+        return std::nullopt;
+    source->pick = match.captured(u"optional").isEmpty() ? Pick::Match : Pick::MatchOrNone;
+    source->qualifier = qualifierFor(source->field, key, *value);
+    return source;
+}
+
+// Returns whether the two differ only in case, or in one or two letters that are side by side. In a
+// short name, two letters must have been swapped.
+bool isMisspelling(const QString &text, const QString &name)
+{
+    const QString one = text.toLower();
+    const QString other = name.toLower();
+    const qsizetype shorter = std::min(one.size(), other.size());
+    const qsizetype same = (std::ranges::mismatch(one, other).in1 - one.begin())
+        + (std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first
+           - one.rbegin());
+    if (shorter < 3)
+        return one == other;
+
+    const qsizetype tolerated = shorter >= 6 || std::ranges::is_permutation(one, other) ? 2 : 1;
+    return std::max(one.size(), other.size()) - std::min(same, shorter) <= tolerated;
+}
+
+// Returns whether `text`, which names no field, was probably meant to.
+bool resemblesField(const QString &text, const FieldLookup &lookup)
+{
+    static const QRegularExpression script(
+        uR"(^(msg|tmp)\s*[\[.]|^\$[({a-z]|\[['"\d].*\]|\.toString\()"_s);
+    static const QRegularExpression hl7(uR"(^([A-Z][A-Z0-9]{2})(([-._ /]*\d+)+[-.]?|[-.])$)"_s);
+    static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
+    static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    if (text.contains(script) || withoutStage(text) != text || isRootedPath(text, lookup.format)
+        || (lookup.format.kind != FormatKind::Hl7 && !typedFullPath(text, lookup.format).empty()))
+        return true;
+    if (const QRegularExpressionMatch match = choice.match(text); match.hasMatch())
+        return resemblesField(match.captured(1) + match.captured(2), lookup);
+    if (lookup.format.kind == FormatKind::Hl7) {
+        const QString segment = hl7.match(text.toUpper()).captured(1);
+        return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
+    }
+
+    static const QRegularExpression jsonPath(uR"(^[A-Za-z_]\w*(\.[A-Za-z_]\w*)+$)"_s);
+    if (lookup.format.kind == FormatKind::Json && text.contains(jsonPath))
+        return true;
+
+    const QString first = firstName.match(text).captured();
+    return std::ranges::any_of(lookup.fields, [&](const Path &field) {
+        return isMisspelling(text, field.back().name)
+            || (!first.isEmpty() && first == field.back().name);
+    });
+}
+
+// Returns whether a text has a variable, a condition or an HL7 field somewhere in it.
+bool embedsSource(const QString &text)
+{
+    static const QRegularExpression hl7(uR"(\b([A-Z][A-Z0-9]{2})(?:\[\d+\])?[-.]\d)"_s);
+    for (const QRegularExpressionMatch &match : hl7.globalMatch(text)) {
+        if (!Hl7Names().segment(match.captured(1)).isEmpty())
+            return true;
+    }
+    return text.contains(u"${") || text.contains(u" where ", Qt::CaseInsensitive);
+}
+
+Error notASource(const QString &text)
+{
+    if (const Result<QString> value = readOneValue(matchPickedField(text).captured(u"value"));
+        !value)
+        return value.error();
+    if (isInboundAccessor(text) || looksLikeCall(text))
+        return {ErrorCode::Invalid, RowText::tr("Type = before a JavaScript expression.")};
+    if (text.contains(u"${")) {
+        return {ErrorCode::Invalid,
+                RowText::tr("To join a text and a variable, type them as in \"A-\" + ${id}.")};
+    }
+    if (text.contains(u" where ", Qt::CaseInsensitive)) {
+        return {ErrorCode::Invalid,
+                RowText::tr("\"where\" needs inbound fields on both sides. To give a row a "
+                            "condition, type it as in \"ER\" only if PV1-2 = E.")};
+    }
+    return {ErrorCode::Invalid,
+            RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.").arg(text)};
+}
+
+// Returns whether a word such as "mrn" has been read as a segment only because of its length.
+bool isWordAsSegment(const QString &text, const Path &field, const FieldLookup &lookup)
+{
+    if (lookup.format.kind != FormatKind::Hl7 || field.size() != 1 || text == text.toUpper())
+        return false;
+    const QString &name = field.front().name;
+    return Hl7Names().segment(name).isEmpty()
+        && std::ranges::none_of(lookup.fields,
+                                [&name](const Path &known) { return known.back().name == name; });
+}
+
+// A script reads an HL7 field with its escape sequences, but a row escapes what it writes, which
+// would turn Smith\T\Co into Smith\E\T\E\Co. So this unescapes each field that `expression` reads,
+// unless it deals with backslashes itself.
+QString withUnescapedFields(QString expression)
+{
+    static const QRegularExpression fieldText(
+        uR"((?<![\w$.'"]|Mapping\.unescape\()msg(\[[^][]+\])*\[['"][A-Z\d]{3}(\.\d+)+['"]\])"
+        R"((\[\w+\])?\.toString\(\))"_s);
+    if (expression.contains(u'\\'))
+        return expression;
+
+    qsizetype added = 0;
+    for (const QRegularExpressionMatch &match : fieldText.globalMatch(QString(expression))) {
+        const QString call = u"Mapping.unescape(%1)"_s.arg(match.captured());
+        expression.replace(match.capturedStart() + added, match.capturedLength(), call);
+        added += call.size() - match.capturedLength();
+    }
+    return expression;
+}
+
+Error notAField(const QString &text)
+{
+    return {ErrorCode::Invalid, RowText::tr("\"%1\" is not a field of this data type.").arg(text)};
+}
+
+} // namespace
+
+QString shownField(const Path &path, const mapping::Format &format, FirstItem first)
+{
+    const QString text = mapping::fieldText(path, format, first, mapping::PathRoot::Shown);
+    if (format.kind != FormatKind::Csv || path.empty() || text == path.back().name)
+        return text;
+    const int index = path.front().index;
+    return index == 0 ? RowText::tr("first row: %1").arg(path.back().name)
+                      : RowText::tr("row %1: %2").arg(index + 1).arg(path.back().name);
+}
+
+QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound)
+{
+    QStringList parts;
+    for (const mapping::Source &source : assignment.sources) {
+        if (!parts.isEmpty() && !assignment.separator.isEmpty())
+            parts << quotedConstant(assignment.separator);
+        parts << shownSource(source, inbound);
+    }
+    return parts.join(u" + "_s);
+}
+
+QString sourceHelp()
+{
+    return RowText::tr(
+        "A field, a \"text\", a ${variable}, # for a counter, several of these joined "
+        "by +, = and a JavaScript expression, or Remove. You can add \"only if\" and a condition.");
+}
+
+QString conversionName(mapping::Conversion::Kind kind)
+{
+    using Kind = mapping::Conversion::Kind;
+    switch (kind) {
+    case Kind::Date: return RowText::tr("Date");
+    case Kind::UpperCase: return RowText::tr("Upper case");
+    case Kind::LowerCase: return RowText::tr("Lower case");
+    case Kind::Trim: return RowText::tr("Trim");
+    case Kind::Default: return RowText::tr("Default");
+    case Kind::Codes: return RowText::tr("Table of codes");
+    case Kind::Number: return RowText::tr("Number");
+    case Kind::Expression: return RowText::tr("Expression");
+    case Kind::Boolean: break;
+    }
+    return RowText::tr("Boolean");
+}
+
+mapping::Source currentTimeSource()
+{
+    return {SourceKind::Expression, {}, u"DateUtil.getCurrentDate('yyyyMMddHHmmss')"_s};
+}
+
+mapping::Source messageIdSource()
+{
+    return {SourceKind::Expression, {}, u"connectorMessage.getMessageId()"_s};
+}
+
+std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &table, CellUse use)
+{
+    // In place, it matters that the other items keep their values.
+    const FirstItem first = table.isInPlace ? FirstItem::Named : FirstItem::Implied;
+    if (const auto *loop = std::get_if<mapping::Loop>(&row.content)) {
+        const RowCells cells{shownField(loop->target, table.targetFormat(), first),
+                             shownField(loop->source, table.inbound, FirstItem::Named),
+                             loop->condition ? conditionCellText(*loop->condition, table.inbound)
+                                             : QString()};
+        if (use == CellUse::Edit)
+            return cells;
+        return RowCells{cells.target.isEmpty() ? RowText::tr("Loop")
+                                               : RowText::tr("One %1").arg(cells.target),
+                        loopWords() + u' ' + cells.source, cells.conversion};
+    }
+
+    const auto *assignment = std::get_if<mapping::Assignment>(&row.content);
+    if (!assignment)
+        return std::nullopt;
+
+    QStringList conversions;
+    if (assignment->copy == mapping::Assignment::Copy::Whole)
+        conversions << RowText::tr("Whole field");
+    for (const mapping::Conversion &conversion : assignment->conversions)
+        conversions << conversionText(conversion);
+    if (assignment->condition) {
+        conversions.prepend(RowText::tr("Only if %1")
+                                .arg(conditionCellText(*assignment->condition, table.inbound,
+                                                       testedList(*assignment, table).size())));
+    }
+
+    // In a step from OIE, a path without an index means what it does in a script.
+    const bool isFromOie = !row.isGenerated && !row.step.name.isEmpty();
+    const Path target = isFromOie ? assignment->target : explicitTarget(*assignment, table);
+    RowCells cells{shownField(target, table.targetFormat(),
+                              assignment->isRemoval() ? FirstItem::Named : first),
+                   sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
+    if (assignment->target.empty()) {
+        cells.target = u"${%1}"_s.arg(assignment->variable);
+        cells.label = assignment->map == u"channelMap" ? QString() : assignment->map;
+    } else if (use == CellUse::Display && assignment->target.front().name == u"entry"
+               && cells.target.startsWith(u"resource.")) {
+        cells.target = cells.target.section(u'.', 1); // All rows in the loop of a Bundle have it.
+    } else if (table.targetFormat().kind == FormatKind::Hl7) {
+        const QStringList parts = assignment->target.back().name.split(u'.');
+        cells.label = Hl7Names().label(parts[0], parts.value(1).toInt(), parts.value(2).toInt(),
+                                       parts.value(3).toInt());
+    }
+    return cells;
+}
+
+Path allItemsLike(Path field, FormatKind kind)
+{
+    while (kind == FormatKind::Hl7 && field.size() > 1 && isHl7Segment(field[1]))
+        field.erase(field.begin());
+    std::erase_if(field, [](const PathPart &part) { return part.name.isEmpty(); });
+    for (PathPart &part : field)
+        part.index = PathPart::single;
+    return field;
+}
+
+Path withCurrentItems(Path path, const std::vector<Path> &lists)
+{
+    for (size_t at = 0; at < path.size(); ++at) {
+        Path list = firstParts(path, at + 1);
+        list.back().index = PathPart::current;
+        if (std::ranges::count(lists, list) > 0)
+            path[at].index = PathPart::current;
+    }
+    return path;
+}
+
+Result<Path> readField(const QString &text, const FieldLookup &lookup)
+{
+    const FoundField found = findField(text.trimmed(), lookup);
+    if (found.path.empty())
+        return notAField(text);
+    return found.path;
+}
+
+Result<Path> readList(const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind == FormatKind::Csv && text.trimmed() == u"row")
+        return Path{{u"row"_s, PathPart::current}};
+    ASSIGN_OR_RETURN(Path list, readField(text, lookup));
+    list.back().index = PathPart::current;
+    return list;
+}
+
+Result<void> readTarget(const QString &text, const FieldLookup &lookup,
+                        mapping::Assignment &assignment)
+{
+    const std::optional<QString> variable = variableIn(text.trimmed());
+    assignment.variable = variable.value_or(QString());
+    assignment.map = !variable     ? QString()
+        : assignment.map.isEmpty() ? u"channelMap"_s
+                                   : assignment.map;
+    assignment.target.clear();
+    if (!variable) {
+        Result<Path> field = readField(text, lookup);
+        if (field && isWordAsSegment(text, *field, lookup))
+            field = notAField(text);
+        if (!field) {
+            const QString hint = RowText::tr("To set a variable, type ${name}. The fields of "
+                                             "another data type need an outbound template.");
+            return Error{field.error().code, field.error().message + u' ' + hint};
+        }
+        assignment.target = *field;
+    }
+    return {};
+}
+
+Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment)
+{
+    lookup.untypedIndex = PathPart::single;
+    const auto find = [&](const QString &piece) -> std::optional<mapping::Source> {
+        for (const mapping::Source &earlier : assignment.sources) {
+            if (shownSource(earlier, lookup.format) == piece)
+                return earlier;
+        }
+        if (const std::optional<mapping::Source> source = findSource(piece, lookup))
+            return source;
+        return splitOutsideQuotes(piece, u"+"_s).size() == 1 ? findPickedField(piece, lookup)
+                                                             : std::nullopt;
+    };
+
+    const QString whole = text.trimmed();
+    std::vector<mapping::Source> sources;
+    if (whole.isEmpty())
+        return Error{ErrorCode::Invalid,
+                     RowText::tr("The source is missing. To clear the target, type \"\".")};
+
+    if (whole.startsWith(u'=')) {
+        // A variable may be meant for a script, which expects the escape sequences.
+        const bool unescapes = lookup.format.kind == FormatKind::Hl7
+            && assignment.variable.isEmpty();
+        const QString typed = whole.mid(1).trimmed();
+        sources = {{SourceKind::Expression, {}, unescapes ? withUnescapedFields(typed) : typed}};
+    } else if (const std::optional<mapping::Source> only = find(whole)) {
+        sources = {*only};
+    } else {
+        QStringList unknown;
+        for (const QString &piece : splitOutsideQuotes(whole, u"+"_s)) {
+            if (const std::optional<mapping::Source> source = find(piece))
+                sources.push_back(*source);
+            else
+                unknown << piece;
+        }
+        // A field that is edited into a text needs quotation marks.
+        const bool wasField =
+            std::ranges::count(assignment.sources, SourceKind::Field, &mapping::Source::kind) > 0;
+        if (sources.empty() && !wasField && !embedsSource(whole) && !looksLikeCall(whole)
+            && std::ranges::none_of(
+                unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
+            sources = {{SourceKind::Constant, {}, whole}};
+        else if (!unknown.isEmpty())
+            return notASource(unknown.front());
+    }
+
+    // The same text between all others is a separator, which is left out next to an empty one.
+    // Leaving out the separator of components would move the later ones.
+    bool isSeparated = sources.size() > 2 && sources.size() % 2 == 1
+        && !sources[1].text.contains(mapping::componentMark);
+    for (size_t at = 0; isSeparated && at < sources.size(); ++at)
+        isSeparated = at % 2 == 0
+            ? sources[at].kind != SourceKind::Constant
+            : sources[at].kind == SourceKind::Constant && sources[at] == sources[1];
+    assignment.separator = isSeparated ? sources[1].text : QString();
+    assignment.sources.clear();
+    for (size_t at = 0; at < sources.size(); at += isSeparated ? 2 : 1)
+        assignment.sources.push_back(sources[at]);
+    return {};
+}
+
+Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup)
+{
+    const std::optional<TypedComparison> comparison = splitComparison(text);
+    if (!comparison) {
+        return Error{
+            ErrorCode::Invalid,
+            RowText::tr("A condition is a field, then =, != or \"contains\", and then one or more "
+                        "values with commas between them.")};
+    }
+    for (const QString &word : {u" and "_s, u" or "_s}) {
+        if (splitOutsideQuotes(comparison->values, word).size() > 1) {
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("A condition tests one field. Put commas between its values, "
+                                     "and quotation marks around a text with \"and\" or \"or\".")};
+        }
+    }
+
+    FieldLookup allItems = lookup;
+    allItems.untypedIndex = PathPart::single;
+    const std::optional<mapping::Source> subject = findSource(comparison->field, allItems);
+    if (!subject)
+        return notAField(comparison->field);
+
+    using enum mapping::Condition::Test;
+    static const QHash<QByteArray, mapping::Condition::Test> tests{
+        {"EXISTS", NoneOf},    {"NOT_EXIST", OneOf},   {"EQUALS", OneOf},
+        {"NOT_EQUAL", NoneOf}, {"CONTAINS", Contains}, {"NOT_CONTAIN", ContainsNone}};
+    mapping::Condition condition{*subject, tests.value(comparison->condition)};
+    ASSIGN_OR_RETURN(condition.values, readValues(comparison->values));
+    condition.quantifier = comparison->quantifier.value_or(
+        usualQuantifier(condition.test, condition.values));
+    return condition;
+}
+
+QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
+                          size_t ownParts)
+{
+    mapping::Source subject = condition.subject;
+    bool hasSeveral = false;
+    for (size_t at = subject.field.size(); at-- > ownParts;) {
+        PathPart &part = subject.field[at];
+        if (part.index == PathPart::current)
+            break;
+        if (inbound.kind != FormatKind::Hl7 || part.index >= 0 || !mayRepeatInHl7(part))
+            continue;
+        hasSeveral = true;
+        // An older loop reads the first text, unless it tests for an empty field.
+        if (condition.quantifier == mapping::Quantifier::First
+            && condition.values != QStringList(QString()))
+            part.index = 0;
+    }
+
+    QStringList values;
+    for (const QString &value : condition.values)
+        values << shownValue(value);
+    QStringList words{shownSource(subject, inbound), testText(condition.test),
+                      values.join(u", "_s)};
+    const bool isUsual = condition.quantifier == usualQuantifier(condition.test, condition.values);
+    if (condition.quantifier != mapping::Quantifier::First && (hasSeveral || !isUsual))
+        words.prepend(condition.quantifier == mapping::Quantifier::Any ? u"any"_s : u"every"_s);
+    return words.join(u' ');
+}
+
+std::pair<QString, QString> splitOnlyIf(const QString &text)
+{
+    const QString words = u" only if "_s;
+    const QStringList parts = splitOutsideQuotes(text, words);
+    return {parts.front(), parts.mid(1).join(words)};
+}
+
+CaretMeaning caretMeaningIn(const Path &target, const mapping::Format &format)
+{
+    if (format.kind != FormatKind::Hl7 || target.empty() || target.back().name.count(u'.') != 1)
+        return CaretMeaning::Text;
+
+    const QString segment = target.back().name.section(u'.', 0, 0);
+    const int number = target.back().name.section(u'.', 1).toInt();
+    const Hl7Names names;
+    const Hl7Element field = names.element(segment, number);
+    // In units, ^ may be an exponent. The type of OBX-5 varies.
+    if (field.isEmpty() || target.back().name == u"OBX.5"
+        || field.name.contains(u"Unit", Qt::CaseInsensitive))
+        return CaretMeaning::Unclear;
+    return names.element(segment, number, 2).isEmpty() ? CaretMeaning::Text
+                                                       : CaretMeaning::Components;
+}
+
+QString withComponents(const QString &text, const Path &target)
+{
+    const QString segment = target.back().name.section(u'.', 0, 0);
+    const int number = target.back().name.section(u'.', 1).toInt();
+    QStringList components = text.split(u'^');
+    for (int at = 0; at < components.size(); ++at) {
+        // As in GH&1.2.3&ISO, but not as in Smith & Sons.
+        const bool hasParts = !Hl7Names().element(segment, number, at + 1, 2).isEmpty();
+        if (hasParts && !components[at].contains(u" & "))
+            components[at].replace(u'&', mapping::subcomponentMark);
+    }
+    return components.join(mapping::componentMark);
+}
+
+std::optional<QString> withJoinedComponents(const QString &text)
+{
+    QStringList pieces = splitOutsideQuotes(text, u"+"_s);
+    if (pieces.size() == 1 || text.startsWith(u'='))
+        return std::nullopt;
+
+    for (QString &piece : pieces) {
+        if (unquotedConstant(piece))
+            piece.replace(u'^', mapping::componentMark);
+    }
+    const QString joined = pieces.join(u" + "_s);
+    return joined.contains(mapping::componentMark) ? std::optional(joined) : std::nullopt;
+}
+
+std::optional<QString> correctedField(const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind == FormatKind::Hl7 || findSource(text, lookup))
+        return std::nullopt;
+
+    const auto found = std::ranges::find_if(lookup.fields, [&text](const Path &field) {
+        return isMisspelling(text, field.back().name);
+    });
+    if (found == lookup.fields.end())
+        return std::nullopt;
+    const QString name = found->back().name;
+    return findSource(name, lookup) ? name : shownField(*found, lookup.format, FirstItem::Implied);
+}
+
+QString loopWords()
+{
+    return RowText::tr("for each");
+}
+
+std::optional<std::pair<QString, QString>> splitLoopText(const QString &text)
+{
+    const qsizetype at =
+        QString(u' ' + text).indexOf(QString(u' ' + loopWords() + u' '), 0, Qt::CaseInsensitive);
+    if (at < 0)
+        return std::nullopt;
+    return std::pair(text.left(at).trimmed(), text.mid(at + loopWords().size()).trimmed());
+}
+
+} // namespace millrace::ui

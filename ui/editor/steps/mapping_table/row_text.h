@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// The text in the cells of a mapping table, and the reading of what the user types there. See
+/// docs/reference/mapping.md. Reentrant.
+
+#include "engine/authoring/mapping/row_text.h"
+#include "ui/common/document/table_edits.h"
+
+namespace millrace::ui {
+
+/// Returns mapping::fieldText() in the user's language.
+QString shownField(const mapping::Path &path, const mapping::Format &format,
+                   mapping::FirstItem first);
+/// Returns the sources of `assignment`, such as `PID-5.2 + " " + PID-5.1`.
+QString sourcesText(const mapping::Assignment &assignment, const mapping::Format &inbound);
+/// Explains what can be typed as a source.
+QString sourceHelp();
+/// Returns the label of a conversion, such as "Upper case".
+QString conversionName(mapping::Conversion::Kind kind);
+
+/// The sources that fill MSH-7 and MSH-10 of a new HL7 message.
+mapping::Source currentTimeSource();
+mapping::Source messageIdSource();
+
+/// What the first three columns show for a row, or what their editors start with.
+struct RowCells
+{
+    QString target;
+    QString source;
+    QString conversion;
+    QString label = {}; ///< The name of the target in HL7 v2.
+
+    bool operator==(const RowCells &) const = default;
+};
+enum class CellUse { Display, Edit };
+/// Returns nothing for a row that is neither an assignment nor a loop.
+std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &table, CellUse use);
+
+/// What a typed path is looked up in.
+struct FieldLookup
+{
+    mapping::Format format;
+    std::vector<mapping::Path> fields = {}; ///< Those of the tree.
+    std::vector<mapping::Path> lists = {}; ///< Those of the enclosing loops, outermost first.
+    int untypedIndex = 0; ///< For other lists, unless the text has one.
+};
+
+/// Reads the reverse of shownField(). The field need not be in the tree. Fails with Invalid if the
+/// format can have no such.
+Result<mapping::Path> readField(const QString &text, const FieldLookup &lookup);
+/// Like readField(), but makes the last part the list of a loop.
+Result<mapping::Path> readList(const QString &text, const FieldLookup &lookup);
+/// Returns the path that stands for all items like the one at `field`, in any group of segments.
+mapping::Path allItemsLike(mapping::Path field, mapping::Format::Kind kind);
+/// Returns `path` with the current item in place of any item of one of the `lists`.
+mapping::Path withCurrentItems(mapping::Path path, const std::vector<mapping::Path> &lists);
+
+/// Sets the target or variable of `assignment`. Fails like readField().
+Result<void> readTarget(const QString &text, const FieldLookup &lookup,
+                        mapping::Assignment &assignment);
+/// Sets the sources and the separator. A field without an index stands for all items. Other text is
+/// a constant. Parts that are unchanged keep their meaning. Fails with Invalid if the text is
+/// empty, if it resembles or contains a field, variable or condition that it is not, or if a part
+/// of a join is unknown.
+Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment);
+/// Reads a text such as `OBX-2 = NM, SN` or `every OBX-8 contains H`. A field without an index
+/// stands for all items. Fails with Invalid if it has no field or operator.
+Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup);
+/// Returns what readCondition() reads. The first `ownParts` of its field lead to one item.
+QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
+                          size_t ownParts = 0);
+/// Splits a text such as `"ER" only if PV1-2 = E` into the source and the condition, which may be
+/// empty.
+std::pair<QString, QString> splitOnlyIf(const QString &text);
+
+/// What `^` means in a constant without quotation marks.
+enum class CaretMeaning { Text, Components, Unclear };
+CaretMeaning caretMeaningIn(const mapping::Path &target, const mapping::Format &format);
+/// Returns the text from which readSources() makes a constant with these components.
+QString withComponents(const QString &text, const mapping::Path &target);
+/// Likewise for a join such as `PV1-2 + "^" + MSH-3`. Returns nothing for any other text.
+std::optional<QString> withJoinedComponents(const QString &text);
+/// Returns the inbound field that `text` names except for a typing error, if there is one.
+std::optional<QString> correctedField(const QString &text, const FieldLookup &lookup);
+
+/// Splits a text such as "OBX for each row" into the target, which may be empty, and the source.
+std::optional<std::pair<QString, QString>> splitLoopText(const QString &text);
+/// Returns the text that splitLoopText() looks for.
+QString loopWords();
+
+} // namespace millrace::ui

@@ -1,0 +1,580 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/editor/steps/rule_fields.h"
+
+#include "engine/authoring/hl7_names.h"
+#include "engine/authoring/mapping/conditions.h"
+#include "engine/authoring/mapping/script_text.h"
+#include "engine/base/literals.h"
+#include "ui/common/document/step_text.h"
+#include "ui/editor/steps/mapping_table/row_text.h"
+#include "ui/editor/steps/typed_values.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+using mapping::Quantifier;
+
+bool isHl7Rule(const FieldRule &rule)
+{
+    return rule.format.kind == mapping::Format::Kind::Hl7;
+}
+
+// Returns an empty path unless `notation` names a segment or a part of one.
+mapping::Path hl7RulePath(const QString &notation)
+{
+    // A script knows no groups, and a name in lower case is a variable.
+    Result<mapping::Path> path = readField(
+        notation, {{mapping::Format::Kind::Hl7}, {}, {}, mapping::PathPart::single});
+    if (!path || notation.contains(u'/') || notation != notation.toUpper())
+        return {};
+    const QString segment = path->front().name;
+    if (!segment.startsWith(u'Z') && Hl7Names().segment(segment).isEmpty())
+        return {};
+
+    // Only the delimiters have their text directly in the field. A component stands for its first
+    // subcomponent.
+    const QString name = path->back().name;
+    if (path->size() == 2 && name != u"MSH.1" && name != u"MSH.2")
+        path->push_back({name + u".1"_s});
+    else if (path->size() == 4 && name.endsWith(u".1"))
+        path->pop_back();
+    return *path;
+}
+
+FieldDrag hl7FieldAt(const mapping::Path &path)
+{
+    // Without an index, a sender that repeats something would make the rule compare XML.
+    FieldDrag field;
+    field.path = u"msg"_s;
+    field.isFirstSubcomponent = path.size() == 3;
+    for (size_t at = 0; at < path.size(); ++at) {
+        field.path += u"['%1']"_s.arg(path[at].name);
+        if (at < 2)
+            field.path += u"[%1]"_s.arg(std::max(path[at].index, 0));
+    }
+    return field;
+}
+
+bool hasNamesOf(const mapping::Path &known, const mapping::Path &path, size_t count)
+{
+    return known.size() >= count
+        && std::equal(path.begin(), path.begin() + qsizetype(count), known.begin(),
+                      [](const auto &one, const auto &other) { return one.name == other.name; });
+}
+
+// Outside HL7, only the sample tells a field from a variable, unless the path has its root.
+mapping::Path rulePath(const QString &typed, const RuleContext &context)
+{
+    const mapping::Format &format = context.formats.inbound;
+    if (format.kind == mapping::Format::Kind::Hl7)
+        return hl7RulePath(typed);
+
+    const Result<mapping::Path> path = readField(
+        typed, {format, context.fields, {}, mapping::PathPart::single});
+    if (!path)
+        return {};
+    const bool isKnown = typed.startsWith(u"$.") || typed.startsWith(u"$[")
+        || typed.startsWith(u"/*/")
+        || std::ranges::any_of(context.fields, [&path](const mapping::Path &known) {
+                             return hasNamesOf(known, *path, path->size());
+                         });
+    if (!isKnown)
+        return {};
+
+    // The items of a JSON array without a name get an index even if none was typed.
+    mapping::Path field = *path;
+    if (!typed.contains(u'['))
+        std::erase_if(field, [](const mapping::PathPart &part) { return part.name.isEmpty(); });
+    return field;
+}
+
+bool isList(const mapping::Path &field, size_t at, const RuleContext &context)
+{
+    switch (context.formats.inbound.kind) {
+    case mapping::Format::Kind::Hl7: return mapping::mayRepeatInHl7(field[at]);
+    case mapping::Format::Kind::Csv:
+        return at == 0 && context.formats.arrival == mapping::Arrival::Whole;
+    default: break;
+    }
+    return field[at].index >= 0
+        || std::ranges::any_of(context.fields, [&](const mapping::Path &known) {
+               return hasNamesOf(known, field, at + 1) && known[at].index >= 0;
+           });
+}
+
+// Returns the positions from `first` on at which `field` stands for all items of a list.
+std::vector<size_t> openLists(const mapping::Path &field, const RuleContext &context,
+                              size_t first = 0)
+{
+    std::vector<size_t> lists;
+    for (size_t at = first; at < field.size(); ++at) {
+        if (field[at].index < 0 && isList(field, at, context))
+            lists.push_back(at);
+    }
+    return lists;
+}
+
+size_t sharedParts(const mapping::Path &one, const mapping::Path &other)
+{
+    return size_t(std::ranges::mismatch(one, other).in1 - one.begin());
+}
+
+// Puts the selections into the items of the rule's field, and into the order of their code.
+void alignSelections(FieldRule &rule)
+{
+    const mapping::Path &field = rule.test.field;
+    for (FieldTest &key : rule.where) {
+        for (size_t at = 0; at < key.field.size() && hasNamesOf(field, key.field, at + 1); ++at) {
+            if (key.field[at].index < 0)
+                key.field[at].index = field[at].index;
+        }
+    }
+    std::ranges::stable_sort(
+        rule.where, {}, [&field](const FieldTest &key) { return sharedParts(field, key.field); });
+}
+
+// Reads a field with its selections. The condition of the result is not set.
+std::optional<FieldRule> readTypedRule(const QString &typed, const RuleContext &context)
+{
+    const QStringList parts = splitOutsideQuotes(typed.trimmed(), u" where "_s);
+    FieldRule rule{context.formats.inbound, {rulePath(parts.front(), context)}};
+    if (rule.test.field.empty() || parts.size() > 2)
+        return std::nullopt;
+
+    for (const QString &text :
+         parts.size() == 2 ? splitOutsideQuotes(parts.back(), u" and "_s) : QStringList()) {
+        const std::optional<TypedComparison> comparison = splitComparison(text);
+        if (!comparison)
+            return std::nullopt;
+        FieldTest key{rulePath(comparison->field, context), comparison->condition};
+        // The rule cannot tell which segment of another name belongs to its own.
+        if (key.field.empty() || (isHl7Rule(rule) && !hasNamesOf(key.field, rule.test.field, 1)))
+            return std::nullopt;
+
+        // "or" separates values. A whole comparison after it must not be taken for one.
+        const QStringList alternatives = splitOutsideQuotes(comparison->values, u" or "_s);
+        const auto isComparison = [&context](const QString &alternative) {
+            const std::optional<TypedComparison> other = splitComparison(alternative.trimmed());
+            return other && !rulePath(other->field, context).empty();
+        };
+        if (std::ranges::any_of(alternatives.mid(1), isComparison))
+            return std::nullopt;
+        if (!comparison->values.isEmpty())
+            key.values = ruleValues(alternatives.join(u','), {});
+        key.quantifier = comparison->quantifier.value_or(key.usualQuantifier());
+        rule.where.push_back(key);
+    }
+    alignSelections(rule);
+    rule.expectsSeveral = !openLists(rule.test.field, context).empty();
+    return rule;
+}
+
+// Also reads the guarded code for one HL7 value.
+std::optional<FieldRule> ruleOfStep(const PropertyTree &step, const RuleContext &context)
+{
+    if (std::optional<FieldRule> rule = fieldRuleOf(step))
+        return rule;
+
+    const QString code = step.string("field");
+    const QString name = shownExpression(code);
+    const mapping::Path field = name == code ? mapping::Path() : hl7RulePath(name);
+    if (field.empty() || !context.iterators.empty() || !openLists(field, context).empty()
+        || context.formats.inbound.kind != mapping::Format::Kind::Hl7)
+        return std::nullopt;
+    FieldTest test{field, step.value("condition", "EXISTS").trimmed(), comparedValuesOf(step)};
+    test.quantifier = test.usualQuantifier();
+    return FieldRule{context.formats.inbound, test, {}, false};
+}
+
+// What makes a rule test the item that an earlier rule has found.
+struct SameItem
+{
+    QString name;
+    std::vector<FieldTest> where;
+    bool isSameField;
+};
+
+std::optional<SameItem> sameItemFor(const FieldRule &rule, const RuleContext &context)
+{
+    const mapping::Path &field = rule.test.field;
+    for (const FieldRule &earlier : context.earlier) {
+        size_t length = sharedParts(field, earlier.test.field);
+        while (isHl7Rule(rule) && length > 0
+               && (field[length - 1].index >= 0 || !mapping::mayRepeatInHl7(field[length - 1])))
+            --length;
+        if (length == 0 || !rule.expectsSeveral)
+            continue;
+
+        FieldRule selected{rule.format, rule.test, earlier.where};
+        FieldTest &own = selected.where.emplace_back(earlier.test);
+        if (isHl7Rule(rule) && openLists(own.field, {{rule.format, {}}}, length).empty())
+            own.quantifier = own.usualQuantifier();
+        alignSelections(selected);
+        return SameItem{rule.nameOf(firstParts(field, length)), selected.where,
+                        field == earlier.test.field};
+    }
+    return std::nullopt;
+}
+
+bool testsSameItem(const FieldRule &rule, const SameItem &same)
+{
+    return std::ranges::all_of(same.where, [&rule](const FieldTest &key) {
+        return std::ranges::count(rule.where, key) > 0;
+    });
+}
+
+void removeSelections(FieldRule &rule, const SameItem &same)
+{
+    std::erase_if(rule.where, [&same](const FieldTest &key) {
+        return std::ranges::count(same.where, key) > 0;
+    });
+}
+
+void addSelections(FieldRule &rule, const SameItem &same)
+{
+    removeSelections(rule, same);
+    rule.where.insert(rule.where.begin(), same.where.begin(), same.where.end());
+    alignSelections(rule);
+}
+
+// Makes the rule name the first items of its lists, or stand for all items.
+void chooseItems(FieldRule &rule, const QByteArray &items, const RuleContext &context)
+{
+    mapping::Path &field = rule.test.field;
+    if (items == "POSITION") {
+        for (const size_t at : openLists(field, context))
+            field[at].index = 0;
+    } else if (!rule.expectsSeveral) {
+        for (FieldTest &key : rule.where)
+            key.field = allItemsLike(key.field, rule.format.kind);
+        field = allItemsLike(field, rule.format.kind);
+    }
+    rule.expectsSeveral = items != "POSITION";
+    alignSelections(rule);
+}
+
+QByteArray itemsChoiceOf(const FieldRule &rule, const RuleContext &context)
+{
+    if (rule.expectsSeveral)
+        return rule.test.quantifier == Quantifier::Every ? "EVERY" : "ANY";
+    const mapping::Path &field = rule.test.field;
+    for (size_t at = 0; at < field.size(); ++at) {
+        if (field[at].index >= 0 && isList(field, at, context))
+            return "POSITION";
+    }
+    return {};
+}
+
+// Inside an Iterator, a field means the current item.
+QString expressionInIterators(const QString &typed, const RuleContext &context)
+{
+    if (context.formats.inbound.kind == mapping::Format::Kind::Hl7)
+        return storedExpression(typed, context);
+    const Result<mapping::Path> path = readField(typed, {context.formats.inbound, context.fields});
+    if (!path || !context.fieldAt || std::ranges::count(context.fields, *path) == 0)
+        return typed;
+    return ruleExpressionIn(context.fieldAt(*path), context.iterators);
+}
+
+// Takes the conditions of earlier rules out of the rules from row `first` on.
+RuleFollowers detachFollowers(PropertyTree &document, const StepList &list, int first)
+{
+    // The last comes first, because each has the selections of those before it.
+    int end = first;
+    while (list.part == StepPart::Filter && stepElement(document, list, {end}))
+        ++end;
+
+    RuleFollowers followers;
+    for (int row = end - 1; row >= first; --row) {
+        std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, {row}));
+        const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, {row}))
+                               : std::nullopt;
+        if (same && testsSameItem(*rule, *same)) {
+            removeSelections(*rule, *same);
+            setFieldRule(*stepElement(document, list, {row}), *rule);
+            followers.insert(row);
+        }
+    }
+    return followers;
+}
+
+void attachFollowers(PropertyTree &document, const StepList &list, const RuleFollowers &followers)
+{
+    for (const int row : followers) {
+        PropertyTree *step = stepElement(document, list, {row});
+        std::optional<FieldRule> rule = step ? fieldRuleOf(*step) : std::nullopt;
+        if (const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, {row}))
+                                   : std::nullopt) {
+            addSelections(*rule, *same);
+            setFieldRule(*step, *rule);
+        }
+    }
+}
+
+} // namespace
+
+std::optional<FieldDrag> hl7RuleField(const QString &notation)
+{
+    const mapping::Path path = hl7RulePath(notation);
+    return path.empty() ? std::nullopt : std::optional(hl7FieldAt(path));
+}
+
+QString hl7RuleNotation(const QString &expression)
+{
+    static const QRegularExpression field(uR"(^[A-Z][A-Z0-9]{2}(\[\w+\])?-\d+(\[\w+\])?[\d.]*$)"_s);
+    if (const std::optional<FieldRule> rule = readFieldRule(expression))
+        return isHl7Rule(*rule) ? ruleFieldText(*rule) : QString();
+    QString label = fieldLabel(expression);
+    return label.contains(field) && label != expression.trimmed() ? label.remove(u"[1]"_s)
+                                                                  : QString();
+}
+
+QString ruleFieldText(const FieldRule &rule)
+{
+    QStringList selections;
+    for (const FieldTest &key : rule.where) {
+        QStringList values;
+        for (const QString &value : key.values)
+            values << shownRuleValue(value);
+        if (values.isEmpty() && !key.condition.contains("EXIST"))
+            values << shownValue({});
+        TypedComparison comparison{{}, rule.nameOf(key.field), key.condition, values.join(u", "_s)};
+        if (key.quantifier != key.usualQuantifier())
+            comparison.quantifier = key.quantifier;
+        selections << comparison.text();
+    }
+    const QString name = rule.nameOf(rule.test.field);
+    return selections.isEmpty() ? name : u"%1 where %2"_s.arg(name, selections.join(u" and "_s));
+}
+
+QString withRuleField(const FieldRule &rule, const QString &text)
+{
+    std::optional<FieldRule> changed = readTypedRule(text, {{rule.format, {}}});
+    if (!changed)
+        return {};
+    changed->test = {changed->test.field, rule.test.condition, rule.test.values,
+                     rule.test.quantifier};
+    return fieldRuleCode(*changed);
+}
+
+RuleContext ruleContextAt(const PropertyTree &document, const StepList &list, const StepPath &path)
+{
+    RuleContext context{formatsOf(document, list), {}, enclosingIterators(document, list, path)};
+    if (list.part != StepPart::Filter || path.size() != 1)
+        return context;
+
+    const PropertyTree *later = stepElement(document, list, path);
+    for (int row = path.front() - 1; row >= 0; --row) {
+        const PropertyTree *step = stepElement(document, list, {row});
+        if (!step || (later && later->trimmed("operator") == u"OR"))
+            break;
+        if (!step->flag("enabled", true))
+            continue;
+        later = step;
+        // What holds for every item also holds for the same one.
+        const std::optional<FieldRule> rule = fieldRuleOf(*step);
+        if (rule && rule->expectsSeveral && rule->test.quantifier == Quantifier::Any)
+            context.earlier.push_back(*rule);
+    }
+    return context;
+}
+
+RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context)
+{
+    RuleChoices choices;
+    const std::optional<FieldRule> rule = fieldRuleOf(step);
+    if (rule && rule->test.quantifier != rule->test.usualQuantifier())
+        choices.quantifier = rule->test.quantifier;
+    if (const auto same = rule ? sameItemFor(*rule, context) : std::nullopt)
+        choices.testsSameItem = testsSameItem(*rule, *same);
+    return choices;
+}
+
+PropertyTree shownRule(PropertyTree step, const RuleContext &context)
+{
+    std::optional<FieldRule> rule = ruleOfStep(step, context);
+    if (!rule) {
+        if (const QString code = step.string("field"); shownExpression(code) != code) {
+            step.set("field", shownExpression(code).toUtf8());
+            step.set("fieldName", step.value("field"));
+        }
+        return step;
+    }
+
+    if (const std::optional<SameItem> same = sameItemFor(*rule, context)) {
+        const bool isSame = testsSameItem(*rule, *same);
+        step.set("sameItem", isSame ? "true" : "false");
+        step.set("sharedItem", same->name.toUtf8());
+        if (isSame)
+            removeSelections(*rule, *same);
+    }
+    step.set("field", ruleFieldText(*rule).toUtf8());
+    step.set("fieldName", rule->nameOf(rule->test.field).toUtf8());
+    if (const QByteArray items = itemsChoiceOf(*rule, context); !items.isEmpty())
+        step.set("items", items);
+    step.set("condition", rule->test.condition);
+    setComparedValues(step, rule->test.values);
+    return step;
+}
+
+PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const RuleContext &context,
+                        RuleChoices &choices)
+{
+    const PropertyTree shown = shownRule(before, context);
+    const auto choiceOf = [&](const char *name) {
+        return edited.value(name) == shown.value(name) ? QByteArray() : edited.value(name);
+    };
+    const QByteArray items = choiceOf("items");
+    if (!items.isEmpty()) {
+        choices.quantifier = items == "EVERY" ? Quantifier::Every : Quantifier::Any;
+        if (items == "POSITION")
+            choices.quantifier.reset();
+    }
+    if (const QByteArray answer = choiceOf("sameItem"); !answer.isEmpty())
+        choices.testsSameItem = answer == "true";
+    std::erase_if(edited.children, [](const PropertyTree &child) {
+        return QByteArrayList{"items", "sameItem", "sharedItem", "fieldName"}.contains(child.name);
+    });
+
+    const QString typed = edited.string("field");
+    const bool keepsField = typed == shown.string("field");
+    std::optional<FieldRule> rule;
+    if (keepsField)
+        rule = ruleOfStep(before, context);
+    else if (context.iterators.empty())
+        rule = readTypedRule(typed, context);
+    if (!rule) {
+        if (keepsField)
+            edited.set("field", before.value("field"));
+        else if (!context.iterators.empty())
+            edited.set("field", expressionInIterators(typed, context).toUtf8());
+        return edited;
+    }
+
+    if (keepsField && shown.value("sameItem") == "true")
+        removeSelections(*rule, *sameItemFor(*rule, context));
+    if (!items.isEmpty())
+        chooseItems(*rule, items, context);
+    // One value cannot equal two codes, so two rules on one field are probably about two items.
+    if (const std::optional<SameItem> same = sameItemFor(*rule, context);
+        same && choices.testsSameItem.value_or(!same->isSameField))
+        addSelections(*rule, *same);
+
+    FieldTest &test = rule->test;
+    test.condition = edited.value("condition", "EXISTS").trimmed();
+    test.values = comparedValuesOf(edited);
+    // The earlier Field may have been a Boolean, but a named field gives text.
+    for (QString &value : test.values) {
+        if (!keepsField && (value.trimmed() == u"true" || value.trimmed() == u"false"))
+            value = mapping::literal(value.trimmed());
+    }
+    test.quantifier = test.usualQuantifier();
+    if (rule->expectsSeveral)
+        test.quantifier = choices.quantifier.value_or(test.quantifier);
+
+    if (!isHl7Rule(*rule) || rule->expectsSeveral || !rule->where.empty())
+        setFieldRule(edited, *rule);
+    else if (keepsField && !fieldRuleOf(before))
+        edited.set("field", before.value("field"));
+    else
+        edited.set("field", hl7FieldAt(test.field).expression().toUtf8());
+    return edited;
+}
+
+void replaceRule(PropertyTree &document, const StepList &list, const StepPath &path,
+                 const PropertyTree &step, RuleChoices &choices)
+{
+    if (path.size() == 1)
+        choices.followers.merge(detachFollowers(document, list, path.front() + 1));
+    *stepElement(document, list, path) = step;
+    attachFollowers(document, list, choices.followers);
+}
+
+void joinRule(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join)
+{
+    if (path.size() != 1)
+        return setRuleJoin(document, list, path, join);
+
+    RuleFollowers followers = detachFollowers(document, list, path.front());
+    setRuleJoin(document, list, path, join);
+    const std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, path));
+    const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, path)) : std::nullopt;
+    if (same && !same->isSameField) // As for a new rule.
+        followers.insert(path.front());
+    attachFollowers(document, list, followers);
+}
+
+void removeRules(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths)
+{
+    RuleFollowers remaining;
+    for (const int row : detachFollowers(document, list, 0)) {
+        const auto isBefore = [row](const StepPath &each) {
+            return each.size() == 1 && each.front() < row;
+        };
+        if (std::ranges::count(paths, StepPath{row}) == 0)
+            remaining.insert(row - int(std::ranges::count_if(paths, isBefore)));
+    }
+    removeSteps(document, list, paths);
+    attachFollowers(document, list, remaining);
+}
+
+QString ruleNameOf(const FieldDrag &field, const mapping::Format &format)
+{
+    const mapping::Path path = allItemsLike(field.field, format.kind);
+    return field.side == TemplateSide::Inbound ? FieldRule{format, {}}.nameOf(path) : QString();
+}
+
+PropertyTree ruleForField(const FieldDrag &field, RuleContext context)
+{
+    const PropertyTree blank = newStep(StepKind::RuleBuilder, StepPart::Filter);
+    PropertyTree rule = blank;
+    if (field.isCode()) {
+        rule.set("condition", "EQUALS");
+        if (!field.shownValue.isEmpty())
+            setComparedValues(rule, {mapping::literal(field.shownValue)});
+    }
+
+    context.fields = {field.field};
+    const QString name = ruleNameOf(field, context.formats.inbound);
+    if (!context.iterators.empty() || !readTypedRule(name, context)) {
+        rule.set("field", ruleExpressionIn(field, context.iterators).toUtf8());
+        return rule;
+    }
+    rule.set("field", name.toUtf8());
+    RuleChoices choices;
+    return storedRule(rule, blank, context, choices);
+}
+
+QString shownExpression(const QString &expression)
+{
+    const QString label = positionLabel(expression);
+    const bool isGuarded = expression.startsWith(u"XMLList(") && expression.endsWith(u".toString()")
+        && !expression.contains(u"tmp[");
+    const bool isHl7 = !hl7RuleNotation(expression).isEmpty() || !hl7RulePath(label).empty();
+    return isGuarded && isHl7 ? label : expression;
+}
+
+QString storedExpression(const QString &typed, const RuleContext &context)
+{
+    static const QRegularExpression indexVariable(uR"(\[[A-Za-z_]\w*\])"_s);
+    if (context.formats.inbound.kind != mapping::Format::Kind::Hl7)
+        return typed;
+    const std::optional<FieldDrag> field = hl7RuleField(
+        context.iterators.empty() ? typed : QString(typed).remove(indexVariable));
+    return field ? ruleExpressionIn(*field, context.iterators) : typed;
+}
+
+bool comparesComponentWithField(const PropertyTree &step)
+{
+    static const QRegularExpression severalParts(uR"(^\s*(['"])[^'"]*[~^][^'"]*\1\s*$)"_s);
+    const bool isComponent = hl7RulePath(step.string("fieldName")).size() > 2
+        || hl7RuleNotation(step.string("field")).contains(u'.');
+    return isComponent && !comparedValuesOf(step).filter(severalParts).isEmpty();
+}
+
+} // namespace millrace::ui

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// \file
+/// Lets a Rule Builder or Destination Set Filter name a field as a row of a table does. It stores
+/// ordinary E4X for one HL7 value, and otherwise a FieldRule. Reentrant.
+
+#include "ui/common/document/field_rule.h"
+#include "ui/common/document/step_edits.h"
+#include "ui/editor/steps/field_drag.h"
+
+#include <functional>
+#include <set>
+
+namespace millrace::ui {
+
+/// Returns a field such as "AIL-3.1", or a segment. Without an index, that
+/// is the first item. Returns nothing if `notation` is anything else.
+std::optional<FieldDrag> hl7RuleField(const QString &notation);
+
+/// Returns the HL7 field that `expression` names, without the indexes of first items, or an empty
+/// string.
+QString hl7RuleNotation(const QString &expression);
+
+/// Returns the field of `rule` with what follows it, as in "OBX-5.1 where OBX-3.1 is K".
+QString ruleFieldText(const FieldRule &rule);
+/// Returns the code of the HL7 `rule` with the field that `text` names, or else an empty string.
+QString withRuleField(const FieldRule &rule, const QString &text);
+
+/// The surroundings of a rule or step. Its pointers lead into the document.
+struct RuleContext
+{
+    mapping::Table formats;
+    std::vector<mapping::Path> fields = {}; ///< Those of the sample.
+    std::vector<const PropertyTree *> iterators = {};
+    /// Returns the sample's field at a path. It is needed only inside Iterators.
+    std::function<FieldDrag(const mapping::Path &)> fieldAt = {};
+    /// The preceding rules that are joined to this one by AND and accept any item, nearest first.
+    std::vector<FieldRule> earlier = {};
+};
+/// Returns the context of the step at `path`, which need not exist yet, without a sample.
+RuleContext ruleContextAt(const PropertyTree &document, const StepList &list, const StepPath &path);
+
+/// The rows of the rules that test the same item as an earlier rule, and so repeat its condition.
+using RuleFollowers = std::set<int>;
+
+/// What the user has chosen for a rule. It outlasts the moments in which the Field is incomplete.
+struct RuleChoices
+{
+    std::optional<mapping::Quantifier> quantifier = {};
+    std::optional<bool> testsSameItem = {};
+    RuleFollowers followers = {}; ///< Those that have followed this rule since the edit began.
+};
+RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context);
+
+/// Returns `step` as its form shows it, with the name of its field instead of the code. Where they
+/// apply, it also has the elements `items` and `sameItem`, `sharedItem` with the name of that item,
+/// and `fieldName` if the Field is not JavaScript.
+PropertyTree shownRule(PropertyTree step, const RuleContext &context);
+/// Returns the step for `edited`, a changed result of shownRule() for `before`, and notes in
+/// `choices` what that change chooses. The code of a field that has not changed stays.
+PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const RuleContext &context,
+                        RuleChoices &choices);
+/// Replaces the step at `path`. Later rules that test the same item follow its condition.
+void replaceRule(PropertyTree &document, const StepList &list, const StepPath &path,
+                 const PropertyTree &step, RuleChoices &choices);
+/// Like setRuleJoin() and removeSteps(). A rule keeps no condition of one that it no longer
+/// follows.
+void joinRule(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join);
+void removeRules(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths);
+
+/// Returns the text for the Field of a rule that tests all values of a dragged field, or an empty
+/// string if it has no name.
+QString ruleNameOf(const FieldDrag &field, const mapping::Format &format);
+/// Returns the Rule Builder for a dragged field. A code is compared with the dragged value.
+PropertyTree ruleForField(const FieldDrag &field, RuleContext context);
+
+/// Returns the name of the HL7 field that a guarded `expression` reads, or else `expression`.
+QString shownExpression(const QString &expression);
+/// Returns the JavaScript for one value of the HL7 field that is `typed`, or else `typed`.
+QString storedExpression(const QString &typed, const RuleContext &context);
+
+/// Returns whether `step`, a result of shownRule(), compares one HL7 component with a text such as
+/// 'ADT^A01'.
+bool comparesComponentWithField(const PropertyTree &step);
+
+} // namespace millrace::ui

@@ -1,0 +1,439 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/editor/steps/step_fields.h"
+
+#include "engine/authoring/scripts.h"
+#include "engine/base/literals.h"
+#include "engine/model/config/script_elements.h"
+#include "ui/editor/steps/typed_values.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace::ui {
+
+namespace {
+
+using Input = StepField::Input;
+
+struct StepFieldsTr
+{
+    Q_DECLARE_TR_FUNCTIONS(StepFields)
+};
+
+const std::vector<QByteArray> comparing{"EQUALS", "NOT_EQUAL", "CONTAINS", "NOT_CONTAIN"};
+
+std::vector<StepField> conditionFields()
+{
+    return {{"field",
+             Input::Expression,
+             StepFieldsTr::tr("Field"),
+             StepFieldsTr::tr("A field such as OBX-8 or OBX-5 where OBX-3.1 is K, or a JavaScript "
+                              "expression. You can drag a field here from the sample."),
+             {},
+             {},
+             {},
+             StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
+            {"items",
+             Input::Choice,
+             StepFieldsTr::tr("If it repeats"),
+             StepFieldsTr::tr("Which of its values must meet the condition. A message without any "
+                              "has one empty value."),
+             {{"ANY", StepFieldsTr::tr("Any value")},
+              {"EVERY", StepFieldsTr::tr("Every value")},
+              {"POSITION", StepFieldsTr::tr("The value at this position")}},
+             "items",
+             {"ANY", "EVERY", "POSITION"}},
+            {"sameItem",
+             Input::Choice,
+             StepFieldsTr::tr("The same item?"),
+             StepFieldsTr::tr("An earlier rule, joined by \"and\", tests the same repeating item."),
+             {{"true", StepFieldsTr::tr("Yes, the one that the earlier rule accepts")},
+              {"false", StepFieldsTr::tr("No, any of them")}},
+             "sameItem",
+             {"true", "false"}},
+            {"condition",
+             Input::Choice,
+             StepFieldsTr::tr("Condition"),
+             StepFieldsTr::tr("Exists and Does not exist test the length of a string, so end an "
+                              "expression with .toString()."),
+             {{"EXISTS", StepFieldsTr::tr("Exists")},
+              {"NOT_EXIST", StepFieldsTr::tr("Does not exist")},
+              {"EQUALS", StepFieldsTr::tr("Equals")},
+              {"NOT_EQUAL", StepFieldsTr::tr("Does not equal")},
+              {"CONTAINS", StepFieldsTr::tr("Contains")},
+              {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
+            {"values",
+             Input::ComparedValues,
+             StepFieldsTr::tr("Values"),
+             StepFieldsTr::tr("Texts such as A01, A04, a ${variable}, or = and a JavaScript "
+                              "expression. Any one must "
+                              "match, or none for a negated condition."),
+             {},
+             "condition",
+             comparing}};
+}
+
+std::vector<StepField> mappingFields()
+{
+    return {
+        {"mapping", Input::Expression, StepFieldsTr::tr("Mapping"),
+         StepFieldsTr::tr(
+             "A JavaScript expression for the value. You can drag a field here from the sample.")},
+        {"defaultValue", Input::Expression, StepFieldsTr::tr("Default value"),
+         StepFieldsTr::tr(
+             "A JavaScript expression used when the mapping is empty. Strings need quotes.")},
+        {"replacements", Input::Replacements, StepFieldsTr::tr("Replacements"),
+         StepFieldsTr::tr("Java regular expression replacements, applied in order. Both columns "
+                          "are JavaScript, so strings need quotes.")}};
+}
+
+std::vector<StepField> mapperFields()
+{
+    std::vector<StepField> fields{
+        {"variable",
+         Input::Line,
+         StepFieldsTr::tr("Variable"),
+         StepFieldsTr::tr("Read the variable with $('name') in scripts or ${name} in templates."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The variable is missing: enter a name.")},
+        {"scope",
+         Input::Choice,
+         StepFieldsTr::tr("Add to"),
+         StepFieldsTr::tr("The map determines the scope and lifetime of the variable."),
+         {{"CONNECTOR", StepFieldsTr::tr("Connector map")},
+          {"CHANNEL", StepFieldsTr::tr("Channel map")},
+          {"GLOBAL_CHANNEL", StepFieldsTr::tr("Global channel map")},
+          {"GLOBAL", StepFieldsTr::tr("Global map")},
+          {"RESPONSE", StepFieldsTr::tr("Response map")}}}};
+    for (StepField &field : mappingFields())
+        fields.push_back(std::move(field));
+    return fields;
+}
+
+std::vector<StepField> builderFields()
+{
+    std::vector<StepField> fields{
+        {"messageSegment",
+         Input::Expression,
+         StepFieldsTr::tr("Message segment"),
+         StepFieldsTr::tr("The field to set: in tmp, or in msg if there is no outbound template."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The message segment is missing: enter or drag in the field to set.")}};
+    for (StepField &field : mappingFields())
+        fields.push_back(std::move(field));
+    return fields;
+}
+
+std::vector<StepField> destinationSetFields()
+{
+    std::vector<StepField> fields{
+        {"behavior",
+         Input::Choice,
+         StepFieldsTr::tr("Behavior"),
+         StepFieldsTr::tr("Which destinations to remove from the destination set."),
+         {{"REMOVE", StepFieldsTr::tr("Remove the following destinations")},
+          {"REMOVE_ALL_EXCEPT", StepFieldsTr::tr("Remove all destinations but the following")},
+          {"REMOVE_ALL", StepFieldsTr::tr("Remove all destinations")}}},
+        {"metaDataIds",
+         Input::Destinations,
+         StepFieldsTr::tr("Destinations"),
+         {},
+         {},
+         "behavior",
+         {"REMOVE", "REMOVE_ALL_EXCEPT"}}};
+    for (StepField &field : conditionFields()) {
+        if (field.path == "condition")
+            field.help = StepFieldsTr::tr("Exists also works on message elements.");
+        fields.push_back(std::move(field));
+    }
+    return fields;
+}
+
+std::vector<StepField> iteratorFields(StepPart part)
+{
+    std::vector<StepField> fields{
+        {"properties/target",
+         Input::Expression,
+         StepFieldsTr::tr("Iterate on"),
+         StepFieldsTr::tr(
+             "A repeating element, such as msg['OBX']. You can drag it here from the sample."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("Nothing to iterate on: enter or drag in a repeating element.")},
+        {"properties/indexVariable",
+         Input::Line,
+         StepFieldsTr::tr("Index variable"),
+         StepFieldsTr::tr("Counts iterations from 0."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The index variable is missing: enter a name, such as i.")},
+        {"properties/prefixSubstitutions", Input::Values,
+         StepFieldsTr::tr("Drag-and-drop substitutions"),
+         StepFieldsTr::tr("When a field dragged into this Iterator starts with one of these "
+                          "prefixes, the index variable is inserted after it.")}};
+    if (part == StepPart::Filter) {
+        fields.push_back({"properties/intersectIterations",
+                          Input::Choice,
+                          StepFieldsTr::tr("Accept"),
+                          {},
+                          {{"false", StepFieldsTr::tr("If any iteration accepts")},
+                           {"true", StepFieldsTr::tr("If all iterations accept")}}});
+        fields.push_back(
+            {"properties/breakEarly", Input::Flag, StepFieldsTr::tr("Break early"), {}});
+    }
+    return fields;
+}
+
+std::vector<StepField> xsltFields()
+{
+    return {
+        {"sourceXml",
+         Input::Expression,
+         StepFieldsTr::tr("Source"),
+         StepFieldsTr::tr("A JavaScript expression for the XML string, such as msg.toXMLString()."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The source is missing.")},
+        {"resultVariable",
+         Input::Line,
+         StepFieldsTr::tr("Result variable"),
+         StepFieldsTr::tr("The channel map key under which the result is stored."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The result variable is missing: enter a name.")},
+        {"template",
+         Input::LongExpression,
+         StepFieldsTr::tr("Template"),
+         StepFieldsTr::tr("A JavaScript expression for the stylesheet text."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The template is missing.")},
+        {"useCustomFactory",
+         Input::Choice,
+         StepFieldsTr::tr("Transformer factory"),
+         StepFieldsTr::tr("Preserved for OIE. Millrace always uses its built-in XSLT processor."),
+         {{"false", StepFieldsTr::tr("Default")}, {"true", StepFieldsTr::tr("Custom")}}},
+        {"customFactory",
+         Input::Line,
+         StepFieldsTr::tr("Factory class"),
+         {},
+         {},
+         "useCustomFactory",
+         {"true"}}};
+}
+
+// Checks the syntax of a JavaScript expression.
+std::optional<StepProblem> expressionProblem(const QByteArray &expression)
+{
+    if (expression.trimmed().isEmpty())
+        return std::nullopt;
+    const auto problem = authoring::checkScript(QLatin1Char('(') + QString::fromUtf8(expression)
+                                                + u"\n)"_s);
+    if (!problem)
+        return std::nullopt;
+    const QString where = expression.contains('\n')
+        ? StepFieldsTr::tr("line %1: ").arg(problem->line)
+        : QString();
+    return StepProblem{
+        StepFieldsTr::tr("Invalid JavaScript expression: %1%2.").arg(where, problem->text)};
+}
+
+std::optional<StepProblem> scriptProblem(const QByteArray &script)
+{
+    if (const auto problem = authoring::checkScript(QString::fromUtf8(script)))
+        return StepProblem{StepFieldsTr::tr("Line %1: %2").arg(problem->line).arg(problem->text),
+                           problem->line};
+    return std::nullopt;
+}
+
+std::optional<StepProblem> listProblem(const PropertyTree *list)
+{
+    if (!list)
+        return std::nullopt;
+    for (const PropertyTree &entry : list->children) {
+        const auto own = entry.children.empty() ? expressionProblem(entry.text)
+                                                : listProblem(&entry);
+        if (own)
+            return own;
+    }
+    return std::nullopt;
+}
+
+// Recognizes plain text without JavaScript syntax, such as ADT^A01, Main Street or O'Brien.
+bool looksLikeText(const QByteArray &value)
+{
+    static const QRegularExpression text(
+        u"^(?!')[^()\\[\\]{}$;=`\"]*\\p{L}[^()\\[\\]{}$;=`\"]*(?<!')$"_s,
+        QRegularExpression::UseUnicodePropertiesOption);
+    return text.match(QString::fromUtf8(value.trimmed())).hasMatch();
+}
+
+bool quote(QByteArray &value)
+{
+    if (!looksLikeText(value))
+        return false;
+    QByteArray text = value.trimmed();
+    text.replace('\\', "\\\\").replace('\'', "\\'").replace('\n', "\\n");
+    value = '\'' + text + '\'';
+    return true;
+}
+
+// Reads the entries as if they had been typed, so that A01, A04 becomes two values.
+bool quoteComparedValues(PropertyTree &list, const QString &field, const std::set<int> &entries)
+{
+    std::vector<PropertyTree> values;
+    int number = 0;
+    for (const PropertyTree &entry : list.children) {
+        if (!entries.contains(++number) || !looksLikeText(entry.text)) {
+            values.push_back(entry);
+            continue;
+        }
+        for (const QString &value : ruleValues(QString::fromUtf8(entry.text), field))
+            values.push_back({entry.name, {}, value.toUtf8(), {}});
+    }
+    return std::exchange(list.children, values) != values;
+}
+
+bool isList(const StepField &field)
+{
+    return field.input == Input::Values || field.input == Input::ComparedValues
+        || field.input == Input::Replacements;
+}
+
+} // namespace
+
+std::vector<StepField> stepFields(StepKind kind, StepPart part)
+{
+    switch (kind) {
+    case StepKind::RuleBuilder: return conditionFields();
+    case StepKind::Mapper: return mapperFields();
+    case StepKind::MessageBuilder: return builderFields();
+    case StepKind::JavaScript: return {{"script", Input::Script, StepFieldsTr::tr("Script"), {}}};
+    case StepKind::Xslt: return xsltFields();
+    case StepKind::ExternalScript:
+        return {
+            {"scriptPath",
+             Input::File,
+             StepFieldsTr::tr("Script file"),
+             StepFieldsTr::tr(
+                 "Read when the channel is deployed, from the machine that the engine runs on."),
+             {},
+             {},
+             {},
+             StepFieldsTr::tr("The script file is missing.")}};
+    case StepKind::DestinationSetFilter: return destinationSetFields();
+    case StepKind::Iterator: return iteratorFields(part);
+    case StepKind::Unknown: break;
+    }
+    return {};
+}
+
+bool isShown(const StepField &field, const PropertyTree &step)
+{
+    const QByteArray value = step.value(field.shownWhenPath).trimmed();
+    return field.shownWhenPath.isEmpty()
+        || std::find(field.shownWhenValues.begin(), field.shownWhenValues.end(), value)
+        != field.shownWhenValues.end();
+}
+
+std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTree &step)
+{
+    static const QRegularExpression name(u"^[\\p{L}_$][\\p{L}\\p{N}_$]*$"_s,
+                                         QRegularExpression::UseUnicodePropertiesOption);
+    if (!isShown(field, step))
+        return std::nullopt;
+
+    const QByteArray value = step.value(field.path);
+    if (!field.whenBlank.isEmpty() && value.trimmed().isEmpty())
+        return StepProblem{field.whenBlank};
+
+    // The form shows the name of a field instead of its code.
+    if ((field.path == "field" || field.path == "mapping") && step.child("fieldName"))
+        return std::nullopt;
+    if (field.path == "field" && value.contains(" where ") && expressionProblem(value)) {
+        return StepProblem{StepFieldsTr::tr("After \"where\", name a field of the same segment or "
+                                            "item, as in OBX-5 where OBX-3.1 is K.")};
+    }
+
+    switch (field.input) {
+    case Input::Expression:
+    case Input::LongExpression: return expressionProblem(value);
+    case Input::Script: return scriptProblem(value);
+    case Input::Values:
+    case Input::ComparedValues:
+    case Input::Replacements: return listProblem(step.find(field.path));
+    case Input::Line:
+        if (field.path.endsWith("indexVariable")
+            && !name.match(QString::fromUtf8(value.trimmed())).hasMatch())
+            return StepProblem{StepFieldsTr::tr("Invalid variable name. Use letters, digits, _ and "
+                                                "$, and do not start with a digit.")};
+        break;
+    default: break;
+    }
+    return std::nullopt;
+}
+
+bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int> &entries)
+{
+    PropertyTree *const value = step.find(field.path);
+    if (!value)
+        return false;
+    if (field.input == Input::ComparedValues)
+        return quoteComparedValues(
+            *value, step.child("fieldName") ? QString() : step.string("field"), entries);
+
+    bool isChanged = entries.contains(0) && !isList(field) && quote(value->text);
+    for (size_t row = 0; isList(field) && row < value->children.size(); ++row) {
+        PropertyTree &entry = value->children[row];
+        if (!entries.contains(int(row) + 1))
+            continue;
+        isChanged |= entry.children.empty() && quote(entry.text);
+        for (PropertyTree &side : entry.children)
+            isChanged |= quote(side.text);
+    }
+    return isChanged;
+}
+
+std::set<int> invalidEntries(const StepField &field, const PropertyTree &step)
+{
+    std::set<int> faulty;
+    const PropertyTree *const value = step.find(field.path);
+    if (value && !isList(field) && expressionProblem(value->text))
+        faulty.insert(0);
+    for (size_t row = 0; value && isList(field) && row < value->children.size(); ++row) {
+        const PropertyTree &entry = value->children[row];
+        if (entry.children.empty() ? expressionProblem(entry.text) : listProblem(&entry))
+            faulty.insert(int(row) + 1);
+    }
+    return faulty;
+}
+
+std::optional<StepProblem> stepProblem(const PropertyTree &step, StepPart part)
+{
+    for (const StepField &field : stepFields(stepKind(step.name), part)) {
+        if (auto problem = fieldProblem(field, step))
+            return problem;
+    }
+    PropertyTree alone = step;
+    if (PropertyTree *children = alone.find("properties/children");
+        children && stepKind(step.name) == StepKind::Iterator)
+        children->children.clear();
+    const auto script = authoring::generatedScript(
+        readScriptElements({{}, {}, {}, {alone}}).front());
+    if (!script)
+        return StepProblem{script.error().message};
+    return stepKind(step.name) == StepKind::JavaScript ? std::nullopt : scriptProblem(*script);
+}
+
+} // namespace millrace::ui

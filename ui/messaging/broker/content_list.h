@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/base/latest_request.h"
+#include "engine/base/result.h"
+#include "engine/base/when_ready.h"
+#include "ui/common/tabbed_page/content_preview.h"
+#include "ui/common/tabbed_page/row_table.h"
+
+class QHBoxLayout;
+class QLabel;
+class QToolButton;
+
+namespace millrace::ui {
+
+/// Lists messages or documents page by page, beside the content of the selected one. Row keys are
+/// numbers. Errors appear in place of the rows or the content. UI thread only.
+class ContentList : public QSplitter
+{
+    Q_OBJECT
+
+public:
+    static constexpr int pageSize = 100;
+
+    /// Rows, and the position of the following page if there is one.
+    struct Rows
+    {
+        std::vector<StateRow> rows;
+        std::optional<qint64> next = {};
+    };
+
+    /// See RowTable for `name`, `title` and `columns`.
+    ContentList(const QString &name, const QString &title,
+                const std::vector<RowTable::Column> &columns, QWidget *parent);
+
+    /// Returns the page for the result of a request for `pageSize + 1` rows. The extra row tells
+    /// whether another page follows.
+    static Rows firstPage(std::vector<StateRow> rows);
+
+    /// Adds a field above the rows.
+    void addFilter(QWidget *field);
+    RowTable *table() const { return m_table; }
+    std::vector<qint64> selectedNumbers() const;
+    /// Returns the position of the current page, which is 0 for the first.
+    qint64 position() const { return m_positions.back(); }
+    /// Returns whether the result of loadRows() is outstanding.
+    bool isLoading() const { return m_isLoading; }
+    /// Empties the list, shows `notice`, and returns to the first page.
+    void reset(const QString &notice = {});
+
+    /// Shows the Rows that `toRows` makes of the result, or `emptyText` if there are none. Earlier
+    /// requests are dropped.
+    template<typename T, typename ToRows>
+    void loadRows(const QFuture<Result<T>> &future, const QString &emptyText, ToRows toRows)
+    {
+        m_isLoading = true;
+        whenReady(this, future,
+                  m_rowsRequest.start().guard([this, emptyText, toRows](const Result<T> &result) {
+                      showRows(result ? toRows(*result) : Rows(),
+                               result ? emptyText : result.error().message);
+                  }));
+    }
+    /// Shows the PreviewContent that `toContent` makes of the result, unless the selection changes
+    /// first.
+    template<typename T, typename ToContent>
+    void loadContent(const QFuture<Result<T>> &future, ToContent toContent)
+    {
+        whenReady(this, future,
+                  m_contentRequest.current().guard([this, toContent](const Result<T> &result) {
+                      if (result)
+                          m_preview->setContent(toContent(*result));
+                      else
+                          m_preview->setNotice(result.error().message);
+                  }));
+    }
+
+Q_SIGNALS:
+    /// Asks for loadRows() at position().
+    void rowsRequested();
+    /// Asks for loadContent(). Views of content are audited, so only the user selects rows.
+    void contentRequested(qint64 number);
+
+private:
+    void showRows(Rows rows, const QString &emptyText);
+    void showSelection();
+
+    RowTable *m_table = nullptr;
+    ContentPreview *m_preview = nullptr;
+    QHBoxLayout *m_filters;
+    QToolButton *m_previousButton = nullptr;
+    QLabel *m_pageLabel = nullptr;
+    QToolButton *m_nextButton = nullptr;
+    std::vector<qint64> m_positions{0}; ///< Of the pages up to the current one.
+    std::optional<qint64> m_next;
+    LatestRequest m_rowsRequest;
+    LatestRequest m_contentRequest;
+    bool m_isLoading = false;
+};
+
+} // namespace millrace::ui

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messaging/broker/destinations_tab.h"
+
+#include "engine/base/literals.h"
+#include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/text.h"
+#include "ui/messaging/broker/broker_dialogs.h"
+#include "ui/messaging/broker/queue_browser.h"
+#include "ui/messaging/broker/traffic_chart.h"
+
+#include <QAction>
+#include <QMenu>
+#include <QToolButton>
+
+namespace millrace::ui {
+
+namespace {
+
+QString subscriptionName(const broker::SubscriptionStatus &subscription)
+{
+    return subscription.name.isEmpty() ? DestinationsTab::tr("Subscription %1").arg(subscription.id)
+                                       : subscription.name;
+}
+
+} // namespace
+
+DestinationsTab::DestinationsTab(const BrokerContext &shared, QWidget *parent)
+    : BrokerTab(shared, parent),
+      m_table(new RowTable(u"brokerDestinations"_s, tr("Queues and topics"),
+                           {{tr("Name"), 160},
+                            {tr("Messages"), 70, RowTable::Column::Number},
+                            {tr("Unacknowledged"), 70, RowTable::Column::Number},
+                            {tr("Consumers"), 70, RowTable::Column::Number},
+                            {tr("Details"), 100}},
+                           this)),
+      m_depth(new TrafficChart(TrafficChart::Kind::Depth, this)),
+      m_rate(new TrafficChart(TrafficChart::Kind::InAndOut, this)),
+      m_browser(new QueueBrowser(QueueBrowser::Kind::Waiting, shared.broker, this))
+{
+    addCommand(u"newDestination"_s, tr("New…"), u"plus"_s,
+               [this] { BrokerDialogs::editDestination(context(), nullptr, this); });
+    m_edit = addCommand(u"editDestination"_s, tr("Edit…"), u"settings"_s, [this] {
+        BrokerDialogs::editDestination(context(), selection().destination, this);
+    });
+
+    m_send = addCommand(u"sendMessage"_s, tr("Send…"), u"send"_s, [this] {
+        BrokerDialogs::sendMessage(context(), selection().destination->name, this);
+    });
+
+    addPauseCommand();
+    m_purge = addCommand(u"purge"_s, tr("Purge"), u"halt"_s, [this] { purge(); });
+    m_remove = addCommand(u"removeDestination"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
+    m_removeMessages = addCommand(u"removeMessages"_s, tr("Remove messages"), u"minus"_s,
+                                  [this] { removeMessages(); });
+    QSplitter *charts = split(Qt::Vertical, {{m_depth, 1}, {m_rate, 1}});
+    setBody(split(Qt::Vertical,
+                  {{split(Qt::Horizontal, {{m_table, 3}, {charts, 2}}), 2}, {m_browser, 3}}));
+    connect(m_table, &RowTable::keysChanged, this, &DestinationsTab::showSelection);
+    connect(m_table, &RowTable::activated, m_edit, &QAction::trigger);
+    connect(m_browser->table(), &RowTable::keysChanged, this,
+            [this] { m_removeMessages->setEnabled(!m_browser->selectedNumbers().empty()); });
+    m_removeMessages->setEnabled(false);
+}
+
+void DestinationsTab::addPauseCommand()
+{
+    auto *menu = new QMenu(this);
+    m_pause = addCommand(u"pause"_s, tr("Pause"), u"pause"_s, [this, menu] {
+        const auto *button = tools()->findChild<QToolButton *>(u"tool.broker.pause"_s);
+        const broker::DestinationStatus &destination = *selection().destination;
+        const std::pair<broker::Pause, QString> choices[] = {
+            {broker::Pause::All, tr("Pause producers and consumers")},
+            {broker::Pause::Producers, tr("Pause producers")},
+            {broker::Pause::Consumers, tr("Pause consumers")},
+            {broker::Pause::None, tr("Resume")}};
+        menu->clear();
+        for (const auto &choice : choices) {
+            menu->addAction(choice.second, this,
+                            [this, name = destination.name, pause = choice.first] {
+                                await(context().broker.pause(name, pause),
+                                      tr("The destination was not changed."));
+                            })
+                ->setEnabled(choice.first != destination.settings.pause);
+        }
+        menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
+    });
+}
+
+StateRow DestinationsTab::rowOf(const broker::DestinationStatus &destination)
+{
+    QStringList details{destination.name.kind == broker::DestinationKind::Queue ? tr("Queue")
+                                                                                : tr("Topic")};
+    switch (destination.settings.pause) {
+    case broker::Pause::None: break;
+    case broker::Pause::Producers: details << tr("producers paused"); break;
+    case broker::Pause::Consumers: details << tr("consumers paused"); break;
+    case broker::Pause::All: details << tr("paused"); break;
+    }
+    details << byteSize(destination.bytes);
+    if (destination.origin == broker::Origin::Automatic)
+        details << tr("created on first use");
+    if (destination.origin == broker::Origin::Temporary)
+        details << tr("ends with its connection");
+    return {destination.name.address(),
+            {destination.name.name, grouped(destination.messages),
+             grouped(destination.unacknowledged), grouped(destination.consumers),
+             details.join(u" · "_s)}};
+}
+
+StateRow DestinationsTab::rowOf(const broker::SubscriptionStatus &subscription,
+                                const QString &prefix)
+{
+    QStringList details{subscription.isDurable ? tr("Durable subscription") : tr("Subscription"),
+                        subscription.isShared ? tr("shared") : QString(), subscription.clientId,
+                        subscription.selector};
+    details.removeAll(QString());
+    return {QString::number(subscription.id),
+            {prefix + u" ↳ "_s + subscriptionName(subscription), grouped(subscription.messages),
+             grouped(subscription.unacknowledged), grouped(subscription.consumers),
+             details.join(u" · "_s)}};
+}
+
+void DestinationsTab::refresh()
+{
+    std::multimap<broker::DestinationName, const broker::SubscriptionStatus *> subscriptions;
+    for (const broker::SubscriptionStatus &subscription : status().subscriptions) {
+        if (subscription.destination.kind == broker::DestinationKind::Topic)
+            subscriptions.emplace(subscription.destination, &subscription);
+    }
+
+    std::vector<StateRow> rows;
+    for (const broker::DestinationStatus &destination : status().destinations) {
+        if (destination.origin == broker::Origin::System)
+            continue; // It has its own tab.
+        rows.push_back(rowOf(destination));
+        const auto [first, last] = subscriptions.equal_range(destination.name);
+        for (auto each = first; each != last; ++each)
+            rows.push_back(rowOf(*each->second, {}));
+        subscriptions.erase(first, last);
+    }
+
+    for (const auto &[pattern, subscription] : subscriptions)
+        rows.push_back(rowOf(*subscription, pattern.name));
+    m_table->setPlaceholder(unlessStopped(tr("There are no queues or topics.")));
+    m_table->setRows(std::move(rows));
+    showSelection();
+}
+
+DestinationsTab::Selection DestinationsTab::selection() const
+{
+    const QString key = m_table->selectedKey();
+    Selection selected;
+    for (const broker::DestinationStatus &destination : status().destinations) {
+        if (destination.name.address() == key)
+            selected.destination = &destination;
+    }
+    int count = 0;
+    for (const broker::SubscriptionStatus &subscription : status().subscriptions) {
+        if (QString::number(subscription.id) == key || subscription.destination.address() == key)
+            selected.subscription = ++count == 1 ? &subscription : nullptr;
+    }
+    return selected;
+}
+
+void DestinationsTab::showSelection()
+{
+    const auto [destination, subscription] = selection();
+    for (QAction *action : {m_edit, m_send, m_pause})
+        action->setEnabled(destination);
+    m_purge->setEnabled(destination || subscription);
+    m_remove->setEnabled(destination || (subscription && subscription->isDurable));
+    const BrokerFeed &feed = context().feed;
+    const TrafficHistory traffic = destination ? feed.history(destination->name)
+        : subscription                         ? feed.history(subscription->destination)
+                                               : TrafficHistory();
+    m_depth->setHistory(!destination && subscription ? feed.history(subscription->id) : traffic);
+    m_rate->setHistory(traffic);
+    m_browser->follow(feed, subscription ? subscription->id : 0,
+                      tr("Select a queue or a subscription to see its messages."));
+}
+
+void DestinationsTab::purge()
+{
+    const auto [destination, subscription] = selection();
+    const QString question = tr("Purge %1?");
+    const QString text = tr("This removes all messages that no consumer holds.");
+    if (destination) {
+        confirmDisposal(question.arg(destination->name.name), text,
+                        [this, name = destination->name](broker::Disposal disposal) {
+                            awaitRemoval(context().broker.purge(name, disposal));
+                        });
+    } else {
+        confirmDisposal(question.arg(subscriptionName(*subscription)), text,
+                        [this, id = subscription->id](broker::Disposal disposal) {
+                            awaitRemoval(context().broker.purgeSubscription(id, disposal));
+                        });
+    }
+}
+
+void DestinationsTab::remove()
+{
+    const auto [destination, subscription] = selection();
+    const QString question = tr("Remove %1?");
+    if (destination) {
+        confirmDisposal(question.arg(destination->name.name),
+                        tr("Its clients are detached and its subscriptions are removed."),
+                        [this, name = destination->name,
+                         seen = destination->settings](broker::Disposal disposal) {
+                            await(context().broker.removeDestination(name, disposal, seen),
+                                  tr("The destination was not removed."));
+                        });
+    } else {
+        confirmDisposal(question.arg(subscriptionName(*subscription)),
+                        tr("The broker will no longer keep messages for this subscriber."),
+                        [this, id = subscription->id](broker::Disposal disposal) {
+                            await(context().broker.removeSubscription(id, disposal),
+                                  tr("The subscription was not removed."));
+                        });
+    }
+}
+
+void DestinationsTab::removeMessages()
+{
+    const std::vector<qint64> numbers = m_browser->selectedNumbers();
+    confirmDisposal(tr("Remove the selected messages (%1)?").arg(numbers.size()),
+                    tr("Messages that a consumer holds will remain."),
+                    [this, numbers, id = m_browser->subscription()](broker::Disposal disposal) {
+                        awaitRemoval(context().broker.removeMessages(id, numbers, disposal));
+                    });
+}
+
+} // namespace millrace::ui
+
+#include "moc_destinations_tab.cpp"

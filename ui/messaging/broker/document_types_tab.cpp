@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/messaging/broker/document_types_tab.h"
+
+#include "engine/base/literals.h"
+#include "ui/common/tabbed_page/content_preview.h"
+#include "ui/common/tabbed_page/row_table.h"
+#include "ui/common/widgets/text.h"
+#include "ui/messaging/broker/broker_dialogs.h"
+
+#include <QAction>
+
+namespace millrace::ui {
+
+DocumentTypesTab::DocumentTypesTab(const BrokerContext &shared, QWidget *parent)
+    : BrokerTab(shared, parent),
+      m_table(new RowTable(u"brokerTypes"_s, tr("Document types"),
+                           {{tr("Name"), 140},
+                            {tr("Version"), 60, RowTable::Column::Number},
+                            {tr("Format"), 60},
+                            {tr("Storage type"), 100},
+                            {tr("Time to live"), 90},
+                            {tr("Connection"), 90}},
+                           this)),
+      m_schema(new ContentPreview(tr("Schema"), this))
+{
+    addCommand(u"newType"_s, tr("New…"), u"plus"_s,
+               [this] { BrokerDialogs::editDocumentType(context(), m_types, {}, this); });
+    QAction *edit = addCommand(u"editType"_s, tr("Edit…"), u"settings"_s, [this] {
+        BrokerDialogs::editDocumentType(context(), m_types, m_table->selectedKey(), this);
+    });
+    m_selectionCommands = {
+        edit,
+        addCommand(u"publishType"_s, tr("Publish…"), u"send"_s,
+                   [this] { BrokerDialogs::publish(context(), m_table->selectedKey(), this); }),
+        addCommand(u"removeType"_s, tr("Remove"), u"trash"_s, [this] { remove(); })};
+    m_table->setPlaceholder(tr("There are no document types. Each published document needs one."));
+    setBody(split(Qt::Horizontal, {{m_table, 3}, {m_schema, 2}}));
+    connect(m_table, &RowTable::keysChanged, this, &DocumentTypesTab::showSelection);
+    connect(m_table, &RowTable::activated, edit, &QAction::trigger);
+    showSelection();
+}
+
+void DocumentTypesTab::refresh()
+{
+    whenReady(this, context().publisher.documentTypes(),
+              [this](const Result<std::vector<publisher::DocumentType>> &types) {
+                  if (!types)
+                      m_table->setPlaceholder(types.error().message);
+                  else if (std::exchange(m_types, *types) != *types)
+                      showTypes();
+              });
+}
+
+void DocumentTypesTab::showTypes()
+{
+    std::vector<StateRow> rows;
+    for (const publisher::DocumentType &type : m_types) {
+        rows.push_back(
+            {type.name,
+             {type.name, grouped(type.version), BrokerDialogs::formatLabels().at(int(type.format)),
+              BrokerDialogs::storageLabels().at(int(type.storage)),
+              type.timeToLive > 0 ? u"%1 s"_s.arg(grouped(type.timeToLive)) : tr("Unlimited"),
+              type.connection}});
+    }
+    m_table->setRows(std::move(rows));
+    showSelection();
+}
+
+void DocumentTypesTab::showSelection()
+{
+    const auto type = std::ranges::find(m_types, m_table->selectedKey(),
+                                        &publisher::DocumentType::name);
+    for (QAction *action : std::as_const(m_selectionCommands))
+        action->setEnabled(type != m_types.end());
+    if (type == m_types.end())
+        m_schema->setNotice({});
+    else if (type->schema.isEmpty())
+        m_schema->setNotice(tr("This type has no schema."));
+    else
+        m_schema->setContent({.body = type->schema, .isHarmless = true});
+}
+
+void DocumentTypesTab::remove()
+{
+    const QString name = m_table->selectedKey();
+    const auto seen = findItemBy(m_types, &publisher::DocumentType::name, name);
+    confirm(tr("Remove %1?").arg(name), tr("Publishing a document of this type will then fail."),
+            tr("Remove"), [this, name, seen] {
+                await(context().publisher.removeDocumentType(name, seen),
+                      tr("The document type was not removed."));
+            });
+}
+
+} // namespace millrace::ui
+
+#include "moc_document_types_tab.cpp"
