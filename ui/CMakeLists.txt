@@ -54,6 +54,7 @@ add_subdirectory(editor/revisions)
 add_subdirectory(editor/replace)
 add_subdirectory(shell/start)
 add_subdirectory(editor/tests)
+add_subdirectory(editor/review)
 add_subdirectory(shell)
 
 # The modules that share a translation unit, as in engine/CMakeLists.txt.
@@ -65,4 +66,5 @@ millrace_group_modules(ui_editors ui_effects ui_preview ui_send ui_shared_code u
     ui_channel)
 millrace_group_modules(ui_pages ui_lookup ui_dashboard ui_settings ui_alerts ui_panels ui_test_peer
     ui_tabbed_page ui_broker ui_as4 ui_servers ui_endpoints)
-millrace_group_modules(ui_window ui_revisions ui_replace ui_start ui_tests_page ui_shell)
+millrace_group_modules(ui_window ui_revisions ui_replace ui_start ui_tests_page ui_review
+    ui_shell)

@@ -180,6 +180,9 @@ const std::vector<Module> modules = {
     uiModule("shell/start", "theme widgets core channel_commands"),
     uiModule("editor/tests",
              "theme widgets core diff document channel_commands viewer effects preview"),
+    uiModule("editor/review",
+             "theme widgets core diff document channel_commands viewer effects preview"
+             " tests"),
     {"ui/shell/", publicEngine + QStringList{"ui/"}, uiQtModules},
     {"app/",
      publicEngine

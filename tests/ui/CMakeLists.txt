@@ -16,7 +16,9 @@ millrace_add_module_tests(ui_tests
         common/document
         common/forms
         common/hl7
+        common/message_filter
         common/theme
+        common/viewer
         editor/channel
         editor/preview
         editor/problems

@@ -35,6 +35,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         millrace_ui_replace
         millrace_ui_start
         millrace_ui_tests_page
+        millrace_ui_review
     SOURCES
         bottom_panel.cpp
         channel_switcher.cpp

@@ -19,7 +19,6 @@ millrace_add_module(millrace_ui_tests_page AUTOMOC COLD
         example_tests.cpp
         recorded_calls_dialog.cpp
         replies_form.cpp
-        review_page.cpp
         saved_tests_view.cpp
         test_dialog.cpp
         test_display.cpp

@@ -9,7 +9,7 @@
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/problems/problem_list.h"
 #include "ui/editor/review/effects/effect_text.h"
-#include "ui/editor/tests/review_page.h"
+#include "ui/editor/review/review_page.h"
 #include "ui/shell/page_area.h"
 
 #include <QApplication>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/editor/tests/review_page.h"
+#include "ui/editor/review/review_page.h"
 
 #include "engine/base/when_ready.h"
 #include "ui/common/core/channel_list.h"
