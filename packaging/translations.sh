@@ -44,7 +44,7 @@ update() {
 
 # The engine marks its property labels with SpecText::tr(); see engine/model/config/property_spec.h.
 update -tr-function-alias Q_DECLARE_TR_FUNCTIONS+=MILLRACE_DECLARE_TR_NOOP \
-    ui app engine/model engine/model/matching engine/model/settings engine/connectors engine/datatype engine/authoring -ts "$folder/millrace_de.ts"
+    ui app engine/model engine/connectors engine/datatype engine/authoring -ts "$folder/millrace_de.ts"
 update -pluralonly ui app -ts "$folder/millrace_en.ts"
 
 if [[ $mode == --check || $mode == --complete ]] && grep -q 'type="unfinished"' "$folder"/*.ts; then

@@ -137,6 +137,12 @@ void IncludesTest::checkerReportsViolations_data()
         "may not include it");
     row("module below that is not listed", "engine/oie_server/a.cpp",
         "#include \"engine/runtime/a.h\"", "engine/oie_server/ may not include it");
+    row("module inside one's own folder", "engine/base/a.cpp", "#include \"engine/base/jvm/a.h\"",
+        "may not include it");
+    row("module inside a listed one", "engine/api/a.h", "#include \"engine/model/settings/a.h\"",
+        "may not include it");
+    row("library of the module around", "engine/base/jvm/a.cpp", "#include <spdlog/spdlog.h>",
+        "only engine/base/");
     row("base knows nobody", "engine/base/a.h", "#include \"engine/model/message/message.h\"",
         "may not include it");
     row("spaces in the directive", "engine/base/a.h",

@@ -46,8 +46,7 @@ private Q_SLOTS:
     void loggedValuesAreClassified()
     {
         QStringList found;
-        for (const char *name : {"channel", "connectors", "datatype", "net", "script",
-                                 "script_database", "template", "text", "xml"}) {
+        for (const char *name : {"channel", "connectors", "datatype", "net", "script", "text"}) {
             QDirIterator files(QString(MILLRACE_SOURCE_DIR "/engine/") + name, {"*.h", "*.cpp"},
                                QDir::Files, QDirIterator::Subdirectories);
             while (files.hasNext()) {

@@ -35,9 +35,7 @@ QStringList decisionProblems(const QString &text)
     return problems;
 }
 
-// Returns those of `folders` that `text` does not name. A name counts in a code span, or as a word
-// of a diagram, but not in prose, where "text" or "start" may mean anything. A folder within a
-// module, such as ui/common/message_filter/, is covered by that module.
+// Returns the folders whose own name is not in a code span or a code block of `text`.
 QStringList unnamedModules(const QString &text, const QStringList &folders)
 {
     static const QRegularExpression code("```.*?```|`.*?`",
@@ -49,7 +47,7 @@ QStringList unnamedModules(const QString &text, const QStringList &folders)
     QStringList unnamed;
     for (const QString &folder : folders) {
         const QStringList parts = folder.split('/', Qt::SkipEmptyParts);
-        if (!names.contains(parts.value(1, parts.first())))
+        if (!names.contains(parts.last()))
             unnamed << folder;
     }
     return unnamed;

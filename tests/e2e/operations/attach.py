@@ -325,7 +325,7 @@ ODD = [
 def fuzz(engine, name, port, seconds, seed):
     """Learns the parameters of each method from its errors and from results, and mutates them."""
     rng, client, channel = random.Random(seed), Client(engine), channel_of(engine)
-    source = (TESTS.parent / "engine" / "rpc" / "service_methods.cpp").read_text()
+    source = (TESTS.parent / "engine/services/rpc" / "service_methods.cpp").read_text()
     methods = [
         f"{s}.{m}"
         for s, m in re.findall(r'(\w+)\.add(?:Save)?\(\s*"(\w+)"', source)
@@ -333,7 +333,7 @@ def fuzz(engine, name, port, seconds, seed):
     ]
     members = re.findall(
         r"^STRUCT\([\w:]+,([^)]*)\)",
-        (TESTS.parent / "engine" / "rpc" / "types.cpp").read_text(),
+        (TESTS.parent / "engine/services/rpc" / "types.cpp").read_text(),
         re.M,
     )
     members = [[m.strip() for m in each.split(",")] for each in members]

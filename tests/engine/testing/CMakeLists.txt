@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-millrace_add_module_tests(channel_tests_tests
+millrace_add_module_tests(testing_tests
     DEPENDS
         millrace_oie_server
         millrace_services
@@ -7,4 +7,4 @@ millrace_add_module_tests(channel_tests_tests
 )
 
 # For tst_new_data_type.
-target_link_options(channel_tests_tests PRIVATE "LINKER:--wrap=_ZN8millrace16builtInDataTypesEv")
+target_link_options(testing_tests PRIVATE "LINKER:--wrap=_ZN8millrace16builtInDataTypesEv")
