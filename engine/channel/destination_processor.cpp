@@ -420,8 +420,13 @@ SendReport DestinationProcessor::sendWithRetries(OutgoingContent content)
     const TrackedStage running(m_compiled, m_message, ChannelWork::Kind::Sending,
                                Timings::Stage::Sending);
     const ThreadName name(m_destination.threadName());
+    std::optional<QByteArray> simulatedCalls; // Of the last attempt that has run a script.
     for (int left = m_settings.retryCount;; --left) {
         SendReport sent = sendOnce(content);
+        if (!sent.simulatedCalls)
+            sent.simulatedCalls = simulatedCalls;
+        simulatedCalls = sent.simulatedCalls;
+
         const Response &response = sent.response;
         const bool isLeftToQueue = response.status == MessageStatus::Queued
             && (hasUsedUpRefusals(sent.advice) || runOf(m_message).retryAfterMillis > 0);
@@ -500,8 +505,10 @@ DestinationProcessor::Processed DestinationProcessor::storeResponse(SendReport s
                            withOrigin(response, sent.responseOrigin).toStored(),
                            m_message.responseDataType);
 
-    if (m_destination.responseTransformer().isActiveFor(response))
-        commitAsPending(std::exchange(batch, newBatch()));
+    if (m_destination.responseTransformer().isActiveFor(response)) {
+        commitAsPending(std::move(batch));
+        batch = newBatch();
+    }
     return finishResponse(std::move(sent), std::move(batch));
 }
 

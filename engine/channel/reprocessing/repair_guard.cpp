@@ -49,6 +49,9 @@ std::function<void(ConnectorMessage &, WriteBatch &)> RepairGuard::additionToFir
 Result<void> RepairGuard::withdraw(MessageId id,
                                    const std::optional<std::vector<MetaDataId>> &destinations)
 {
+    if (id == 0)
+        return {}; // The message is new, so no queue has it.
+
     m_withdrawn = id;
     bool isComplete = true;
     for (const auto &destination : m_compiled.destinations) {
