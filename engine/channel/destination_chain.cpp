@@ -52,6 +52,7 @@ void storeAsReceived(WriteBatch &batch, const ConnectorMessage &row)
     batch.storeMaps(row);
 }
 
+// Step 8 for the source, and the end of step 10 for a destination.
 void storeTransformed(WriteBatch &batch, const ConnectorMessage &row)
 {
     const std::pair<ContentType, const std::optional<Content> &> contents[] = {

@@ -384,7 +384,8 @@ Result<OutgoingContent> DestinationProcessor::restoreContent(const QByteArray &s
                            unsetCredentials};
 }
 
-// Nothing may leave the engine before the commits that lead to it are on disk.
+// In a durable storage mode, nothing may leave the engine before the commits that lead to it are on
+// disk.
 Result<void> DestinationProcessor::waitBeforeSending(const PropertyTree &properties)
 {
     const DestinationConnector &connector = m_destination.connector();

@@ -281,7 +281,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 }
 
 // Step 3. Commits T1: the message row, the source's connector message as RECEIVED, the source map,
-// the attachments and Raw. After a crash, recovery processes the message from step 5.
+// the attachments and Raw. After a crash, recovery processes the message from step 5, unless its
+// input has failed: then the source is stored as ERROR.
 void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored &whenStored)
 {
     WriteBatch batch(m_compiled.config.id, m_compiled.storage, Transaction::Receive);
@@ -428,8 +429,8 @@ Result<void> MessageProcessor::processStored()
     return {};
 }
 
-// Steps 5 to 8. Nothing is committed before T2, so after a crash the source is still RECEIVED, and
-// its scripts run again.
+// Steps 5 to 8. Unless the stage fails, the source stays RECEIVED until T2, so after a crash its
+// scripts run again.
 void MessageProcessor::runSourceStage()
 {
     const auto done = withinBudget(

@@ -89,7 +89,7 @@ public:
     {
     public:
         enum Kind { Work = 1, Pause = -1 };
-        /// Does nothing if `crashCount` is null.
+        /// Does nothing if `count` is null.
         Scope(std::shared_ptr<CrashCount> count, Kind kind);
         ~Scope();
         Scope(const Scope &) = delete;
