@@ -10,8 +10,8 @@
 #include "ui/common/widgets/elided_label.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
+#include "ui/editor/channel/stop_slider.h"
 #include "ui/editor/channel/storage_meter.h"
-#include "ui/editor/channel/storage_slider.h"
 
 #include <QAccessible>
 #include <QCheckBox>

@@ -10,7 +10,7 @@
 #include "ui/editor/channel/destination_table.h"
 #include "ui/editor/channel/destination_table_model.h"
 #include "ui/editor/channel/route_node.h"
-#include "ui/editor/channel/storage_slider.h"
+#include "ui/editor/channel/stop_slider.h"
 
 #include <QClipboard>
 #include <QLineEdit>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/editor/channel/storage_slider.h"
+#include "ui/editor/channel/stop_slider.h"
 
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/style.h"
@@ -92,4 +92,4 @@ void StopSlider::paintEvent(QPaintEvent *)
 
 } // namespace millrace::ui
 
-#include "moc_storage_slider.cpp"
+#include "moc_stop_slider.cpp"
