@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// XmlUtil and JsonUtil, which scripts share with templates (engine/text/xml/xml_json_util.h). Loaded on
-// first use by runtime.js.
+// XmlUtil and JsonUtil, which scripts share with templates (engine/text/xml/xml_json_util.h).
+// Loaded on first use by runtime.js.
 (function(kit) {
 'use strict';
 
