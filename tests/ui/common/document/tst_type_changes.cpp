@@ -118,6 +118,14 @@ class TestTypeChanges : public QObject
         connect(m_document.get(), &ChannelDocument::followedUp, this,
                 [this](const FollowUps &followUps) { m_followUps = followUps; });
     }
+    // A document can be saved only if its channel exists.
+    void openStored(const PropertyTree &tree)
+    {
+        ChannelService &channels = m_workspace->engine().channels();
+        const ChannelConfig channel = require(authoring::readChannel(tree));
+        require(channels.saveChannel(channel, Unconditional()).result());
+        open(require(channels.channelConfig(channel.id)).document);
+    }
     void reopen() { open(m_document->tree()); }
     ProblemLocation locationOfUndo()
     {
@@ -154,7 +162,7 @@ private Q_SLOTS:
 
     void dicomSetsUpNewFileConnectorsInOneStep()
     {
-        open(sampleChannel("two", "Two")); // Another test saves the first channel.
+        openStored(sampleChannel("two", "Two")); // Another test saves the first channel.
         changeConnector(0, u"File Reader"_s);
         changeConnector(1, u"File Writer"_s);
         m_document->save(); // They stay new until the channel is closed.
@@ -392,6 +400,7 @@ private Q_SLOTS:
 
     void aConnectorGetsItsSettingsBackUntilItIsSaved()
     {
+        openStored(m_document->tree());
         const PropertyTree original = m_document->tree();
         changeConnector(1, u"File Writer"_s);
         set(1, "properties/outputPattern", "a.txt");
