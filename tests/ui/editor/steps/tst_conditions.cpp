@@ -138,7 +138,7 @@ private Q_SLOTS:
         m_editor->start(filter, sample);
         addRule(u"OBX-8"_s, Equals, u"HH"_s);
         QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
-        QCOMPARE(result(), u"Accepted (tested: N, HH, '')"_s);
+        QCOMPARE(result(), u"Would accept (tested: N, HH, '')"_s);
         QCOMPARE(verdicts(inputs), "++--");
         m_editor->choose("step.condition", DoesNotEqual);
         QCOMPARE(m_editor->labels(), QStringList(u"no OBX-8.1 is HH"_s));
@@ -149,7 +149,7 @@ private Q_SLOTS:
 
         m_editor->choose("step.items", Position);
         QCOMPARE(m_editor->labels(), QStringList(u"OBX[1]-8[1].1 is not HH"_s));
-        QCOMPARE(result(), u"Accepted (tested: N)"_s);
+        QCOMPARE(result(), u"Would accept (tested: N)"_s);
         QVERIFY(!fieldRuleOf(*stepElement(m_editor->document().tree(), filter, {0})));
         m_editor->choose("step.items", Every);
         m_editor->choose("step.condition", Equals);
