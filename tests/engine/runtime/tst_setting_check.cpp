@@ -54,7 +54,8 @@ QString readingCode(const QString &folder, const QByteArray &propertiesClass)
         u"#include \"(engine/(?:connectors|datatype|channel/spi)/[\\w/]+)\\.h\""_s);
     static const QRegularExpression declaration(
         uR"((?ms)^(inline )?(std::vector<)?PropertySpec>? [^;]*?^\{.*?^\})"_s);
-    QStringList stems{u"engine/model/channel_config"_s, u"engine/model/retry_settings"_s};
+    QStringList stems{u"engine/model/config/channel_config"_s,
+                      u"engine/model/config/retry_settings"_s};
     QDirIterator files(QStringLiteral(MILLRACE_TEST_DATA "/../") + folder, {u"*.cpp"_s},
                        QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
