@@ -5,10 +5,10 @@
 #include "engine/model/config/channel_config.h"
 #include "engine/model/config/connector_action.h"
 #include "engine/model/errors/channel_problem.h"
-#include "engine/model/message/original.h"
 #include "engine/model/monitoring/channel_state.h"
 #include "engine/model/workspace/import_review.h"
 #include "engine/model/workspace/java_settings.h"
+#include "engine/model/workspace/original.h"
 #include "engine/model/workspace/workspace_names.h"
 
 #include <QFuture>

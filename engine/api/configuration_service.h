@@ -4,11 +4,11 @@
 #include "engine/base/result.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/config/code_template.h"
-#include "engine/model/message/original.h"
 #include "engine/model/monitoring/alert.h"
 #include "engine/model/secrets/certificate.h"
 #include "engine/model/workspace/java_settings.h"
 #include "engine/model/workspace/lookup_table.h"
+#include "engine/model/workspace/original.h"
 #include "engine/model/workspace/workspace.h"
 
 #include <QFuture>

@@ -3,13 +3,13 @@
 
 #include "engine/base/result.h"
 #include "engine/model/message/message.h"
-#include "engine/model/message/original.h"
 #include "engine/model/monitoring/statistics.h"
 #include "engine/model/queries/message_jobs.h"
 #include "engine/model/queries/message_query.h"
 #include "engine/model/queries/message_reports.h"
 #include "engine/model/queries/person.h"
 #include "engine/model/queries/search_gap.h"
+#include "engine/model/workspace/original.h"
 #include "engine/model/workspace/pruner_settings.h"
 
 #include <QFuture>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message/original.h"
 #include "engine/model/messaging/publisher.h"
+#include "engine/model/workspace/original.h"
 
 #include <QFuture>
 

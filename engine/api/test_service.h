@@ -2,10 +2,10 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/message/original.h"
 #include "engine/model/testing/channel_test.h"
 #include "engine/model/testing/kept_sample.h"
 #include "engine/model/testing/sample_run.h"
+#include "engine/model/workspace/original.h"
 
 #include <QFuture>
 

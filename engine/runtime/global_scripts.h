@@ -5,7 +5,7 @@
 #include "engine/channel/hosting/connector_host.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/event_bus/event_bus.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 #include "engine/script/script_pool.h"
 #include "engine/store/config/configuration_store.h"
 #include "engine/workspace/shared_code.h"

@@ -3,7 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/model/config/channel_dependencies.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 #include "engine/workspace/revision_log.h"
 
 #include <atomic>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 #include "engine/script/script_lookups.h"
 #include "engine/store/config/configuration_store.h"
 

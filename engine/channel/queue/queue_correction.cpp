@@ -5,7 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/queue/queued_rows.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 
 #include <algorithm>
 

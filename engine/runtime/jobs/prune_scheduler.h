@@ -4,7 +4,7 @@
 #include "engine/base/path_map.h"
 #include "engine/base/result.h"
 #include "engine/base/secret_key.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 #include "engine/model/workspace/pruner_settings.h"
 #include "engine/store/backup/restore_hold.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/model/event_bus/event_bus.h"
-#include "engine/model/message/original.h"
 #include "engine/model/monitoring/alert.h"
+#include "engine/model/workspace/original.h"
 #include "engine/runtime/monitoring/alert_queue.h"
 #include "engine/script/script_context.h"
 #include "engine/store/config/configuration_store.h"

@@ -7,7 +7,7 @@
 
 #include "engine/base/blob.h"
 #include "engine/base/literals.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

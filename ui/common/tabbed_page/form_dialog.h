@@ -3,7 +3,7 @@
 
 #include "engine/base/result.h"
 #include "engine/base/when_ready.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 
 #include <QDialog>
 

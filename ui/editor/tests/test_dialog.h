@@ -3,7 +3,7 @@
 
 #include "engine/api/test_service.h"
 #include "engine/base/latest_request.h"
-#include "engine/model/message/original.h"
+#include "engine/model/workspace/original.h"
 #include "ui/editor/tests/test_display.h"
 
 #include <QDialog>
