@@ -41,6 +41,14 @@ QString nameFromLabels(const FieldDrag &field)
     return name.isEmpty() ? u"value"_s : name;
 }
 
+// A missing item of an XML list is undefined, which XMLList() turns into an empty list.
+QString withGuardedItems(QString path)
+{
+    static const QRegularExpression number(uR"((\[\d+\]))"_s);
+    const QString openings = u"XMLList("_s.repeated(path.count(number));
+    return openings + path.replace(number, uR"(\1))"_s);
+}
+
 } // namespace
 
 QString stepsMimeType()
@@ -87,20 +95,24 @@ bool FieldDrag::isCode() const
     return table != 0 || type == u"ID" || type == u"IS";
 }
 
-QString FieldDrag::plainExpression() const
+QString FieldDrag::scriptExpression() const
 {
-    return isText && isXml && side == TemplateSide::Inbound ? QString(path + u".toString()"_s)
-                                                            : path;
+    if (side == TemplateSide::Outbound || !isXml)
+        return path;
+    const bool mayThrow = hasOptionalItem && withGuardedItems(path) != path;
+    if (isText)
+        return mayThrow ? expression() : QString(path + u".toString()"_s);
+
+    // The last index cannot throw, and a script may want to delete or replace that item.
+    const qsizetype last = std::max<qsizetype>(path.lastIndexOf(u'['), 0);
+    return mayThrow ? QString(withGuardedItems(path.left(last)) + path.mid(last)) : path;
 }
 
 QString FieldDrag::expression() const
 {
     if (side == TemplateSide::Outbound || !isXml)
         return path;
-    // A missing item of an XML list is undefined, which XMLList() turns into an empty list.
-    static const QRegularExpression number(uR"((\[\d+\]))"_s);
-    QString element = u"XMLList("_s.repeated(path.count(number))
-        + QString(path).replace(number, uR"(\1))"_s);
+    QString element = withGuardedItems(path);
     if (isFirstSubcomponent) {
         // A component has child elements only in messages where it contains the separator.
         static const QRegularExpression subcomponent(uR"(\['\w+\.\d+\.\d+\.1'\]$)"_s);
@@ -136,10 +148,11 @@ std::unique_ptr<QMimeData> fieldMimeData(const FieldDrag &field)
                              {u"repeated"_s, field.isRepeated},
                              {u"fieldLabel"_s, field.fieldLabel},
                              {u"value"_s, field.shownValue},
-                             {u"repeatedList"_s, field.repeatedList}};
+                             {u"repeatedList"_s, field.repeatedList},
+                             {u"optional"_s, field.hasOptionalItem}};
     auto data = std::make_unique<QMimeData>();
     data->setData(fieldMimeType(), QJsonDocument(object).toJson(QJsonDocument::Compact));
-    data->setText(field.plainExpression());
+    data->setText(field.scriptExpression());
     return data;
 }
 
@@ -170,7 +183,8 @@ std::optional<FieldDrag> draggedField(const QMimeData &data)
                      object.value(u"repeated"_s).toBool(),
                      object.value(u"fieldLabel"_s).toString(),
                      object.value(u"value"_s).toString(),
-                     object.value(u"repeatedList"_s).toString()};
+                     object.value(u"repeatedList"_s).toString(),
+                     object.value(u"optional"_s).toBool()};
 }
 
 FieldDrag fieldIn(FieldDrag field, const std::vector<const PropertyTree *> &iterators)

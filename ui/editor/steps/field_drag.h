@@ -48,11 +48,14 @@ struct FieldDrag
     /// The path of the outermost segment, element or array around it that the message has several
     /// of, such as "msg['OBX']". May be empty.
     QString repeatedList = {};
+    /// Whether a valid message may lack an item whose index is in `path`.
+    bool hasOptionalItem = false;
 
     /// Returns whether its values come from a table.
     bool isCode() const;
-    /// Returns the plain expression that a script gets. Without `.toString()`, it is `path`.
-    QString plainExpression() const;
+    /// Returns the expression that a script gets. It is `path`, with `.toString()` for an inbound
+    /// text, unless that would throw for a message without an optional item.
+    QString scriptExpression() const;
     /// Returns the expression that reads an inbound field or names an outbound one for assignment.
     /// In XML, it reads an empty string if a repetition in the path is missing.
     QString expression() const;

@@ -865,7 +865,7 @@ void SamplePane::showTreeMenu(const QPoint &position)
                     this, [this, field] { Q_EMIT stepRequested(field); })
         ->setEnabled(m_side == TemplateSide::Inbound || !field.isAbsent);
     menu->addAction(tr("Copy as JavaScript"), this,
-                    [field] { QApplication::clipboard()->setText(field.plainExpression()); });
+                    [field] { QApplication::clipboard()->setText(field.scriptExpression()); });
     menu->popup(m_tree->viewport()->mapToGlobal(position));
 }
 

@@ -189,6 +189,22 @@ void nameHl7(SampleTree &tree, const Hl7Names &names)
     }
 }
 
+// The message's type says which segments are required. It is read from the joined value of MSH-9.
+void markRequiredHl7(SampleTree &tree, const Hl7Names &names)
+{
+    const auto field = std::ranges::find(tree.nodes, u"MSH.9"_s, &ContentNode::name);
+    const QString type = field == tree.nodes.end() ? QString() : field->value.section(u'^', 0, 1);
+    QStringList segments;
+    if (mapping::hl7MessageTypes(names.version()).contains(type))
+        segments = mapping::hl7SegmentsOf(mapping::emptyHl7Message(names.version(), type));
+    for (size_t at = 1; at < tree.nodes.size(); ++at) {
+        const ElementName name(tree.nodes[at].name);
+        tree.facts[at].isInEveryMessage = name.numbers[0] == 0
+            ? segments.contains(name.segment)
+            : names.element(name.segment, name.numbers[0]).use == Hl7Element::Use::Required;
+    }
+}
+
 void addJsonNodes(SampleTree &tree, const Outline &outline, const QByteArray &json)
 {
     for (size_t i = 1; i < outline.nodes.size(); ++i) {
@@ -328,8 +344,10 @@ SampleTree sampleTree(const QByteArray &serialized)
     if (serialized.left(1000).contains("<HL7Message"))
         hl7 = Hl7Names::ofMessage(QString::fromUtf8(serialized));
     completePaths(tree, hl7);
-    if (hl7)
+    if (hl7) {
         nameHl7(tree, *hl7);
+        markRequiredHl7(tree, *hl7);
+    }
     return tree;
 }
 
@@ -427,7 +445,11 @@ FieldDrag SampleTreeModel::fieldOfNode(size_t at) const
         && (facts.field.back().index >= 0 || m_kind == mapping::Format::Kind::Xml
             || (drag.hasParts && !m_isXml && m_facts[size_t(own.children.front())].item.isSet()));
     drag.isAbsent = facts.isAbsent;
+    bool hasIndex = false;
     for (size_t outer = at; outer > 0; outer = size_t(nodes()[outer].parent)) {
+        const NodeFacts &around = m_facts[outer];
+        hasIndex |= around.item.isSet() || (around.isSegment && around.isAbsent);
+        drag.hasOptionalItem |= hasIndex && (!around.isInEveryMessage || around.item.index > 0);
         drag.isRepeated |= m_facts[outer].item.size > 1;
         // An Iterator over the rows of CSV would include the header.
         const bool isLoopItem = m_kind == mapping::Format::Kind::Hl7

@@ -33,6 +33,7 @@ struct NodeFacts
     QString variable = {};
     bool isAbsent = false;
     bool isRequired = false;
+    bool isInEveryMessage = false; ///< For a segment or field that HL7 v2 requires.
     bool isSegment = false; ///< In HL7 v2.
     bool isPaged = false; ///< Whether the tree leaves out the other items.
     /// Whether the node has children although its accessor leads to a text, as for an HL7 v2 field

@@ -694,7 +694,7 @@ QString StepListPane::expressionAt(const FieldDrag &field, const StepPath &path)
         const QString component = u"['%1.1']"_s.arg(field.field.back().name);
         plain.path = *inLoop + (field.path.endsWith(component) ? component : QString());
     }
-    return plain.plainExpression();
+    return plain.scriptExpression();
 }
 
 void StepListPane::refresh()

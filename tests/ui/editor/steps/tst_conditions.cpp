@@ -438,7 +438,7 @@ private Q_SLOTS:
         m_editor->steps().setCurrent({loop[0], loop[1], 1});
         m_editor->add(StepKind::JavaScript);
         QCOMPARE(m_editor->drag(node(u"['OBX'][0]['OBX.8']"_s))->text(),
-                 u"inItem2['OBX.8'][0]['OBX.8.1'].toString()"_s);
+                 u"XMLList(inItem2['OBX.8'][0])['OBX.8.1'].toString()"_s);
         QCOMPARE(output(header + "OBR|1\rOBX|1|||||||N~H\rOBX|2\r"),
                  header + "OBR|1\rOBX|1|||x||||N~H\rOBX|2\r");
     }

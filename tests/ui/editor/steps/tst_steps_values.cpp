@@ -283,7 +283,7 @@ private Q_SLOTS:
         const QAbstractItemModelTester tester(
             &model, QAbstractItemModelTester::FailureReportingMode::QtTest);
         const QByteArray xml = "<HL7Message><PID><PID.5><PID.5.1>A</PID.5.1><PID.5.2>B</PID.5.2></"
-                               "PID.5></PID></HL7Message>";
+                               "PID.5></PID><MSH><MSH.9>ADT^A01</MSH.9></MSH></HL7Message>";
         model.setTree(sampleTree(xml), TemplateSide::Inbound);
         const QModelIndex pid = model.index(0, 0);
         const QModelIndex family = model.index(0, 0, model.index(0, 0, pid));

@@ -507,13 +507,17 @@ bool isWordAsSegment(const QString &text, const Path &field, const FieldLookup &
 QString withUnescapedFields(QString expression)
 {
     static const QRegularExpression fieldText(
-        uR"((?<![\w$.'"]|Mapping\.unescape\()msg(\[[^][]+\])*\[['"][A-Z\d]{3}(\.\d+)+['"]\])"
-        R"((\[\w+\])?\.toString\(\))"_s);
+        uR"((?<![\w$.'"]|Mapping\.unescape\())"
+        R"((?<path>(?:msg|XMLList\((?&path)\))(?:\[[^][]+\]|\.children\(\))*)\.toString\(\))"_s);
+    static const QRegularExpression endsAtField(
+        uR"(\[['"][A-Z\d]{3}(\.\d+)+['"]\](\.children\(\))?(\[\w+\]\)?)?$)"_s);
     if (expression.contains(u'\\'))
         return expression;
 
     qsizetype added = 0;
     for (const QRegularExpressionMatch &match : fieldText.globalMatch(QString(expression))) {
+        if (!match.captured(u"path").contains(endsAtField))
+            continue;
         const QString call = u"Mapping.unescape(%1)"_s.arg(match.captured());
         expression.replace(match.capturedStart() + added, match.capturedLength(), call);
         added += call.size() - match.capturedLength();
