@@ -858,12 +858,11 @@ void SamplePane::showTreeMenu(const QPoint &position)
     menu->addAction(tr("Insert into the script or field"), this,
                     [this, field] { Q_EMIT insertRequested(field); });
 
-    // A Message Builder does not create what contains its target.
-    menu->addAction(m_list.part == StepPart::Filter       ? tr("Add a rule for this field")
-                        : m_side == TemplateSide::Inbound ? tr("Add a Mapper step")
-                                                          : tr("Add a Message Builder step"),
-                    this, [this, field] { Q_EMIT stepRequested(field); })
-        ->setEnabled(m_side == TemplateSide::Inbound || !field.isAbsent);
+    if (m_side == TemplateSide::Inbound) {
+        menu->addAction(m_list.part == StepPart::Filter ? tr("Add a rule for this field")
+                                                        : tr("Put into a variable"),
+                        this, [this, field] { Q_EMIT stepRequested(field); });
+    }
     menu->addAction(tr("Copy as JavaScript"), this,
                     [field] { QApplication::clipboard()->setText(field.scriptExpression()); });
     menu->popup(m_tree->viewport()->mapToGlobal(position));

@@ -969,7 +969,9 @@ void StepListPane::takeDrop(const QMimeData *data, const StepPath &to)
 
 void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
 {
-    if (field.side == TemplateSide::Outbound && field.isAbsent) {
+    const bool isTarget = field.isAbsent
+        || (field.isText && !field.field.empty() && to.size() == 1);
+    if (field.side == TemplateSide::Outbound && isTarget) {
         Q_EMIT valueRequested(field);
         return;
     }
@@ -986,8 +988,18 @@ void StepListPane::addForField(const FieldDrag &field, const StepPath &to)
     }
 }
 
+// Only a Mapper can collect a variable inside a loop, or store a whole segment or object.
 void StepListPane::addStepForField(const FieldDrag &field, const StepPath &to)
 {
+    const bool isHl7Field = table().inbound.kind == mapping::Format::Kind::Hl7
+        && !field.field.empty() && field.field.back().name.contains(u'.');
+    const bool hasSource = !field.field.empty() || !field.variable.isEmpty();
+    if (field.side == TemplateSide::Inbound && to.size() == 1 && hasSource
+        && (field.isText || isHl7Field)) {
+        Q_EMIT variableRequested(field, to);
+        return;
+    }
+
     PropertyTree step = stepForField(field, m_list.part,
                                      enclosingIterators(m_document.tree(), m_list, to),
                                      variableSources(m_document.channel()));

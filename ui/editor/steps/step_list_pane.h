@@ -90,7 +90,8 @@ public:
 
     /// Adds a step after the current one.
     void add(StepKind kind);
-    /// Adds the step or rule for a field. If the sample has several of it, a menu offers a loop.
+    /// Adds the row, step or rule for a field. If the sample has several of it, a menu offers a
+    /// loop.
     void addForField(const FieldDrag &field);
     void importFile(const QString &fileName);
     void exportFile(const QString &fileName);
@@ -119,7 +120,9 @@ Q_SIGNALS:
     void conversionRequested(const QPoint &globalPosition);
     void targetTyped(const QString &text);
     void rowTyped(const QString &target, const QString &source);
-    /// An outbound field that the template lacks was dropped on the list.
+    /// An inbound field was dropped on the list, and should be put into a variable at `to`.
+    void variableRequested(const millrace::ui::FieldDrag &source, const millrace::ui::StepPath &to);
+    /// An outbound field was dropped on the list, and needs a source.
     void valueRequested(const millrace::ui::FieldDrag &target);
 
 protected:

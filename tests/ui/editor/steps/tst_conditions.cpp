@@ -470,7 +470,7 @@ private Q_SLOTS:
                      Qt::CopyAction));
         StepsEditor::settle();
         keepScreen("dragged");
-        QCOMPARE(cell(SourceColumn), u"PV1-2.1"_s);
+        QCOMPARE(cell(SourceColumn), u"PV1-2"_s);
     }
 
     void aMeaningFollowsItsCode()

@@ -68,6 +68,46 @@ private Q_SLOTS:
         QCOMPARE(variableFor(QByteArray(sample).replace("7^House", "7~8^House")), u"7|NA"_s);
     }
 
+    void aDropMakesTheRowThatTypingDoes_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<QString>("target");
+        QTest::addColumn<QString>("source");
+        QTest::newRow("component")
+            << u"['PID.5.2']"_s << u"${patientNameGivenName}"_s << u"PID-5.2"_s;
+        QTest::newRow("field") << u"['PV1.2.1']"_s << u"${patientClass}"_s << u"PV1-2"_s;
+        QTest::newRow("parts") << u"['PV1.7'][0]"_s << u"${attendingDoctor}"_s << u"PV1-7"_s;
+        QTest::newRow("repeated") << u"['PID.3.1']"_s << u"${patientIdentifierListIdNumber}"_s
+                                  << u"PID-3.1"_s;
+    }
+
+    void aDropMakesTheRowThatTypingDoes()
+    {
+        QFETCH(QString, path);
+        QFETCH(QString, target);
+        QFETCH(QString, source);
+        m_editor->typeRow(target, source);
+        const PropertyTree typed = m_editor->document().tree();
+        QCOMPARE(m_editor->steps().table().rows.size(), 1u);
+
+        m_editor->start(transformer, sample);
+        m_editor->dropOnEmptyArea(node(path));
+        QCOMPARE(writeProperties(m_editor->document().tree()), writeProperties(typed));
+        QVERIFY(!m_editor->steps().hasForm());
+    }
+
+    void aDroppedRowKeepsItsPlaceAndSegment()
+    {
+        m_editor->add(StepKind::JavaScript);
+        m_editor->setScript(u"$c('value', $('observationValue') + '!');"_s);
+        QAbstractItemModel *list = m_editor->steps().view()->model();
+        list->dropMimeData(m_editor->drag(node(u"['OBX.5.1']"_s)).get(), Qt::CopyAction, 0, 0, {});
+        m_editor->answer(1);
+        const ConnectorMessage source = m_editor->run({sample}).front();
+        QCOMPARE(source.channelMap.value(u"value"_s).toText(), u"140!"_s);
+        QVERIFY(source.warnings.isEmpty() && !m_editor->steps().hasForm());
+    }
+
     void aGuardedFieldInAnExpressionIsUnescaped()
     {
         m_editor->add(StepKind::JavaScript);

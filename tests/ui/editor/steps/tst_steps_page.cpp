@@ -633,10 +633,10 @@ private Q_SLOTS:
                  qPrintable(data->text()));
         QVERIFY(drop(view()->viewport(), QPoint(20, view()->viewport()->height() - 4), *data,
                      Qt::CopyAction));
-        QCOMPARE(stepKind(element(sourceTransformer, {3}).name), StepKind::Mapper);
-        QCOMPARE(element(sourceTransformer, {3}).string("mapping"),
-                 u"XMLList(msg['PID']['PID.3'][0])['PID.3.1'].toString()"_s);
-        QCOMPARE(view()->currentIndex(), row({3}));
+        // The first step now has the functions of the table.
+        QCOMPARE(view()->currentIndex().row(), 4);
+        QCOMPARE(row({4}).siblingAtColumn(SourceColumn).data().toString(), u"PID-3.1"_s);
+        m_document->undoStack()->undo();
         // Into the Iterator over OBX.
         data.reset(tree->model()->mimeData({field({2, 0})}));
         QVERIFY2(data->text().startsWith(u"XMLList(msg['OBX'][0])"_s), qPrintable(data->text()));
@@ -735,9 +735,10 @@ private Q_SLOTS:
         QCOMPARE(view()->model()->rowCount(), 0);
         const std::unique_ptr<QMimeData> data(tree->model()->mimeData({tree->currentIndex()}));
         QVERIFY(drop(view()->viewport(), QPoint(20, 20), *data, Qt::CopyAction));
-        QCOMPARE(stepKind(element(sourceTransformer, {0}).name), StepKind::MessageBuilder);
-        QCOMPARE(element(sourceTransformer, {0}).string("messageSegment"),
-                 u"tmp['PID']['PID.3'][0]['PID.3.1']"_s);
+        QCOMPARE(data->text(), u"tmp['PID']['PID.3'][0]['PID.3.1']"_s);
+        QVERIFY(waitForIdle());
+        QTest::keyClick(find("fieldValueEditor"), Qt::Key_Escape);
+        m_page->findChild<StepListPane *>()->add(StepKind::MessageBuilder);
         tree = treeOf(TemplateSide::Inbound);
         setTemplate(sample);
         tree->setCurrentIndex(field({1, 2, 0}));

@@ -340,6 +340,9 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
                              [=, this](const QString &one) { return addRow(target, one); });
             });
     connect(&steps, &StepListPane::sourceDropped, this, &TableEditor::replaceSource);
+    connect(
+        &steps, &StepListPane::variableRequested, this,
+        [this](const FieldDrag &field, const StepPath &to) { report(mapToVariable(field, to)); });
     connect(&steps, &StepListPane::conversionRequested, this, &TableEditor::editConversions);
     connect(&steps, &StepListPane::valueRequested, trees.outbound(), &SamplePane::editValue,
             Qt::QueuedConnection);
@@ -479,6 +482,32 @@ Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &ta
         && !hasParticularItem(to->field) && to->field.size() > 1)
         assignment.target[to->field.size() - 2].index = 0;
     return offer(planDrag(assignment), Origin::Drag);
+}
+
+Result<void> TableEditor::mapToVariable(const FieldDrag &field, const StepPath &to)
+{
+    const mapping::Table &table = flushedTable();
+    Assignment assignment{
+        .sources = {sourceFor(m_trees.inbound()->wholeTextIn(field).value_or(field))},
+        .variable = variableName(field, variableSources(m_document.channel())),
+        .map = u"channelMap"_s};
+
+    // Of several segments or items, the user has chosen this one.
+    const bool isChosen = !field.repeatedList.isEmpty();
+    mapping::Path &source = assignment.sources.front().field;
+    if (isChosen && table.inbound.kind == mapping::Format::Kind::Hl7) {
+        const auto isSegment = [](const mapping::PathPart &part) { return hl7Depth({part}) == 0; };
+        source = mapping::withAllItems(source, size_t(std::ranges::count_if(source, isSegment)));
+    }
+
+    ASSIGN_OR_RETURN(Choices choices, isChosen ? planRow(table, assignment) : planDrag(assignment));
+    const mapping::RowPath place = placeOfStep(table, to);
+    for (mapping::DropChoice &choice : choices) {
+        if (place < choice.row) {
+            ASSIGN_OR_RETURN(choice.row, moveRow(choice.table, choice.row, place));
+        }
+    }
+    return offer(choices, Origin::Drag);
 }
 
 Result<TableEditor::Choices> TableEditor::planDrag(const Assignment &dropped) const

@@ -52,6 +52,7 @@ private:
     void markOutput();
 
     Result<void> mapFields(const FieldDrag &source, const FieldDrag &target);
+    Result<void> mapToVariable(const FieldDrag &field, const StepPath &to);
     Result<Choices> planDrag(const mapping::Assignment &dropped) const;
     Result<Choices> planTyped(mapping::Assignment assignment, const QString &text) const;
     Result<Choices> planBranches(const FieldDrag &source, const FieldDrag &target);
