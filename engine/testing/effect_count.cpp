@@ -381,7 +381,10 @@ std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const Vers
             effects.push_back({EffectKind::Same});
         std::ranges::copy(effectsOfUncopied(uncopied), std::back_inserter(effects));
     }
-    std::ranges::stable_sort(effects, {}, &MessageEffect::kind);
+    // A setting is the worst effect only if it is all that changes.
+    std::ranges::stable_sort(effects, {}, [](const MessageEffect &effect) {
+        return std::pair(effect.kind, effect.part.contains(u"/settings/"));
+    });
     return effects;
 }
 

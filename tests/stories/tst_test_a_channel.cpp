@@ -168,7 +168,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     // Only "Probanda" is short enough.
     breakTheStep();
     QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("reviewCount")->text(),
-                              u"2 of 5 messages would change · 3 tests expect another result"_s,
+                              u"PID-5.1 would change in 2 of 5 · 3 tests expect another result"_s,
                               pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
@@ -204,7 +204,7 @@ void tst_TestAChannel::catchesARegressionInHistory()
 
     breakTheStep();
     m_user->press(Qt::Key_Y, Qt::ControlModifier | Qt::ShiftModifier);
-    QVERIFY2(reviewSubject().contains(u"2 of 5 messages would change"),
+    QVERIFY2(reviewSubject().contains(u"PID-5.1 would change in 2 of 5"),
              qPrintable(reviewSubject()));
     auto *list = m_user->see<QTreeWidget>("reviewList");
     const QModelIndex group = SimulatedUser::row(list, u"PID-5.1 Family Name would change"_s,

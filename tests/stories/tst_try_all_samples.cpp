@@ -313,7 +313,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && !m_user->find("reviewCount"));
 
         setScript("var unused;\n" + ifNamed("Two", "msg['PID']['PID.8']['PID.8.1'] = 'F'"));
-        QCOMPARE(count(), u"1 of 3 messages would change"_s);
+        QCOMPARE(count(), u"PID-8 would change in 1 of 3"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Source › Transformer › Visit"_s);
         VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1\n2   Two, Robin"_s);
@@ -330,10 +330,57 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         QCOMPARE(deploy(), QString());
         VERIFY_CONTAINS(m_user->see<MessageBar>("statusSuccess")->text(),
-                        u"is deployed. 1 of 3 messages would change."_s);
+                        u"is deployed. PID-8 would change in 1 of 3."_s);
         QVERIFY(!m_user->find("messageBarExpand"));
         QVERIFY(m_user->clickLink(u"Show"_s));
         VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1"_s);
+    }
+
+    void theHeaderNamesTheEffect()
+    {
+        PropertyTree tree = channelWith(
+            {scriptStep("Visit", "msg['PID']['PID.8']['PID.8.1'] = 'U';")});
+        setConnectorType(tree, 1,
+                         *findConnectorType(authoring::connectorTypes(), u"File Writer"_s,
+                                            ConnectorMode::Destination),
+                         nullptr, 0);
+        PropertyTree &writer = *connectorElement(tree, 1)->child("properties");
+        writer.set("host", m_workspace->engine().dataDir().toUtf8() + "/out");
+        writer.set("outputPattern", "all.hl7");
+        writer.set("template", "${message.encodedData}");
+        start(tree);
+        receive(admission("Older"));
+        setScript("");
+        QCOMPARE(deploy(), QString());
+        QVERIFY(isDeployed());
+        receive(admission("Müller"));
+        receive(admission("Miller"));
+
+        const PropertyTree deployed = document().tree();
+        const auto countAfter = [&](const QByteArray &key, const QByteArray &value) {
+            std::ignore = document().edit(u"Edit"_s, [&](PropertyTree &edited) {
+                edited = deployed;
+                edited.set(key, value);
+            });
+            return waitForIdle() ? count() : QString();
+        };
+        const QByteArray settings = "destinationConnectors/connector/properties/";
+        QCOMPARE(countAfter("description", "New"), u"3 of 3 messages would not change"_s);
+        QCOMPARE(countAfter(settings + "outputPattern", "new.hl7"), u"File name would change"_s);
+        QCOMPARE(countAfter(settings + "destinationConnectorProperties/retryCount", "3"),
+                 u"Retry count would change"_s);
+        QCOMPARE(countAfter(settings + "charsetEncoding", "ISO-8859-1"),
+                 u"Encoding would change"_s);
+        QCOMPARE(countAfter(settings + "charsetEncoding", "US-ASCII"),
+                 u"PID-5.1 would change in 1 of 3 · Encoding would change"_s);
+        QVERIFY(m_user->click("reviewCount"));
+        VERIFY_CONTAINS(pane("comparedAfter"), u"M?ller"_s);
+
+        m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
+        countAfter("description", "New");
+        setScript(ifNamed("Miller", "msg['PID']['PID.8']['PID.8.1'] = 'F'")
+                  + "msg['PID']['PID.7']['PID.7.1'] = '19440011';");
+        QCOMPARE(count(), u"PID-7 and PID-8 would change in 3 of 3"_s);
     }
 
     void aFixLeadsToReprocess()
@@ -393,7 +440,7 @@ private Q_SLOTS:
             each.set("sourceConnector/properties/listenerConnectorProperties/port", "1");
         };
         QVERIFY(document().edit(u"Edit"_s, movePort).ok() && waitForIdle());
-        QCOMPARE(count(), u"The source has another address · 1 of 1 message would not change"_s);
+        QCOMPARE(count(), u"The source has another address"_s);
     }
 
     void anHttpSenderGetsAStatusWithoutAReply()
@@ -421,7 +468,7 @@ private Q_SLOTS:
         receive(admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r');
         receive(admission("Small"));
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        QCOMPARE(count(), u"1 of 2 messages would change, 1 not checked"_s);
+        QCOMPARE(count(), u"PID-8 would change in 1 of 2, 1 not checked"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Not checked: too large|1"_s);
         QVERIFY(m_user->click("reviewCheckAll"));

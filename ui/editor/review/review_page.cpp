@@ -366,7 +366,8 @@ void ReviewPage::showOneChannel()
         review.edited = m_request->setup;
     const bool isDone = isChecked ? m_check.state() == StoredMessageCheck::State::Done
                                   : set.isComplete();
-    const QString state = isDone ? reviewCountText(review) : tr("Checking…");
+    const ReviewOf subject = set.isEdited() ? ReviewOf::Edit : ReviewOf::UneditedChannel;
+    const QString state = isDone ? reviewCountText(review, subject) : tr("Checking…");
     const QString basis = set.isEdited()
         ? tr("your edit against deployed revision %1").arg(channel ? channel->deployedRevision : 0)
         : tr("the channel against its stored messages");

@@ -304,6 +304,7 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
         if (!review || (review->effect.total == 0 && review->effect.groups.empty()))
             continue;
         all.effect.total += review->effect.total;
+        all.unreplayedEdits += review->unreplayedEdits;
         std::ranges::copy(review->effect.groups, std::back_inserter(all.effect.groups));
         if (!worst || review->effect.worstKind() < worst->effect.worstKind())
             worst = review;
@@ -315,6 +316,8 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
 
     std::ranges::stable_sort(all.effect.groups, {},
                              [](const EffectGroup &group) { return group.effect.kind; });
+    if (ids.size() == 1) // Its connectors have the labels of the settings.
+        all.edited = worst->edited;
     DeployedEffect effect{reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
     effect.isUnchecked = (all.effect.total > 0 && all.effect.compared() == 0)
         || all.effect.isPartlyChecked();

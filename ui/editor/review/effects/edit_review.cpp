@@ -40,11 +40,13 @@ void EditReview::setReport(const HistoryCheckReport &report)
     effect = report.effect;
     unchecked = report.unchecked;
     obstacle = report.obstacle.text;
-    uncheckedEdits = int(
-        std::ranges::count_if(report.uncheckedEdits, [](const UncheckedEdit &edit) {
-            return edit.reason == UncheckedEdit::Reason::NotRun
-                || edit.reason == UncheckedEdit::Reason::NotReplayed;
-        }));
+    unreachedEdits = int(std::ranges::count(report.uncheckedEdits, UncheckedEdit::Reason::NotRun,
+                                            &UncheckedEdit::reason));
+    unreplayedEdits.clear();
+    for (const UncheckedEdit &edit : report.uncheckedEdits) {
+        if (edit.reason == UncheckedEdit::Reason::NotReplayed)
+            unreplayedEdits += edit.place.section(u" › "_s, -1);
+    }
     missingKeys.clear();
     for (const MissingKey &key : report.missingKeys)
         missingKeys += key.toString();

@@ -19,7 +19,8 @@ struct EditReview
     EditEffect effect = {};
     std::vector<UncheckedMessages> unchecked = {};
     QStringList notes = {}; ///< What else was not checked. They quote no message.
-    int uncheckedEdits = 0; ///< Those that no message has reached, or that a run does not show.
+    int unreachedEdits = 0; ///< Those that no message has reached.
+    QStringList unreplayedEdits = {}; ///< The names of those that a run does not show.
     QStringList missingKeys = {}; ///< Those that scripts have read in vain. They may be data.
     QString obstacle = {}; ///< Why the stored messages could not run. It may quote one.
     /// Why the edited version fails without any message, or why the engine gave no result. It may

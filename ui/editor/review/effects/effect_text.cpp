@@ -25,14 +25,17 @@ QString translatedEffect(const QString &english)
     return QCoreApplication::translate("EffectText", qUtf8Printable(english));
 }
 
-// Returns an empty string unless all destinations that have the setting `key` call it the same.
-QString settingLabelOf(const QString &key)
+// Without a connector, this returns an empty string unless all destinations that have the setting
+// `key` call it the same.
+QString settingLabelOf(const QString &key, const ConnectorConfig *connector)
 {
     const QByteArray wanted = key.toUtf8();
     std::set<QString> labels;
     for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
         const auto spec = std::ranges::find(type.properties, wanted, &PropertySpec::key);
-        if (type.mode == ConnectorMode::Destination && spec != type.properties.end())
+        const bool mayBeType = type.mode == ConnectorMode::Destination
+            && (!connector || connector->transportName == type.transportName);
+        if (mayBeType && spec != type.properties.end())
             labels.insert(spec->label);
     }
     return labels.size() == 1
@@ -41,12 +44,14 @@ QString settingLabelOf(const QString &key)
 }
 
 // Turns "settings/remotePort" into "Remote port", and "channelMap/id" into "Variable id".
-QString labelWithinConnector(const QString &name)
+QString labelWithinConnector(const QString &name, const ConnectorConfig *connector)
 {
     const QString kind = name.section(u'/', 0, 0);
     const QString key = name.section(u'/', 1);
-    if (kind == u"settings")
-        return settingLabelOf(key).isEmpty() ? key : settingLabelOf(key);
+    if (kind == u"settings") {
+        const QString label = settingLabelOf(key, connector);
+        return label.isEmpty() ? key : label;
+    }
     if (kind.endsWith(u"Map"))
         return EffectTr::tr("Variable %1").arg(shownFieldName(key));
     if (kind == u"metaData")
@@ -88,7 +93,69 @@ QString objectionTo(const EffectGroup &group, const EditReview &review)
     }
 }
 
-QString messageCountsOf(const EditEffect &effect)
+bool isChangeOfValue(MessageEffect::Kind kind)
+{
+    return kind >= MessageEffect::Kind::ContentChanges && kind <= MessageEffect::Kind::OtherChange;
+}
+
+bool isChangeOfSetting(const MessageEffect &effect)
+{
+    return effect.kind == MessageEffect::Kind::OtherChange && effect.part.contains(u"/settings/");
+}
+
+// Returns a short name for what changes, such as "PID-7" or "Remote port".
+QString nameOfChange(const MessageEffect &effect, const ChannelConfig &channel)
+{
+    if (effect.kind == MessageEffect::Kind::ReplyChanges)
+        return EffectTr::tr("Reply");
+    if (!effect.field.isEmpty())
+        return shownFieldName(effect.field);
+    if (effect.kind == MessageEffect::Kind::ContentChanges)
+        return EffectTr::tr("Content");
+    const QString label = partLabel(effect.part, channel);
+    return effect.part.startsWith(u"write") ? label : label.section(u" · "_s, -1);
+}
+
+QString listOfNames(QStringList names)
+{
+    constexpr qsizetype maxNames = 2;
+    names.removeDuplicates();
+    if (names.size() > maxNames) {
+        return EffectTr::tr("%1 and %2 more")
+            .arg(names.first(maxNames).join(u", "_s), grouped(names.size() - maxNames));
+    }
+    return names.size() == 1 ? names.front() : EffectTr::tr("%1 and %2").arg(names[0], names[1]);
+}
+
+// Returns the counts, in which a message is the same if only a setting changes for it. An edit is
+// not the reason why a stored result was not reproduced.
+EditEffect countedEffect(const EditEffect &effect, ReviewOf subject)
+{
+    using enum MessageEffect::Kind;
+    EditEffect counted{effect.total, effect.groups};
+    for (EffectGroup &group : counted.groups) {
+        if (isChangeOfSetting(group.effect)
+            || (group.effect.kind == NotReproduced && subject == ReviewOf::Edit))
+            group.effect = {Same};
+    }
+    std::ranges::stable_sort(counted.groups, {}, [](const EffectGroup &group) {
+        return std::pair(group.effect.kind, -group.count);
+    });
+    return counted;
+}
+
+// Returns the names of the values that change, the worst and most frequent first.
+QString changedValuesOf(const EditEffect &effect, const ChannelConfig &channel)
+{
+    QStringList names;
+    for (const EffectGroup &group : effect.groups) {
+        if (isChangeOfValue(group.effect.kind) && effect.countOf(group.effect.kind) > 0)
+            names << nameOfChange(group.effect, channel);
+    }
+    return listOfNames(names);
+}
+
+QString messageCountsOf(const EditEffect &effect, const ChannelConfig &channel)
 {
     const int total = int(effect.total);
     if (effect.compared() == 0)
@@ -96,7 +163,10 @@ QString messageCountsOf(const EditEffect &effect)
 
     QStringList parts;
     for (const auto &[count, words, kind] : effectCounts(effect)) {
-        if (parts.isEmpty()) {
+        if (parts.isEmpty() && kind && isChangeOfValue(*kind)) {
+            parts << EffectTr::tr("%1 would change in %2 of %3")
+                         .arg(changedValuesOf(effect, channel), grouped(count), grouped(total));
+        } else if (parts.isEmpty()) {
             parts << EffectTr::tr("%1 of %n message(s) %2", nullptr, total)
                          .arg(grouped(count), translatedEffect(words));
         } else if (kind != MessageEffect::Kind::Same) {
@@ -106,6 +176,20 @@ QString messageCountsOf(const EditEffect &effect)
     if (effect.isPartlyChecked() && effect.countOf(MessageEffect::Kind::PartlyChecked) == 0)
         parts << translatedEffect(u"partly checked"_s);
     return parts.join(u", "_s);
+}
+
+// An edited setting that no run shows is named only if nothing else is, because it may be the
+// cause.
+QStringList changedSettingsOf(const EditReview &review, const EditEffect &counted)
+{
+    QStringList names;
+    for (const EffectGroup &group : review.effect.groups) {
+        if (isChangeOfSetting(group.effect))
+            names << nameOfChange(group.effect, review.edited.channel);
+    }
+    if (counted.different() == 0 && !review.changesSourceType() && !review.changesSourceAddress())
+        names << review.unreplayedEdits;
+    return names;
 }
 
 } // namespace
@@ -136,7 +220,7 @@ QString partLabel(const QString &part, const ChannelConfig &channel)
     const MetaDataId id = connectorOfPart(part);
     const ConnectorConfig *connector = channel.connector(id);
     return u"%1 · %2"_s.arg(connectorLabel(id, connector ? connector->name : QString()).trimmed(),
-                            labelWithinConnector(rest));
+                            labelWithinConnector(rest, connector));
 }
 
 QString shownFieldName(const QString &name)
@@ -189,7 +273,7 @@ QString uncheckedReasonText(const UncheckedMessages &unchecked)
     return translatedEffect(unchecked.reasonText());
 }
 
-QString reviewCountText(const EditReview &review)
+QString reviewCountText(const EditReview &review, ReviewOf subject)
 {
     QStringList parts;
     if (!review.problem.isEmpty())
@@ -198,14 +282,25 @@ QString reviewCountText(const EditReview &review)
         parts << EffectTr::tr("Another type of source");
     if (review.changesSourceAddress())
         parts << EffectTr::tr("The source has another address");
-    if (review.effect.total > 0)
-        parts << messageCountsOf(review.effect);
+
+    const EditEffect counted = countedEffect(review.effect, subject);
+    const QStringList settings = changedSettingsOf(review, counted);
+    const qint64 same = counted.countOf(MessageEffect::Kind::Same);
+    const bool changesSettings = !settings.isEmpty() || review.changesSourceAddress();
+    if (counted.total > 0 && !(changesSettings && same > 0 && same == counted.compared()))
+        parts << messageCountsOf(counted, review.edited.channel);
+    else if (same < counted.total)
+        parts << EffectTr::tr("%n message(s) not checked", nullptr, int(counted.total - same));
+    if (!settings.isEmpty()) {
+        parts.insert(counted.different() > 0 ? parts.size() : 0,
+                     EffectTr::tr("%1 would change").arg(listOfNames(settings)));
+    }
     if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
         parts << EffectTr::tr("%n test(s) expect another result", nullptr, int(tests));
 
     // "No change" alone would promise more than the messages can show.
-    if (parts.size() == 1 && review.effect.different() == 0 && review.uncheckedEdits > 0)
-        parts << EffectTr::tr("%n edit(s) not checked", nullptr, review.uncheckedEdits);
+    if (parts.size() == 1 && counted.different() == 0 && review.unreachedEdits > 0)
+        parts << EffectTr::tr("%n edit(s) not checked", nullptr, review.unreachedEdits);
     return parts.isEmpty() ? EffectTr::tr("No messages to check") : parts.join(u" · "_s);
 }
 
@@ -217,7 +312,7 @@ Token reviewCountColor(const EditReview &review)
         return Token::Warning;
     if (review.effect.total > 0 && review.effect.groups.empty())
         return Token::Warning;
-    return effectColor(review.effect.worstKind());
+    return effectColor(countedEffect(review.effect, ReviewOf::Edit).worstKind());
 }
 
 QStringList objectionsTo(const EditReview &review)

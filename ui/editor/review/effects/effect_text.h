@@ -25,8 +25,11 @@ Token effectColor(MessageEffect::Kind kind);
 /// Returns text such as "too large".
 QString uncheckedReasonText(const UncheckedMessages &unchecked);
 
-/// Returns text such as "12 of 200 messages would now fail, 151 would change".
-QString reviewCountText(const EditReview &review);
+/// What a review compares with the stored messages or the deployed version.
+enum class ReviewOf { Edit, UneditedChannel };
+/// Returns text such as "12 of 200 messages would now fail, 151 would change" or "PID-7 would
+/// change in 48 of 64". Settings are named without a count.
+QString reviewCountText(const EditReview &review, ReviewOf subject = ReviewOf::Edit);
 Token reviewCountColor(const EditReview &review);
 /// Returns a sentence for each reason why a deployment stops, the worst first.
 QStringList objectionsTo(const EditReview &review);
