@@ -667,6 +667,11 @@ Result<Path> readField(const QString &text, const FieldLookup &lookup)
     return found.path;
 }
 
+bool isKnownField(const QString &text, const FieldLookup &lookup)
+{
+    return findField(text.trimmed(), lookup).isKnown;
+}
+
 Result<Path> readList(const QString &text, const FieldLookup &lookup)
 {
     if (lookup.format.kind == FormatKind::Csv && text.trimmed() == u"row")

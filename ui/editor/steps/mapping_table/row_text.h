@@ -50,6 +50,8 @@ struct FieldLookup
 /// Reads the reverse of shownField(). The field need not be in the tree. Fails with Invalid if the
 /// format can have no such.
 Result<mapping::Path> readField(const QString &text, const FieldLookup &lookup);
+/// Returns whether readField() gives a field that the tree or the standard has.
+bool isKnownField(const QString &text, const FieldLookup &lookup);
 /// Like readField(), but makes the last part the list of a loop.
 Result<mapping::Path> readList(const QString &text, const FieldLookup &lookup);
 /// Returns the path that stands for all items like the one at `field`, in any group of segments.

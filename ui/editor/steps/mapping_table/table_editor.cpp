@@ -333,9 +333,10 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
                              [=, this](const QString &one) { return editCell(path, column, one); });
             });
     connect(&steps, &StepListPane::targetTyped, this,
-            [this](const QString &text) { report(addTarget(text)); });
+            [this](const QString &text) { report(addTarget(withLoopOfTarget(text))); });
     connect(&steps, &StepListPane::rowTyped, this,
-            [this](const QString &target, const QString &source) {
+            [this](const QString &typed, const QString &source) {
+                const QString target = withLoopOfTarget(typed);
                 submitSource(source, typedTarget(target),
                              [=, this](const QString &one) { return addRow(target, one); });
             });
@@ -650,6 +651,41 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
         m_steps.showFailure(applied.error(),
                             mayBeText ? [=] { finish(quoted); } : std::function<void()>());
     }
+}
+
+// The rows of a loop leave out the path to their item, so a new target may do the same. Returns the
+// whole path if only the item of a loop has the field. The last loop is tried first.
+QString TableEditor::withLoopOfTarget(const QString &text) const
+{
+    const mapping::Table &table = m_steps.table();
+    const mapping::Format &format = table.targetFormat();
+    if (format.kind == mapping::Format::Kind::Hl7 || isKnownField(text, targetLookup({})))
+        return text;
+
+    QString whole = text;
+    const auto search = [&](const auto &self, const std::vector<mapping::Row> &rows,
+                            const std::vector<mapping::Loop> &around) -> void {
+        for (const mapping::Row &row : rows) {
+            const auto *loop = std::get_if<mapping::Loop>(&row.content);
+            if (!loop || !row.isEnabled)
+                continue;
+            std::vector<mapping::Loop> loops = around;
+            loops.push_back(*loop);
+            if (isKnownField(text, targetLookup(loops))) {
+                mapping::Path path = *readField(text, targetLookup(loops));
+                for (auto outer = loops.rbegin(); outer != loops.rend(); ++outer) {
+                    if (outer->templateItem && startsWith(path, outer->target))
+                        path[outer->target.size() - 1].index = *outer->templateItem;
+                }
+                for (mapping::PathPart &part : path)
+                    part.index = part.index == mapping::PathPart::current ? 0 : part.index;
+                whole = shownField(path, format, mapping::FirstItem::Implied);
+            }
+            self(self, row.rows, loops);
+        }
+    };
+    search(search, table.rows, {});
+    return whole;
 }
 
 mapping::Path TableEditor::typedTarget(const QString &text) const

@@ -58,6 +58,7 @@ private:
     Result<Choices> planBranches(const FieldDrag &source, const FieldDrag &target);
     using ApplySource = std::function<Result<void>(const QString &text)>;
     void submitSource(const QString &text, const mapping::Path &target, const ApplySource &apply);
+    QString withLoopOfTarget(const QString &text) const;
     mapping::Path typedTarget(const QString &text) const;
     Result<mapping::Path> readRemovedField(const QString &text,
                                            const std::vector<mapping::Loop> &loops) const;

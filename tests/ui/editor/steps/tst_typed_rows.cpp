@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests how typed targets and sources are read, and what the editor of a row offers.
+#include "tests/support/test_main.h"
+#include "tests/ui/editor/steps/steps_fixture.h"
+#include "ui/common/document/data_type_edits.h"
+
+namespace tst_typed_rows {
+
+using namespace millrace;
+using namespace millrace::test;
+using namespace millrace::ui;
+using namespace millrace::ui::test;
+
+constexpr StepList transformer{0, StepPart::Transformer};
+const QByteArray header = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\r";
+const QByteArray sample = header + "PID|1||9^^^^MR||Doe^Jane||19700101\rPV1|1|I\rOBX|1|NM|K||7\r";
+
+class TestTypedRows : public QObject
+{
+    Q_OBJECT
+
+    void start(const QString &inboundType, const QByteArray &input, const QString &outboundType,
+               const QByteArray &outboundTemplate)
+    {
+        m_editor->start(transformer, input, [&](PropertyTree &tree) {
+            for (const auto &[side, name] : {std::pair(TemplateSide::Inbound, inboundType),
+                                             std::pair(TemplateSide::Outbound, outboundType)}) {
+                setTransformerDataType(
+                    tree, transformer, side,
+                    *std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name));
+            }
+            setMessageTemplate(tree, transformer, TemplateSide::Outbound, outboundTemplate);
+        });
+    }
+    QByteArray output(const QByteArray &input) const
+    {
+        return m_editor->run({input}).front().encoded.value_or(Content()).data.replace('"', '\'');
+    }
+
+    std::unique_ptr<StepsEditor> m_editor;
+
+private Q_SLOTS:
+    void init() { m_editor = std::make_unique<StepsEditor>(); }
+    void cleanup() { m_editor.reset(); }
+
+    void aTargetBelowALoopMayLeaveOutItsItem()
+    {
+        const QByteArray input = R"({"lines":[{"no":"a","sum":"1"},{"no":"b","sum":"2"}]})";
+        start(u"JSON"_s, input, u"JSON"_s, R"({"claims":[{"id":"x","paid":"99"}]})");
+        m_editor->typeRow(u"$.claims[0].id"_s, u"$.lines.no"_s);
+        m_editor->answer(0);
+        m_editor->typeRow(u"paid"_s, u"$.lines.sum"_s);
+        m_editor->typeRow(u"note"_s, u"\"new\""_s);
+        QCOMPARE(output(input).simplified().replace(' ', ""),
+                 "{'claims':[{'id':'a','paid':'1'},{'id':'b','paid':'2'}],'note':'new'}");
+    }
+};
+
+MILLRACE_GUI_TEST(TestTypedRows)
+
+} // namespace tst_typed_rows
+
+#include "tst_typed_rows.moc"
