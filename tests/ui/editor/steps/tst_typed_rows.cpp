@@ -54,6 +54,26 @@ private Q_SLOTS:
         QCOMPARE(output(input).simplified().replace(' ', ""),
                  "{'claims':[{'id':'a','paid':'1'},{'id':'b','paid':'2'}],'note':'new'}");
     }
+
+    void aSegmentIsCopiedFromItsName()
+    {
+        const QByteArray query = "QPD|Z34^History|7|1^^^^MR~2^^^^SS\r";
+        start(u"HL7V2"_s, header + query, u"HL7V2"_s, header + "QAK|\rQPD|x\r");
+        m_editor->typeRow(u"QPD"_s, u"QPD"_s);
+        m_editor->typeRow(u"QAK-1"_s, u"QAK"_s);
+        QCOMPARE(output(header + query), header + "QAK|QAK\r" + query);
+    }
+
+    void anX12ElementMayHaveTheNameOfTheGuides()
+    {
+        const QByteArray input = "ST*835*1~TRN*1*4711~NM1*QC*1*Doe~N3*Main~SVC*HC:99213*5~SE*6*1~";
+        start(u"EDI/X12"_s, input, u"JSON"_s, "{}");
+        for (const QString &name : {u"TRN02"_s, u"NM103"_s, u"N301"_s, u"SVC01-2"_s, u"CO45"_s})
+            m_editor->typeRow(name.left(2), name);
+        m_editor->typeRow(u"missing"_s, u"TRN09"_s);
+        QCOMPARE(output(input).simplified().replace(' ', ""),
+                 "{'TR':'4711','NM':'Doe','N3':'Main','SV':'99213','CO':'CO45'}");
+    }
 };
 
 MILLRACE_GUI_TEST(TestTypedRows)

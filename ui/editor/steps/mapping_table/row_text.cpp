@@ -312,9 +312,22 @@ QString withoutStage(const QString &text)
     return FieldSelector::parse(path) ? path : text;
 }
 
+// The guides of X12 call the element TRN-2 "TRN02", and the component CLM-5.1 "CLM05-1".
+QString withoutGuideName(const QString &text, const mapping::Format &format)
+{
+    static const QRegularExpression name(uR"(^([A-Z][A-Z0-9]{1,2})(\d\d)(?:-(\d+))?$)"_s);
+    const QRegularExpressionMatch match = name.match(text);
+    if (format.records != RecordLayout::Segments || format.kind == FormatKind::Hl7
+        || !match.hasMatch())
+        return text;
+    return u"%1-%2.%3"_s.arg(match.captured(1))
+        .arg(match.captured(2).toInt())
+        .arg(std::max(1, match.captured(3).toInt()));
+}
+
 FoundField findField(const QString &written, const FieldLookup &lookup)
 {
-    const QString text = withoutStage(written);
+    const QString text = withoutGuideName(withoutStage(written), lookup.format);
     const bool hasNames = lookup.format.kind != FormatKind::Hl7
         && lookup.format.kind != FormatKind::Other;
     Path typed = hasNames ? typedFullPath(text, lookup.format) : Path();
@@ -452,7 +465,10 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
     if (lookup.format.kind == FormatKind::Json && text.contains(jsonPath))
         return true;
 
-    const QString first = firstName.match(text).captured();
+    // A code such as CO45 has that form too, but does not begin with a segment of the sample.
+    const QString element = withoutGuideName(text, lookup.format);
+    const QString first = element == text ? firstName.match(text).captured()
+                                          : element.section(u'-', 0, 0);
     return std::ranges::any_of(lookup.fields, [&](const Path &field) {
         return isMisspelling(text, field.back().name)
             || (!first.isEmpty() && first == field.back().name);
@@ -714,6 +730,13 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         }
         if (const std::optional<mapping::Source> source = findSource(piece, lookup))
             return source;
+        // For any other target, the name of a segment such as ADD is a text.
+        if (lookup.format.kind == FormatKind::Hl7 && !assignment.target.empty()
+            && isHl7Segment(assignment.target.back())) {
+            const Path segment = findField(piece, lookup).path;
+            if (!segment.empty() && segment.back().name == assignment.target.back().name)
+                return mapping::Source{SourceKind::Field, segment};
+        }
         return splitOutsideQuotes(piece, u"+"_s).size() == 1 ? findPickedField(piece, lookup)
                                                              : std::nullopt;
     };
