@@ -74,6 +74,14 @@ private Q_SLOTS:
         QCOMPARE(output(input).simplified().replace(' ', ""),
                  "{'TR':'4711','NM':'Doe','N3':'Main','SV':'99213','CO':'CO45'}");
     }
+
+    void componentsOfAnUnknownFieldMayHaveSubcomponents()
+    {
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"MSH-22"_s, u"Smith & Sons^^^^^GH&1.2.3&ISO"_s);
+        m_editor->answer(1);
+        QVERIFY(output(sample).contains("|Smith \\T\\ Sons^^^^^GH&1.2.3&ISO\r"));
+    }
 };
 
 MILLRACE_GUI_TEST(TestTypedRows)

@@ -880,10 +880,13 @@ QString withComponents(const QString &text, const Path &target)
 {
     const QString segment = target.back().name.section(u'.', 0, 0);
     const int number = target.back().name.section(u'.', 1).toInt();
+    const bool hasUnknownType = Hl7Names().element(segment, number).isEmpty()
+        || target.back().name == u"OBX.5";
     QStringList components = text.split(u'^');
     for (int at = 0; at < components.size(); ++at) {
         // As in GH&1.2.3&ISO, but not as in Smith & Sons.
-        const bool hasParts = !Hl7Names().element(segment, number, at + 1, 2).isEmpty();
+        const bool hasParts = hasUnknownType
+            || !Hl7Names().element(segment, number, at + 1, 2).isEmpty();
         if (hasParts && !components[at].contains(u" & "))
             components[at].replace(u'&', mapping::subcomponentMark);
     }
