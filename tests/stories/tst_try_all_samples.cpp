@@ -684,7 +684,7 @@ private Q_SLOTS:
         start(raw);
         const QByteArray csv = "id;name\n1;Doe, Jo\n";
         session().samples().addFiles({m_workspace->file(u"results.csv"_s, csv)});
-        QVERIFY(m_user->clickLink(u"Read it so"_s) && waitForIdle());
+        QVERIFY(m_user->clickLink(u"Use this format"_s) && waitForIdle());
         QVERIFY(formatsOf(document().tree(), {}).inbound.hasHeader);
         QCOMPARE(session().lastRun()->messages().front().connectorMessages.back().encoded->data,
                  csv);
@@ -702,7 +702,7 @@ private Q_SLOTS:
         VERIFY_CONTAINS(m_user->see<MessageBar>("previewBar")->text(),
                         u"CSV with header, separated by “;”"_s);
         m_user->keepScreen("samples-offer");
-        QVERIFY(m_user->clickLink(u"Read it so"_s) && waitForIdle());
+        QVERIFY(m_user->clickLink(u"Use this format"_s) && waitForIdle());
         QVERIFY(!m_user->find("previewBar"));
         QVERIFY(formatsOf(document().tree(), {}).inbound.hasHeader);
         QVERIFY(formatsOf(document().tree(), {1}).inbound.hasHeader);

@@ -150,6 +150,16 @@ bool takesPick(const Source &source, const Assignment &assignment, const Table &
             && source.field.back().index == PathPart::single);
 }
 
+bool isSingleValue(const Path &path, Format::Kind kind)
+{
+    const auto meansSeveralSegments = [](const PathPart &part) {
+        return part.index == PathPart::single && !part.name.contains(u'.')
+            && hl7SegmentMayRepeat(part.name);
+    };
+    return valueTypeOf(path, kind) == ValueType::Value && !keepsRepetitionsApart(path, kind)
+        && !isCompositeField(path.back()) && std::ranges::none_of(path, meansSeveralSegments);
+}
+
 int keptPartLevels(const Assignment &assignment, const Table &table)
 {
     using enum Conversion::Kind;

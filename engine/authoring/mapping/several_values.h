@@ -26,6 +26,9 @@ bool keepsRepetitionsApart(const Path &path, Format::Kind kind);
 /// Returns whether Source::pick applies to `source`, which is one of those of `assignment`.
 bool takesPick(const Source &source, const Assignment &assignment, const Table &table);
 
+/// Returns whether HL7 allows only one value without parts at `path`, as in PID-7.
+bool isSingleValue(const Path &path, Format::Kind kind);
+
 /// Returns how many levels of an HL7 value's parts do not silently become one text in `assignment`:
 /// 2 for components and subcomponents, 1 for only the latter, or 0.
 int keptPartLevels(const Assignment &assignment, const Table &table);

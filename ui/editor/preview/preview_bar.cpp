@@ -121,7 +121,7 @@ bool PreviewBar::offerFormat(PreviewSession &session)
         if (!done)
             session.fail(done.error().message);
     };
-    std::vector<Link> links{{tr("Read it so"), [use, format] { use(*format); }}};
+    std::vector<Link> links{{tr("Use this format"), [use, format] { use(*format); }}};
     // A first row of names looks like titles too, and must not be lost to a guess.
     if (format->hasHeader) {
         links.push_back({tr("It has no header"), [this, use, format] {

@@ -844,7 +844,6 @@ void SamplePane::showTreeMenu(const QPoint &position)
     if (row.flags() & Qt::ItemIsEditable) {
         menu->addAction(tr("Set to a value or field…") + u"\tF2"_s, this,
                         [this, field] { editValue(field); });
-        menu->addAction(tr("Clear"), this, [this, field] { Q_EMIT valueTyped(field, u"\"\""_s); });
     }
 
     if (m_model->facts(m_proxy->mapToSource(row)).isPaged) {

@@ -76,8 +76,10 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
         std::tie(text, ink) = resultOf(index);
     if (index.column() == ConversionColumn && text.isEmpty()
         && (isLoop || option.state & QStyle::State_Selected))
-        std::tie(text, ink) = std::pair(
-            isLoop ? StepDelegate::tr("Only if…") : StepDelegate::tr("Convert…"), Token::Text2);
+        std::tie(text, ink) = std::pair(index.data(ConvertibleRole).toBool()
+                                            ? StepDelegate::tr("Convert…")
+                                            : StepDelegate::tr("Only if…"),
+                                        Token::Text2);
     QFont font = option.font;
     font.setBold(isLoop && index.column() < ConversionColumn);
     QRect free = StepDelegate::textRect(option, index);

@@ -239,7 +239,10 @@ void StepForm::addRow(const StepField &field)
     connect(row.input, &StepInput::entered, this, [this, input = row.input] {
         m_entered = input;
         const StepField &own = input->field();
-        m_help->setText(own.help.isEmpty() ? QString() : u"%1: %2"_s.arg(own.label, own.help));
+        // The help of Condition is about JavaScript, which a named field does not need.
+        const bool isNamed = shownStep().value_or(PropertyTree()).child("fieldName") != nullptr;
+        const bool hasHelp = !own.help.isEmpty() && !(own.path == "condition" && isNamed);
+        m_help->setText(hasHelp ? u"%1: %2"_s.arg(own.label, own.help) : QString());
     });
 
     connect(row.input, &StepInput::left, this, [this, location] {

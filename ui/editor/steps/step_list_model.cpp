@@ -268,6 +268,7 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     case TargetLabelRole: return row.cells ? row.cells->label : QVariant();
     case CellTextRole: return cellText(row, index.column());
     case LoopRole: return row.cells && row.kind == StepKind::Iterator;
+    case ConvertibleRole: return row.cells && row.cells->takesConversions;
     case GeneratedRole: return row.isGenerated;
     case NumberRole: return row.path.size() == 1 ? row.number : QString();
     case WarningRole: return warningsOf(row);

@@ -97,7 +97,6 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_treesButton->setAccessibleName(m_showTrees->text());
     m_treesButton->setFocusPolicy(Qt::TabFocus);
     m_steps->header()->addButton(m_treesButton);
-    m_steps->setStepCommands(m_step->commands());
     m_preview = new StepPreview(previews, *m_document, *m_steps, *m_step, *m_trees, this);
     m_sideTabs = new SideTabs(m_trees, m_preview->workbench()->referenceCommand(), this);
     m_columns->addWidget(m_sideTabs);
@@ -106,6 +105,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_step->form()->setInboundTree(m_trees->inbound());
     m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
                               this);
+    m_steps->setStepCommands(QList{m_table->conditionCommand()} + m_step->commands());
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

@@ -391,8 +391,8 @@ private Q_SLOTS:
     {
         m_editor->start(transformer, sample);
         m_editor->typeRow(u"PV1-1"_s, u"ER"_s);
-        clickConversion();
-        m_editor->answer(int(QApplication::activePopupWidget()->actions().size()) - 1);
+        m_editor->find<QAction>("steps.onlyIf")->trigger();
+        m_editor->activate();
         fill(u"PV1-2"_s, Equals, u"E"_s);
         confirmCondition();
         QCOMPARE(cell(ConversionColumn), u"Only if PV1-2 = E"_s);

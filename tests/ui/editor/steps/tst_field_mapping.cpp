@@ -267,7 +267,7 @@ private Q_SLOTS:
         row("PID-3.1 where PID-3.5 is MR, PI",
             "This condition takes one value. Use a loop for several, or quotation marks for a text "
             "with a comma.");
-        row(" ", "The source is missing. To clear the target, type \"\".");
+        row(" ", "The source is missing. To clear the target, type Remove.");
         row("PID-8 + sex", "\"sex\" is not an inbound field. Put text in quotation marks.");
     }
     void readsTypedSources()

@@ -4,6 +4,8 @@
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "ui/common/document/data_type_edits.h"
 
+#include <QLabel>
+
 namespace tst_typed_rows {
 
 using namespace millrace;
@@ -35,6 +37,18 @@ class TestTypedRows : public QObject
     QByteArray output(const QByteArray &input) const
     {
         return m_editor->run({input}).front().encoded.value_or(Content()).data.replace('"', '\'');
+    }
+    // Closes the menu that is open, and returns its entries.
+    QString takeMenu() const
+    {
+        QStringList texts;
+        if (QWidget *menu = QApplication::activePopupWidget()) {
+            for (const QAction *action : menu->actions())
+                texts << action->text();
+            menu->close();
+            m_editor->activate();
+        }
+        return texts.join(u'|');
     }
 
     std::unique_ptr<StepsEditor> m_editor;
@@ -81,6 +95,54 @@ private Q_SLOTS:
         m_editor->typeRow(u"MSH-22"_s, u"Smith & Sons^^^^^GH&1.2.3&ISO"_s);
         m_editor->answer(1);
         QVERIFY(output(sample).contains("|Smith \\T\\ Sons^^^^^GH&1.2.3&ISO\r"));
+    }
+
+    void removingAsksOnlyWhereNotesCanFollow()
+    {
+        const auto asks = [this](const QString &segment, const QByteArray &input) {
+            cleanup(); // A canceled question leaves its target in the line.
+            init();
+            m_editor->start(transformer, input);
+            m_editor->typeRow(segment, u"Remove"_s);
+            return takeMenu().contains(u"with its notes");
+        };
+        QVERIFY(asks(u"OBX"_s, sample) && asks(u"PID"_s, sample));
+        QVERIFY(asks(u"PV1"_s, header + "PV1|1|I\rNTE|1||x\r"));
+        QVERIFY(!asks(u"PV1"_s, sample));
+        QVERIFY(!output(sample).contains("PV1")
+                && !m_editor->current().data(ConvertibleRole).toBool());
+    }
+
+    void convertOffersOnlyWhatApplies()
+    {
+        const auto menuFor = [this](const QString &source, const QByteArray &input = sample) {
+            m_editor->start(transformer, input);
+            m_editor->typeRow(u"${value}"_s, source);
+            m_editor->steps().editCell(ConversionColumn);
+            return takeMenu();
+        };
+        const QString plain = menuFor(u"PID-7"_s);
+        QVERIFY(plain.contains(u"Trim") && !plain.contains(u"several")
+                && !plain.contains(u"Only if"));
+        QVERIFY(m_editor->current().data(ConvertibleRole).toBool());
+        QVERIFY(menuFor(u"PID-7"_s, header + "PID|||||||1970~1971\r").contains(u"several"));
+        QVERIFY(menuFor(u"PID-3.1"_s).contains(u"several")
+                && menuFor(u"OBX-2"_s).contains(u"several"));
+        QVERIFY(menuFor(u"PID-7 only if PV1-2 = I"_s).contains(u"Only if"));
+    }
+
+    void onlyAnExpressionGetsTheHintAboutToString()
+    {
+        const auto helpFor = [this](const QString &field) {
+            m_editor->start({0, StepPart::Filter}, sample);
+            m_editor->add(StepKind::RuleBuilder);
+            m_editor->typeField(field);
+            m_editor->find("step.field")->setFocus();
+            m_editor->find("step.condition")->setFocus();
+            return m_editor->find<QLabel>("stepHelp")->text();
+        };
+        QVERIFY(helpFor(u"$('ward')"_s).contains(u".toString()"));
+        QVERIFY(!helpFor(u"PV1-2"_s).contains(u".toString()"));
     }
 };
 

@@ -640,6 +640,7 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     RowCells cells{shownField(target, table.targetFormat(),
                               assignment->isRemoval() ? FirstItem::Named : first),
                    sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
+    cells.takesConversions = !assignment->isRemoval();
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);
         cells.label = assignment->map == u"channelMap" ? QString() : assignment->map;
@@ -745,7 +746,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
     std::vector<mapping::Source> sources;
     if (whole.isEmpty())
         return Error{ErrorCode::Invalid,
-                     RowText::tr("The source is missing. To clear the target, type \"\".")};
+                     RowText::tr("The source is missing. To clear the target, type Remove.")};
 
     if (whole.startsWith(u'=')) {
         // A variable may be meant for a script, which expects the escape sequences.

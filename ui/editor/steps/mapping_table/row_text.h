@@ -31,6 +31,7 @@ struct RowCells
     QString source;
     QString conversion;
     QString label = {}; ///< The name of the target in HL7 v2.
+    bool takesConversions = false; ///< A loop or removal takes only a condition.
 
     bool operator==(const RowCells &) const = default;
 };

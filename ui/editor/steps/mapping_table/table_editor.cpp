@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
@@ -17,6 +18,7 @@
 #include "ui/editor/steps/typed_values.h"
 
 #include <QMenu>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -220,12 +222,23 @@ void changePaths(mapping::Row &row, StepColumn column,
         changePaths(inner, column, change);
 }
 
-// An order takes its notes along anyway.
-bool mayHaveNotes(const mapping::Path &target, mapping::Format::Kind kind)
+// Returns whether notes can follow the segment `target`, by the standard or in the tree. An order
+// takes them along anyway.
+bool mayHaveNotes(const mapping::Path &target, const FieldLookup &lookup)
 {
     static const QStringList others{u"NTE"_s, u"OBR"_s, u"ORC"_s};
-    return kind == mapping::Format::Kind::Hl7 && !target.empty() && hl7Depth(target) == 0
-        && !others.contains(target.back().name) && !target.back().name.startsWith(u'Z');
+    if (lookup.format.kind != mapping::Format::Kind::Hl7 || target.empty() || hl7Depth(target) > 0
+        || others.contains(target.back().name) || target.back().name.startsWith(u'Z'))
+        return false;
+
+    QStringList segments{lookup.format.structure, mapping::commonHl7Structure(), u"|"_s};
+    for (const mapping::Path &field : lookup.fields) {
+        if (hl7Depth(field) == 0)
+            segments << field.back().name;
+    }
+    const QRegularExpression withNotes(
+        uR"(%1\*? \(?((PD1|ARV|TQ1)\*? )*(NTE|PRT|TCD|SID))"_s.arg(target.back().name));
+    return segments.join(u' ').contains(withNotes);
 }
 
 // Applies the condition of each answer's row where that answer has put it. Answers that cannot have
@@ -290,8 +303,12 @@ struct RowFields
 TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, MessageTrees &trees,
                          PreviewPane &preview, QObject *parent)
     : QObject(parent), m_document(document), m_steps(steps), m_trees(trees), m_preview(preview),
-      m_map(new QAction(tr("Map the selected fields"), this))
+      m_map(new QAction(tr("Map the selected fields"), this)),
+      m_onlyIf(new QAction(tr("Only if…"), this))
 {
+    m_onlyIf->setObjectName(u"steps.onlyIf"_s);
+    m_onlyIf->setEnabled(false);
+    connect(m_onlyIf, &QAction::triggered, this, &TableEditor::editCondition);
     m_map->setObjectName(u"steps.map"_s);
     m_map->setShortcut(QKeySequence(u"Ctrl+L"_s));
     m_map->setShortcutContext(Qt::WidgetShortcut);
@@ -427,6 +444,7 @@ void TableEditor::markOutput()
     const mapping::Row *row = rowAt(table, m_steps.currentRow());
     const auto *assignment = row ? std::get_if<Assignment>(&row->content) : nullptr;
     const auto *loop = row ? std::get_if<mapping::Loop>(&row->content) : nullptr;
+    m_onlyIf->setEnabled(assignment || loop);
     mapping::Path target = loop ? loop->target : mapping::Path();
     MarkedValues marked = MarkedValues::All;
     if (assignment && !assignment->isRemoval()) {
@@ -614,7 +632,7 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
     const bool isReadable = readSources(source, sourceLookup({}), read).ok();
     using enum mapping::Source::Kind;
     if (read.sources == std::vector<mapping::Source>{{Removal}}
-        && mayHaveNotes(target, format.kind)) {
+        && mayHaveNotes(target, targetLookup({}))) {
         const QString segment = target.back().name;
         return choose(tr("Remove the notes of %1 too?").arg(segment),
                       {tr("%1 with its notes").arg(segment), tr("Only %1").arg(segment)},
@@ -998,10 +1016,10 @@ void TableEditor::editConversions(const QPoint &position)
 
     QMenu *menu = conversionMenu(subject, &m_steps, accept);
     addValueChoices(menu, *assignment, table, sourceLookup(loopsAround(table, row)), accept);
-    menu->addSeparator();
-    QAction *onlyIf = menu->addAction(tr("Only if…"), this, &TableEditor::editCondition);
-    onlyIf->setCheckable(true);
-    onlyIf->setChecked(assignment->condition.has_value());
+    if (assignment->condition) { // The cell shows it.
+        menu->addSeparator();
+        menu->addAction(m_onlyIf);
+    }
     menu->popup(position);
 }
 

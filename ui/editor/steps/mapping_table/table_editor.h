@@ -34,8 +34,10 @@ public:
     TableEditor(ChannelDocument &document, StepListPane &steps, MessageTrees &trees,
                 PreviewPane &preview, QObject *parent);
 
-    /// Returns the command that maps the selected fields. Its objectName() is its ID.
-    QList<QAction *> commands() const { return {m_map}; }
+    /// Returns the editor's commands. The objectName() of each is its ID.
+    QList<QAction *> commands() const { return {m_map, m_onlyIf}; }
+    /// Returns the one that edits the condition of the current row.
+    QAction *conditionCommand() const { return m_onlyIf; }
     /// Selects the sources and the target of the current row in the trees.
     void selectFieldsOfRow();
 
@@ -86,6 +88,7 @@ private:
     MessageTrees &m_trees;
     PreviewPane &m_preview;
     QAction *m_map;
+    QAction *m_onlyIf;
 };
 
 } // namespace millrace::ui

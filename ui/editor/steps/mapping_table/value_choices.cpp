@@ -123,7 +123,8 @@ void addPickEntries(QMenu *menu, const mapping::Source &source, const FieldLooku
     menu->addSeparator();
     menu->addAction(ValueChoices::tr("If %1 has several values:").arg(name))->setEnabled(false);
     for (const auto &[pick, text] :
-         {std::pair(ValuePick::Unchosen, ValueChoices::tr("Warn if they do not fit")),
+         {std::pair(ValuePick::Unchosen,
+                    ValueChoices::tr("Warn unless the target can hold them all")),
           std::pair(ValuePick::First, ValueChoices::tr("Take the first")),
           std::pair(ValuePick::All, ValueChoices::tr("Take all"))}) {
         const mapping::Source chosen{source.kind, source.field, {}, pick};
@@ -132,6 +133,17 @@ void addPickEntries(QMenu *menu, const mapping::Source &source, const FieldLooku
     mark(menu->addAction(ValueChoices::tr("Take the one where…"), owner,
                          [=] { askForQualifier(source, lookup, owner, accept); }),
          isQualified(source));
+}
+
+// A sender may repeat a field against the standard, so the sample counts too.
+bool hasChoiceOfValues(const mapping::Source &source, const FieldLookup &lookup)
+{
+    const auto isRepetition = [&source](const mapping::Path &known) {
+        return known.back().index > 0 && known.back().name.contains(u'.')
+            && std::ranges::count(source.field, known.back().name, &mapping::PathPart::name) > 0;
+    };
+    return source.pick != ValuePick::Unchosen || !isSingleValue(source.field, lookup.format.kind)
+        || std::ranges::any_of(lookup.fields, isRepetition);
 }
 
 // Returns the first row of a CSV column, or the first part of an HL7 field whose parts would become
@@ -167,7 +179,7 @@ void addValueChoices(QMenu *menu, const mapping::Assignment &assignment,
             changed.sources[at] = chosen;
             accept(changed);
         };
-        if (takesPick(source, assignment, table))
+        if (takesPick(source, assignment, table) && hasChoiceOfValues(source, lookup))
             addPickEntries(menu, source, lookup, change);
         else
             menu->addSeparator();
