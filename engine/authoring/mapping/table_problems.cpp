@@ -163,15 +163,23 @@ bool hasUncheckedHeader(const PropertyTree &transformer, const Table &table)
         && !fitsColumnNames(recordedHeader(*properties), table.inbound.columnNames);
 }
 
+bool appendsOutput(const PropertyTree &destination)
+{
+    const PropertyTree *settings = destination.child("properties");
+    return settings && destination.value("transportName") == "File Writer"
+        && destination.flag("enabled", true) && settings->flag("outputAppend", true)
+        && !settings->flag("errorOnExists", false) && !settings->flag("temporary", false)
+        && settings->value("template").contains("message.encodedData");
+}
+
 // Returns whether `destination` appends the output of several messages to one file. A variable in
 // the path may give each its own, unless it is the date, the channel or a file that was split.
 bool appendsToSharedFile(const PropertyTree &destination, Arrival arrival)
 {
-    const PropertyTree *settings = destination.child("properties");
-    if (!settings || destination.value("transportName") != "File Writer"
-        || !destination.flag("enabled", true))
+    if (!appendsOutput(destination))
         return false;
 
+    const PropertyTree *settings = destination.child("properties");
     QString path = settings->string("outputPattern");
     static const QRegularExpression shared(uR"(\$\{?(date\.get|DATE|channelName|channelId)\b)"_s);
     path.remove(shared);
@@ -179,10 +187,18 @@ bool appendsToSharedFile(const PropertyTree &destination, Arrival arrival)
         path.remove(u"${originalFilename}"_s);
     // A variable at the start of the directory is a configured folder.
     path += settings->string("host").mid(1).remove(shared);
-    const bool appends = settings->flag("outputAppend", true)
-        && !settings->flag("errorOnExists", false) && !settings->flag("temporary", false);
-    return appends && !path.contains(u'$')
-        && settings->value("template").contains("message.encodedData");
+    return !path.contains(u'$');
+}
+
+// A name from the message, such as ${accession}.xml, comes again with a corrected report.
+bool appendsXmlDocuments(const PropertyTree &destination)
+{
+    static const QRegularExpression unique(
+        uR"(\$!?\{?(message\.messageId|UUID|COUNT|SYSTIME)\b)"_s);
+    const QString type = destination.trimmed("transformer/outboundDataType");
+    return (type == u"XML" || type == u"HL7V3") && appendsOutput(destination)
+        && !destination.string("properties/outputPattern").contains(unique)
+        && !destination.string("properties/host").contains(unique);
 }
 
 class TableChecker
@@ -398,6 +414,13 @@ std::vector<ChannelProblem> checkTables(const PropertyTree &channel)
 {
     std::vector<ChannelProblem> problems;
     const auto check = [&](const PropertyTree &connector) {
+        if (appendsXmlDocuments(connector)) {
+            const auto id = MetaDataId(connector.number("metaDataId", 0));
+            problems.push_back(
+                {diagnostic("repeated-header/xml"_code),
+                 {id, ProblemPart::Properties, u"outputAppend"_s},
+                 u"Destination %1 \"%2\""_s.arg(QString::number(id), connector.string("name"))});
+        }
         for (const auto &[name, part] :
              {std::pair("transformer", ProblemPart::Transformer),
               std::pair("responseTransformer", ProblemPart::ResponseTransformer)}) {

@@ -778,12 +778,16 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "this overwrites the variable \"%1\" of step %2 before anything has read it. "
                     "Rename one of the two."}}},
         {.code = "repeated-header",
-         .meaning = "A mapping table writes CSV with a header, and a File Writer appends it to a "
-                    "file that several messages share.",
+         .meaning =
+             "A File Writer appends XML, or the CSV of a mapping table with its header, to a "
+             "file that several messages may share.",
          .texts =
              {{"",
                "\"%1\" appends to one file, which gets the CSV header again with each message. Put "
-               "${message.messageId} in its File name, or write the CSV without a header."}}},
+               "${message.messageId} in its File name, or write the CSV without a header."},
+              {"xml",
+               "a second message with the same file name is appended, so that the file has two "
+               "XML roots. Put ${message.messageId} in the File name, or do not append."}}},
         {.code = "stale-helper",
          .meaning = "A helper on a built-in object is defined only once, and keeps a value "
                     "of the first message.",

@@ -1218,6 +1218,25 @@ private Q_SLOTS:
         QVERIFY(!warns("${message.messageId}.csv"));
     }
 
+    void warnsOfXmlThatIsAppended()
+    {
+        const auto warns = [](const char *type, const char *fileName, const char *appends) {
+            PropertyTree channel;
+            const QByteArray writer = "destinationConnectors/connector/";
+            channel.set(QByteArray(writer + "transportName"), "File Writer");
+            channel.set(QByteArray(writer + "transformer/outboundDataType"), type);
+            channel.set(QByteArray(writer + "properties/template"), "${message.encodedData}");
+            channel.set(QByteArray(writer + "properties/outputPattern"), fileName);
+            channel.set(QByteArray(writer + "properties/outputAppend"), appends);
+            const std::vector<ChannelProblem> problems = checkTables(channel);
+            return !problems.empty() && problems.front().is("repeated-header"_code);
+        };
+
+        QVERIFY(warns("XML", "${accession}.xml", "true") && warns("HL7V3", "all.xml", "true"));
+        QVERIFY(!warns("XML", "${accession}.xml", "false") && !warns("HL7V2", "all", "true"));
+        QVERIFY(!warns("XML", "${message.messageId}.xml", "true"));
+    }
+
     void writesOnlyTheFunctionsInUse()
     {
         start("HL7V2", "JSON", u"{}"_s);
