@@ -584,6 +584,17 @@ private Q_SLOTS:
         QCOMPARE(area->whitespaceVisibility(), CodeArea::WsVisible);
         QCOMPARE(area->tabWidth(), 2);
     }
+
+    void oneWarningHidesNoOther()
+    {
+        PropertyTree tree = previewChannel(
+            {scriptStep("Date", "msg['PID']['PID.7']['PID.7.1'] = '1944-02-31';")});
+        connectorElement(tree, 2)->set("properties/channelTemplate", "${unset}");
+        start(tree);
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(m_person->status(), u"unset"_s);
+        VERIFY_CONTAINS(m_person->status(), u"PID-7"_s);
+    }
 };
 
 MILLRACE_GUI_TEST(tst_LivePreview)

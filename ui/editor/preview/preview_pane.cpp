@@ -492,17 +492,19 @@ std::pair<QString, Token> PreviewPane::status() const
     }
 
     // For example, a file name that still contains a variable is sent, but is no success.
+    QStringList warnings;
     for (const ConnectorMessage &one : shown->connectorMessages) {
-        if (!hasError && !one.warnings.isEmpty()) {
-            const Diagnostic &warning = one.warnings.front();
-            statuses << mask.name(mask.isOn() ? maskedWarning(warning) : warning.text());
-            return {statuses.join(u" · "_s), Token::Warning};
-        }
+        for (const Diagnostic &warning : one.warnings)
+            warnings << mask.name(mask.isOn() ? maskedWarning(warning) : warning.text());
     }
-
+    if (!warnings.isEmpty())
+        warnings = statuses + warnings;
     if (const auto found = run->outputProblems.find(connector());
-        !hasError && found != run->outputProblems.end() && !found->second.isEmpty())
-        return {found->second.join(u" · "_s), Token::Warning};
+        found != run->outputProblems.end())
+        warnings << found->second;
+    warnings.removeDuplicates();
+    if (!hasError && !warnings.isEmpty())
+        return {warnings.join(u" · "_s), Token::Warning};
     return {statuses.join(u" · "_s), hasError ? Token::Error : Token::Good};
 }
 
