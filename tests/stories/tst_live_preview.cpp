@@ -595,6 +595,23 @@ private Q_SLOTS:
         VERIFY_CONTAINS(m_person->status(), u"unset"_s);
         VERIFY_CONTAINS(m_person->status(), u"PID-7"_s);
     }
+
+    void aQueryWithoutARecordingIsNoError()
+    {
+        const QByteArray query = "var db = DatabaseConnectionFactory.createDatabaseConnection("
+                                 "'org.sqlite.JDBC', 'jdbc:sqlite:/nowhere/lab.db', '', '');\n"
+                                 "db.executeCachedQuery('SELECT 1');";
+        start(previewChannel({scriptStep("Look up", query)}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(m_person->status(), u"Not checked. This call needs a recording"_s);
+        m_person->keepScreen("preview-query");
+        QVERIFY(m_person->clickTab("previewTabs", u"Script log 1"_s));
+
+        start(previewChannel(
+            {scriptStep("Look up", "try {" + query + "} catch (e) {}\nthrow 'Own';")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        VERIFY_CONTAINS(m_person->status(), u"Own"_s);
+    }
 };
 
 MILLRACE_GUI_TEST(tst_LivePreview)

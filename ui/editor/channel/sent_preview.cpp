@@ -263,6 +263,8 @@ void SentPreview::showResult()
     const ConnectorMessage *own = findConnector(message, m_destination);
     if (!own || !own->sent) {
         const ConnectorMessage *last = own ? own : findConnector(message, sourceMetaDataId);
+        if (run->gap && run->gap->hasThrown())
+            return showNotice(blockedText(*run->gap, mask));
         if (last && !last->processingError.isEmpty())
             return showNotice(mask.sentence(errorReason(last->processingError)).left(1000));
         return showNotice(run->stage(message, {m_destination, ContentType::Sent})

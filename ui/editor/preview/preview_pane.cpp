@@ -435,6 +435,10 @@ std::pair<QString, Token> PreviewPane::status() const
 
     if (run->gap && run->gap->reason == BlockedCall::Reason::UncopiedObject)
         return {tr("Partly checked. %1").arg(blockedText(*run->gap, mask)), Token::Warning};
+    if (run->gap && run->gap->reason == BlockedCall::Reason::Unrecorded)
+        return {
+            tr("Not checked. This call needs a recording: %1").arg(mask.value(run->gap->target)),
+            Token::Text2};
     if (run->gap)
         return {tr("Not checked. %1").arg(blockedText(*run->gap, mask)), Token::Warning};
     const ScriptPosition edited{m_script.connector, {m_script.location.context}};

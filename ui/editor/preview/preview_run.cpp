@@ -19,18 +19,32 @@ struct PreviewRunTr
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::PreviewPane)
 };
 
-// A response transformer that had no reply has not failed; it has not been tried.
+bool isErrorOfRefusal(const PreviewScriptError &error)
+{
+    return error.text.contains(u"java.lang.SecurityException");
+}
+
+// A script that had no reply, or whose call was blocked, has not failed; it has not been tried.
 void excuseGaps(PreviewRun &run)
 {
     PreviewResult &result = run.result;
-    const auto gap = std::ranges::find(result.blocked, false, &BlockedCall::needsPermission);
-    if (gap == result.blocked.end())
+    if (result.blocked.empty())
         return;
 
     const SampleVerdict verdict = authoring::sampleVerdict(run.channel, result);
     const auto first = std::ranges::find(verdict, false, &SampleProblem::isWarning);
-    if (first != verdict.end() && first->position == gap->position)
+    const auto gap = std::ranges::find_if(result.blocked, [&](const BlockedCall &call) {
+        const bool isRefusal = call.hasThrown()
+            && std::ranges::any_of(result.errors, isErrorOfRefusal);
+        return (isRefusal || !call.needsPermission()) && first != verdict.end()
+            && first->position == call.position;
+    });
+    if (gap != result.blocked.end())
         run.gap = *gap;
+    if (run.gap && run.gap->hasThrown()) {
+        std::erase_if(result.errors, isErrorOfRefusal);
+        std::erase_if(run.errorFrames, isErrorOfRefusal);
+    }
 
     const auto isExcused = [&result](const PreviewScriptError &error) {
         return result.isCausedByMissingReply(error.position);

@@ -23,7 +23,7 @@ struct PreviewRun
     std::map<MetaDataId, std::vector<fhir::Problem>> fhirProblems = {};
     std::map<MetaDataId, QStringList> outputProblems = {}; ///< See authoring::outputProblemsIn().
     std::shared_ptr<const PatientMask> mask = {};
-    /// Set if a reply or a skipped write was missed before anything else went wrong.
+    /// Set if a call, a reply or a skipped write was missed before anything else went wrong.
     std::optional<BlockedCall> gap = {};
 
     /// Derives the other members. This takes time in proportion to the size of the messages.
