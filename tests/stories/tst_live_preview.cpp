@@ -612,6 +612,20 @@ private Q_SLOTS:
         go(u"steps"_s, u"0/transformer/0/1"_s);
         VERIFY_CONTAINS(m_person->status(), u"Own"_s);
     }
+
+    void aFilteredMessageShowsItsReply()
+    {
+        PropertyTree tree = previewChannel({});
+        tree.find("sourceConnector/filter/elements")->children.clear();
+        insertSteps(tree, {0, StepPart::Filter}, {0},
+                    {scriptStep("No", "return false;", StepPart::Filter)});
+        tree.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                 "Auto-generate (After source transformer)");
+        start(tree);
+        go(u"steps"_s, u"0/filter/0/1"_s);
+        QCOMPARE(m_person->label("previewStatus"),
+                 u"Source: would be filtered · The sender would get AR"_s);
+    }
 };
 
 MILLRACE_GUI_TEST(tst_LivePreview)

@@ -31,6 +31,7 @@
 #include <QEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
@@ -493,6 +494,15 @@ std::pair<QString, Token> PreviewPane::status() const
             ? u"D%1"_s.arg(ids.front())
             : tr("D%1 and %2 more").arg(ids.front()).arg(ids.size() - 1);
         statuses << names + u": "_s + expectedStatusText(status);
+    }
+
+    const std::optional<Response> &reply = run->result.outputs.front().response;
+    if (reply && run->messages().size() == 1
+        && shown->connectorMessages.front().status == MessageStatus::Filtered) {
+        static const QRegularExpression acknowledgment(uR"([\r\n]MSA.([AC][AER])\b)"_s);
+        if (const auto code = acknowledgment.match(QString::fromUtf8(reply->message));
+            code.hasMatch())
+            statuses << tr("The sender would get %1").arg(code.captured(1));
     }
 
     // For example, a file name that still contains a variable is sent, but is no success.
