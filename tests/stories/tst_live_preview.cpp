@@ -626,6 +626,14 @@ private Q_SLOTS:
         QCOMPARE(m_person->label("previewStatus"),
                  u"Source: would be filtered · The sender would get AR"_s);
     }
+
+    void aWholeNumberReadsTheSameInTheListAndTheScript()
+    {
+        start(
+            previewChannel({scriptStep("Age", "$c('age', Math.floor(82.4)); $c('dose', '2.0');")}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        QCOMPARE(outcome(0), u"age = 82, dose = 2.0"_s);
+    }
 };
 
 MILLRACE_GUI_TEST(tst_LivePreview)

@@ -33,8 +33,12 @@ void addMapChanges(const QString &map, const ValueMap &before, const ValueMap &a
             continue;
         // An object gets a new value each time it is stored, whether or not it has changed.
         const QString text = entry->toText();
-        if (old == before.end() || old->toText() != text)
-            appendUpToLimit(changes, {map, entry.key(), text.left(maxTextLength)});
+        if (old != before.end() && old->toText() == text)
+            continue;
+        // A whole number is shown as the script's own lines show it, and not as Java prints it.
+        const bool isWhole = entry->get<double>() && text.endsWith(u".0");
+        appendUpToLimit(changes,
+                        {map, entry.key(), isWhole ? text.chopped(2) : text.left(maxTextLength)});
     }
     for (auto entry = before.begin(); entry != before.end(); ++entry) {
         if (!after.contains(entry.key()))

@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(result.elements[0].verdict, Verdict::Rejected);
         QCOMPARE(result.elements[1].verdict, Verdict::Accepted);
         QCOMPARE(result.elements[1].position.location.index, 2);
-        QCOMPARE(result.elements[1].mapChanges.at(0).value, u"1.0"_s);
+        QCOMPARE(result.elements[1].mapChanges.at(0).value, u"1"_s);
         QCOMPARE(result.elements[2].verdict, Verdict::Completed);
         QVERIFY(!result.elements[2].mapChanges.at(0).value);
         QVERIFY(result.elements[2].before.contains("Doe"));
