@@ -13,6 +13,7 @@
 #include "ui/messages/messages_page.h"
 #include "ui/shell/page_area.h"
 
+#include <QClipboard>
 #include <QInputDialog>
 #include <QMessageBox>
 #include <QPlainTextEdit>
@@ -633,6 +634,18 @@ private Q_SLOTS:
             previewChannel({scriptStep("Age", "$c('age', Math.floor(82.4)); $c('dose', '2.0');")}));
         go(u"steps"_s, u"0/transformer/0/1"_s);
         QCOMPARE(outcome(0), u"age = 82, dose = 2.0"_s);
+    }
+
+    void pastingOnTheInboundTreeAddsASample()
+    {
+        start(previewChannel({scriptStep("Capitals", capitals)}));
+        go(u"steps"_s, u"0/transformer/0/1"_s);
+        QGuiApplication::clipboard()->setText(
+            QString::fromUtf8(admission("Pasted").replace('\r', '\n')));
+        m_person->see("sampleTree")->setFocus();
+        m_person->press(Qt::Key_V, Qt::ControlModifier);
+        VERIFY_CONTAINS(m_person->content(), u"PASTED^Robin"_s);
+        QVERIFY(!m_person->page()->isModified());
     }
 };
 

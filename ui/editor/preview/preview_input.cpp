@@ -268,4 +268,11 @@ QByteArray editedContent(const QString &text, const QByteArray &original, const 
     return content;
 }
 
+// Editors and mail programs turn the carriage returns of HL7 into other line ends.
+QByteArray pastedContent(const QString &text)
+{
+    const QByteArray content = text.toUtf8();
+    return text.startsWith(u"MSH") ? editedContent(editableText(content), {}, u"HL7V2"_s) : content;
+}
+
 } // namespace millrace::ui

@@ -80,5 +80,7 @@ PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, Met
 QString editableText(const QByteArray &content);
 /// Reverses editableText(), using the line ending of `original` or else that of the data type.
 QByteArray editedContent(const QString &text, const QByteArray &original, const QString &dataType);
+/// Returns the message in a text from the clipboard.
+QByteArray pastedContent(const QString &text);
 
 } // namespace millrace::ui

@@ -335,10 +335,7 @@ void SampleList::paste()
     if (text.trimmed().isEmpty())
         return typeText();
     close();
-    // Editors and mail programs turn the carriage returns of HL7 into other line ends.
-    const QByteArray content = text.toUtf8();
-    m_session.samples().addText(
-        text.startsWith(u"MSH") ? editedContent(editableText(content), {}, u"HL7V2"_s) : content);
+    m_session.samples().addText(pastedContent(text));
 }
 
 void SampleList::typeText()

@@ -23,6 +23,7 @@
 #include "ui/common/widgets/text.h"
 #include "ui/common/widgets/undo_keys.h"
 #include "ui/editor/preview/preview_input.h"
+#include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/sample_menu.h"
 #include "ui/editor/preview/script_marks.h"
@@ -39,6 +40,7 @@
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
+#include <QShortcut>
 #include <QSortFilterProxyModel>
 #include <QSplitter>
 #include <QSyntaxHighlighter>
@@ -194,6 +196,15 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     layout->addWidget(m_treeWarning);
     m_treeWarning->setObjectName(nameOf("TreeWarning"));
     m_notice->setObjectName(nameOf("Notice"));
+
+    auto *paste = new QShortcut(QKeySequence::Paste, m_tree, nullptr, nullptr, Qt::WidgetShortcut);
+    paste->setEnabled(side == TemplateSide::Inbound);
+    connect(paste, &QShortcut::activated, this, [this, &previews] {
+        // The inbound message of a response transformer is a reply, and not a sample.
+        const QString text = QApplication::clipboard()->text();
+        if (m_list.part != StepPart::ResponseTransformer && !text.trimmed().isEmpty())
+            previews.session(m_document.id()).samples().addText(pastedContent(text));
+    });
 
     m_textTimer.setSingleShot(true);
     m_textTimer.setInterval(textDelay);
