@@ -315,6 +315,17 @@ private Q_SLOTS:
             "function hail("));
     }
 
+    void findsBothSpellingsOfAFieldButReplacesOne()
+    {
+        PropertyTree document = saved();
+        document.set(stepScriptPath, "// Reads PID-7.\nvar born = msg['PID']['PID.7'];");
+        save(document);
+        QVERIFY(search(u"PID-7"_s) && waitForIdle());
+        QCOMPARE(hitLines().size(), 2);
+        QVERIFY(m_user->click("searchShowReplace") && waitForIdle());
+        QCOMPARE(hitLines().size(), 1);
+    }
+
     void discardingAChannelDropsItsReplacements()
     {
         QVERIFY(search(u"var b"_s) && m_user->click("searchShowReplace"));

@@ -25,6 +25,16 @@ constexpr size_t maxHits = 2000;
 // The segments of the options switch.
 enum SearchSegment { CaseSegment, WordSegment, RegexSegment, CodeSegment };
 
+// Returns a pattern for both PID-7 and PID.7 if `term` is such a field, or else an empty string.
+QString patternOfField(const QString &term, SearchOptions options)
+{
+    static const QRegularExpression field(uR"(^([A-Za-z]\w\w)[-.](\d+(?:\.\d+)*)$)"_s);
+    const QRegularExpressionMatch match = field.match(term);
+    if (!match.hasMatch() || options.testFlag(SearchOption::Regex))
+        return {};
+    return match.captured(1) + u"[-.]"_s + QRegularExpression::escape(match.captured(2));
+}
+
 } // namespace
 
 ScriptEditor *focusedScriptEditor()
@@ -132,6 +142,8 @@ QLayout *SearchPage::makeFields()
         if (isOn)
             m_replacement->setFocus(Qt::OtherFocusReason);
         updatePreview();
+        if (!patternOfField(m_term->text(), options()).isEmpty())
+            scheduleSearch();
     });
     connect(m_replacement, &QLineEdit::textChanged, this, &SearchPage::updatePreview);
     connect(m_replace, &QPushButton::clicked, this, [this] {
@@ -208,7 +220,12 @@ void SearchPage::search()
 {
     if (m_searchTimer.isActive())
         return;
-    const Result<QRegularExpression> expression = searchExpression(m_term->text(), options());
+    // A replacement has one spelling, which would break the scripts or rows that have the other.
+    const QString field = m_showReplace->isChecked() ? QString()
+                                                     : patternOfField(m_term->text(), options());
+    const Result<QRegularExpression> expression = field.isEmpty()
+        ? searchExpression(m_term->text(), options())
+        : searchExpression(field, options() | SearchOption::Regex);
     if (!expression || m_term->text().isEmpty())
         return showHits({}, expression ? QString() : expression.error().message);
     const SearchScope scope = m_options->isOn(CodeSegment) ? SearchScope::Code
