@@ -197,6 +197,7 @@ CASES = {
     "Read the configuration map": Case(facility="WEST"),
     "Get the original file name": Case(fileName=""),
     "Get the message ID and channel name": Case(messageId="1", channel=re.compile(r"snippet\d+")),
+    "Check whether a message is reprocessed": Case(isReprocessed="false"),
     "Get the raw message": Case(rawLength=str(len(MESSAGE))),
     "Load values once at deployment": Case(
         after="$c('ward', $gc('wards').get('W1'));", ward="Cardiology"
