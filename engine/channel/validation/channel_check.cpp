@@ -99,6 +99,30 @@ public:
         }
     }
 
+    void sendsToItself()
+    {
+        const std::vector<ConnectorResource> uses = connectorResources(m_config, m_connectors);
+        for (const ConnectorResource &sender : uses) {
+            const ExternalResource &peer = sender.use;
+            if (peer.kind != ExternalResource::Kind::Connects || peer.isAuxiliary
+                || sender.connector->isSource() || peer.host.isEmpty())
+                continue;
+            // A listener on all interfaces is known to be reached only through loopback.
+            const bool isLoopback = peer.host == u"127.0.0.1" || peer.host == u"localhost";
+            const auto listensThere = [&](const ConnectorResource &listener) {
+                return listener.connector->isSource()
+                    && listener.use.kind == ExternalResource::Kind::Listens
+                    && isSameAddress(peer, listener.use)
+                    && (isLoopback || peer.host == listener.use.host);
+            };
+            if (std::ranges::any_of(uses, listensThere)) {
+                m_report.add(
+                    diagnostic("sends-to-itself"_code, {peer.host, QString::number(peer.port)}),
+                    sender.location(), sender.where());
+            }
+        }
+    }
+
     // Each channel would redefine the other's subscription, even if they run at different times.
     void subscriptions()
     {
@@ -613,6 +637,7 @@ std::vector<ChannelProblem> checkChannelConflicts(const ChannelConfig &config,
     finder.names();
     finder.dependencies();
     finder.ports();
+    finder.sendsToItself();
     finder.subscriptions();
     return report.take();
 }

@@ -532,6 +532,12 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "it changes rows, so a halt or a crash can lose those that are not "
                     "stored yet. Mark each row with the post-process SQL instead."}}},
+        {.code = "sends-to-itself",
+         .meaning = "A destination sends to the address on which its own channel listens.",
+         .remedy = "Enter the receiver's address.",
+         .texts = {{"",
+                    "this channel listens on %1:%2 itself, so it would receive each message that "
+                    "it sends. Enter the receiver's address."}}},
         {.code = "shared-port",
          .traits = ProblemTrait::Conflict,
          .meaning = "Another enabled channel has the same port. If both start when they are "

@@ -815,6 +815,22 @@ private Q_SLOTS:
         channel.storageMode = StorageMode::Disabled;
         QCOMPARE(remark(), QString());
     }
+
+    void aSenderToTheOwnListenerIsAProblem()
+    {
+        QVERIFY(start(u"DICOM Sender"_s));
+        QVERIFY(edit([](PropertyTree &tree) {
+            setConnectorType(tree, sourceMetaDataId, typeNamed(u"DICOM Listener"_s), nullptr, 104);
+        }));
+        const auto sendsToItself = [this] {
+            return std::ranges::any_of(
+                window().engine().channels().checkChannel(document()->channel()).result(),
+                [](const ChannelProblem &problem) { return problem.is("sends-to-itself"_code); });
+        };
+        QVERIFY(sendsToItself());
+        QVERIFY(configure({u"host=pacs.test"_s}) && !sendsToItself());
+        QVERIFY(configure({u"host=localhost"_s, u"port=105"_s}) && !sendsToItself());
+    }
 };
 
 MILLRACE_GUI_TEST(TestDestinationsPage)
