@@ -239,8 +239,8 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     if (properties.flag("binary", false)) {
         if (SourceSettings::from(properties).processBatch)
             return Error{ErrorCode::Invalid,
-                         u"binary files cannot be split into messages (binary and "
-                         "processBatch are both true)"_s};
+                         u"binary is true, but binary files cannot be split into messages "
+                         "(processBatch is true)"_s};
         s.form = ContentForm::Binary;
     }
 

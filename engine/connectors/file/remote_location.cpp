@@ -75,7 +75,7 @@ Result<FileProtocol> readSftpOptions(const PropertyTree &configured, const Prope
     else if (checking == "no")
         options.hostKeys = HostKeyPolicy::Any;
     else if (checking != "yes" && !checking.contains('$'))
-        return invalidRemoteSetting(u"host key checking must be yes, ask or no"_s);
+        return invalidRemoteSetting(u"Host key checking must be yes, ask or no"_s);
     options.configuration = sshConfiguration(configured);
     options.configuration.erase(strictCheckingSetting);
     for (const auto &setting : options.configuration) {

@@ -680,7 +680,8 @@ private Q_SLOTS:
         row("size", {"ignoreFileSizeMaximum=false"},
             "fileSizeMaximum is empty, but it is required (ignoreFileSizeMaximum is false)");
         row("binary batch", {"binary=true", "sourceConnectorProperties/processBatch=true"},
-            "binary files cannot be split into messages (binary and processBatch are both true)");
+            "binary is true, but binary files cannot be split into messages (processBatch is "
+            "true)");
         row("schedule", {"pollConnectorProperties/pollingFrequency=0"},
             "pollingFrequency is \"0\", but it must be a whole number from 1 to 2147483647");
     }
