@@ -2,6 +2,7 @@
 #include "engine/authoring/connector_forms.h"
 
 #include "engine/authoring/connector_types.h"
+#include "engine/connectors/tls_properties.h"
 #include "engine/model/settings/connector_content.h"
 #include "engine/model/settings/property_values.h"
 
@@ -133,6 +134,20 @@ std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs)
         path != specs.end())
         address.push_back(*path);
     return address;
+}
+
+QString wsdlAddressOf(const ConnectorConfig &connector)
+{
+    if (connector.transportName != u"Web Service Listener")
+        return {};
+    const PropertyTree &settings = connector.properties;
+    QString host = settings.trimmed("listenerConnectorProperties/host");
+    if (host.isEmpty() || host == u"0.0.0.0" || host == u"::")
+        host = u"<server>"_s;
+    return u"%1://%2:%3/services/%4?wsdl"_s.arg(
+        isTlsEnabled(settings) ? u"https"_s : u"http"_s,
+        host.contains(u':') ? u"[%1]"_s.arg(host) : host,
+        settings.trimmed("listenerConnectorProperties/port"), settings.trimmed(serviceNameKey));
 }
 
 void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &edited,

@@ -18,6 +18,12 @@ std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const Propert
 /// driver, the first host, URL or folder, and its port or file name. There may be none.
 std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs);
 
+/// Returns where the clients of a Web Service Listener get its WSDL, or an empty string for any
+/// other connector. "<server>" stands for the name of a machine that listens on all interfaces.
+QString wsdlAddressOf(const ConnectorConfig &connector);
+/// The setting with the last part of that address.
+inline constexpr char serviceNameKey[] = "serviceName";
+
 /// Returns false if other settings keep the setting `key` from having an effect; see isInUse().
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,
                     const PropertyTree &properties);

@@ -287,6 +287,8 @@ void ConnectorPane::rebuild()
     markFields();
     if (m_shape.dataType == u"DELIMITED")
         addCsvHeaderBox();
+    if (!authoring::wsdlAddressOf(*connector).isEmpty())
+        addWsdlAddress();
     if (const auto *first = m_form->findChild<PropertyField *>())
         m_help->setField(first->spec());
     m_scroll->ensureVisible(0, 0);
@@ -345,6 +347,23 @@ void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
         else
             m_form->addBelow(propertiesPrefix + action.afterKey, button);
     }
+}
+
+void ConnectorPane::addWsdlAddress()
+{
+    auto *address = new QLabel(m_form);
+    address->setObjectName(u"wsdlAddress"_s);
+    address->setTextFormat(Qt::PlainText);
+    address->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    address->setWordWrap(true);
+    m_form->addBelow(propertiesPrefix + authoring::serviceNameKey, address);
+
+    const auto follow = [this, address] {
+        if (const ConnectorConfig *connector = config())
+            address->setText(tr("WSDL: %1").arg(authoring::wsdlAddressOf(*connector)));
+    };
+    follow();
+    connect(&m_document, &ChannelDocument::changed, address, follow);
 }
 
 // The header is recorded in the transformers' steps, so it has no property spec.

@@ -92,6 +92,7 @@ private:
     void addActionButtons(const ConnectorTypeInfo &type);
     void addTextPageLinks();
     void addCsvHeaderBox();
+    void addWsdlAddress();
     void addProfileList();
     void updateVariables();
     void offerVariables();

@@ -831,6 +831,22 @@ private Q_SLOTS:
         QVERIFY(configure({u"host=pacs.test"_s}) && !sendsToItself());
         QVERIFY(configure({u"host=localhost"_s, u"port=105"_s}) && !sendsToItself());
     }
+
+    void aWebServiceListenerShowsItsWsdlAddress()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        QVERIFY(edit([](PropertyTree &tree) {
+            setConnectorType(tree, sourceMetaDataId, typeNamed(u"Web Service Listener"_s), nullptr,
+                             8081);
+            tree.set("sourceConnector/properties/listenerConnectorProperties/host", "0.0.0.0");
+        }));
+        QVERIFY(window().open(u"channel"_s, {u"source"_s}) && isInSight(u"wsdlAddress"_s));
+        QVERIFY(edit(
+            [](PropertyTree &tree) { tree.set("sourceConnector/properties/serviceName", "Lab"); }));
+        QCOMPARE(window().find<QLabel>("wsdlAddress")->text(),
+                 u"WSDL: http://<server>:8081/services/Lab?wsdl"_s);
+        keepScreen(*pane()->window(), u"wsdl"_s);
+    }
 };
 
 MILLRACE_GUI_TEST(TestDestinationsPage)
