@@ -4,6 +4,8 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace::authoring {
@@ -29,9 +31,13 @@ void placeConnector(const ChannelConfig &channel, PropertyTree part, PartImport 
         return;
     }
     QString name = part.trimmed("name");
-    for (int number = 2; std::ranges::count(channel.destinations, name, &ConnectorConfig::name) > 0;
-         ++number)
-        name = part.trimmed("name") + u' ' + QString::number(number);
+    // The copy of a destination that has no name of its own is named like a new one.
+    static const QRegularExpression defaultName(uR"(^Destination \d+$)"_s);
+    const bool isDefault = name.contains(defaultName);
+    const QString stem = isDefault ? u"Destination"_s : name;
+    for (int number = isDefault ? channel.nextMetaDataId : 2;
+         std::ranges::count(channel.destinations, name, &ConnectorConfig::name) > 0; ++number)
+        name = stem + u' ' + QString::number(number);
     result.connector = channel.nextMetaDataId;
     part.set("name", name.toUtf8());
     part.set("metaDataId", QByteArray::number(result.connector));

@@ -14,6 +14,7 @@
 #include "ui/common/forms/property_form.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/editor/channel/destination_clipboard.h"
 #include "ui/editor/channel/destination_table.h"
 #include "ui/editor/channel/destination_table_model.h"
 #include "ui/editor/channel/destinations_view.h"
@@ -846,6 +847,18 @@ private Q_SLOTS:
         QCOMPARE(window().find<QLabel>("wsdlAddress")->text(),
                  u"WSDL: http://<server>:8081/services/Lab?wsdl"_s);
         keepScreen(*pane()->window(), u"wsdl"_s);
+    }
+
+    void aCopyOfAnUnnamedDestinationIsNamedLikeANewOne()
+    {
+        QVERIFY(start(u"TCP Sender"_s, {u"Destination 1"_s, u"Ward 7"_s}));
+        const ChannelConfig channel = document()->channel();
+        const auto copied = destinationsMimeData(
+            channel.document,
+            {channel.destinations[0].metaDataId, channel.destinations[1].metaDataId});
+        const ChannelConfig pasted = withPastedDestinations(channel, copied.get())->channel;
+        QCOMPARE(pasted.destinations[2].name, u"Destination %1"_s.arg(channel.nextMetaDataId));
+        QCOMPARE(pasted.destinations[3].name, u"Ward 7 2"_s);
     }
 };
 
