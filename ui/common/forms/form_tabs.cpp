@@ -193,8 +193,10 @@ FormTabs::FormTabs(QWidget *lead, QWidget *parent)
     layout->setContentsMargins(0, scaled(4, this), 0, 0);
     layout->setSpacing(0);
     layout->addLayout(m_addressLine);
-    layout->addLayout(m_results);
-    layout->addSpacing(scaled(6, this));
+    auto *gap = new QHBoxLayout;
+    gap->addStrut(scaled(6, this));
+    gap->addLayout(m_results);
+    layout->addLayout(gap);
     layout->addWidget(m_bar);
     layout->addSpacing(scaled(6, this));
     layout->addLayout(m_lines, 1);

@@ -54,6 +54,12 @@ ConnectorActionButton::~ConnectorActionButton()
 QWidget *ConnectorActionButton::takeButton()
 {
     layout()->removeWidget(m_button);
+    // A line is kept for the result, so that it does not move the tabs below it.
+    setMinimumHeight(
+        std::max(m_message->fontMetrics().height(), m_error->heightForWidth(QWIDGETSIZE_MAX)));
+    QSizePolicy policy = sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    setSizePolicy(policy);
     return m_button;
 }
 

@@ -860,6 +860,18 @@ private Q_SLOTS:
         QCOMPARE(pasted.destinations[2].name, u"Destination %1"_s.arg(channel.nextMetaDataId));
         QCOMPARE(pasted.destinations[3].name, u"Ward 7 2"_s);
     }
+
+    void theResultOfATestMovesNoTab()
+    {
+        QVERIFY(start(u"TCP Sender"_s) && configure({u"remotePort=%1"_s.arg(freePort())}));
+        const QPoint before = tabs()->mapToGlobal(QPoint());
+        auto *test = window().find<QAbstractButton>("action.test-connection");
+        test->click();
+        QTRY_VERIFY_WITH_TIMEOUT(test->accessibleDescription().contains(u"refused"), pollTimeoutMs);
+        QVERIFY(waitForIdle());
+        keepScreen(*pane()->window(), u"tested"_s);
+        QCOMPARE(tabs()->mapToGlobal(QPoint()), before);
+    }
 };
 
 MILLRACE_GUI_TEST(TestDestinationsPage)
