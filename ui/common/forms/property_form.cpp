@@ -333,7 +333,10 @@ void PropertyForm::startFilling()
     refreshTabs();
 
     const auto first = std::ranges::find_if(m_rows, [this](const FormRow *row) {
-        return row->isVisibleTo(this) && qobject_cast<QLineEdit *>(row->field()->editor());
+        const bool namesItem = row->spec().kind == PropertyKind::Text
+            && row->spec().namedItem != WorkspaceItem::None;
+        return row->isVisibleTo(this)
+            && (namesItem || qobject_cast<QLineEdit *>(row->field()->editor()));
     });
     if (first == m_rows.end() || !goTo((*first)->spec().key))
         goToFirstField();

@@ -872,6 +872,17 @@ private Q_SLOTS:
         keepScreen(*pane()->window(), u"tested"_s);
         QCOMPARE(tabs()->mapToGlobal(QPoint()), before);
     }
+
+    void aNewDestinationStartsAtItsRequiredList()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        for (const auto &[type, key] : {std::pair(u"Document Publisher"_s, "documentType"),
+                                        std::pair(u"AS4 Sender"_s, "exchangeProfile")}) {
+            QVERIFY(replaceDestinations(type, {u"Partner"_s}));
+            pane()->form()->startFilling();
+            QCOMPARE(pane()->currentKey(), key);
+        }
+    }
 };
 
 MILLRACE_GUI_TEST(TestDestinationsPage)
