@@ -883,6 +883,22 @@ private Q_SLOTS:
             QCOMPARE(pane()->currentKey(), key);
         }
     }
+
+    void aZeroSaysWhatItMeans()
+    {
+        QVERIFY(start(u"TCP Sender"_s)
+                && configure({u"destinationConnectorProperties/queueEnabled=true"_s}));
+        for (const auto &[label, meaning] : {std::pair(u"Queue buffer size"_s, u"the default"_s),
+                                             std::pair(u"Longest retry interval"_s, u"off"_s)}) {
+            const std::vector<PropertySpec> &specs = typeNamed(u"TCP Sender"_s).properties;
+            QVERIFY(pane()->goTo(std::ranges::find(specs, label, &PropertySpec::label)->key)
+                    && waitForIdle());
+            keepScreen(*pane()->window(), u"zero"_s);
+            const auto *unit = pane()->form()->currentField()->findChild<QLabel *>();
+            QVERIFY(unit && !unit->visibleRegion().isEmpty());
+            QCOMPARE(unit->text(), meaning);
+        }
+    }
 };
 
 MILLRACE_GUI_TEST(TestDestinationsPage)
