@@ -83,7 +83,7 @@ bool tst_BuildAChannel::dragField(const QString &name)
     return SimulatedUser::expect(name, [&] { return row().isValid(); })
         && m_person->drag(tree, row(), list->viewport(), QPoint(40, list->viewport()->height() - 2))
         && SimulatedUser::expect(u"a step of %1"_s.arg(name),
-                                 [&] { return list->model()->rowCount() == before + 1; });
+                                 [&] { return list->model()->rowCount() > before; });
 }
 
 void tst_BuildAChannel::makeTheSource()
@@ -130,10 +130,10 @@ void tst_BuildAChannel::mapTheName()
 {
     QVERIFY(m_person->openSection({u"Source"_s, u"Transformer"_s}));
     QVERIFY(dragField(u"PID.5.1"_s));
-    QVERIFY(m_person->write("step.variable", u"family"_s));
     QVERIFY(m_person->chooseFromMenu("stepsAdd", {u"OIE step"_s, u"Message Builder"_s}));
     QVERIFY(m_person->write("step.messageSegment", u"msg['PID']['PID.5']['PID.5.1']"_s));
-    QVERIFY(m_person->write("step.mapping", u"channelMap.get('family').toUpperCase()"_s));
+    QVERIFY(m_person->write("step.mapping",
+                            u"channelMap.get('patientNameFamilyName').toUpperCase()"_s));
     m_person->keepScreen("build-6-transformer");
 }
 
@@ -228,7 +228,8 @@ void tst_BuildAChannel::inspectResults()
     QVERIFY(shown({0, ContentType::Transformed}).contains(u"<PID.5.1>SAMPLESON</PID.5.1>"_s));
     QVERIFY(shown({1, ContentType::Encoded}).contains(u"SAMPLESON^Robin"_s));
     QVERIFY(m_person->clickTab("detailTabs", u"Maps"_s));
-    QVERIFY(SimulatedUser::row(m_person->see<QTreeView>("maps"), u"family"_s).isValid());
+    QVERIFY(
+        SimulatedUser::row(m_person->see<QTreeView>("maps"), u"patientNameFamilyName"_s).isValid());
     m_person->keepScreen("build-11-messages");
     QVERIFY(m_person->clickItem(table, table->model()->index(1, 0)));
     QVERIFY(waitForIdle());

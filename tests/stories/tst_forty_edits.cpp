@@ -155,14 +155,8 @@ void tst_FortyEdits::editTheSteps()
     QVERIFY(isStep(
         m_person->chooseFromMenu("sampleType", {u"Save the sample as the inbound template"_s})));
     const int before = steps()->model()->rowCount();
-    QVERIFY(m_person->write("sampleFilter", u"PID.5.1"_s));
-    auto *sample = m_person->see<QTreeView>("sampleTree");
-    const auto field = [sample] {
-        return SimulatedUser::row(sample, u"PID.5.1 "_s, Qt::MatchStartsWith);
-    };
-    QVERIFY(SimulatedUser::expect(u"PID.5.1"_s, [&] { return field().isValid(); }));
-    QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(),
-                                  QPoint(40, steps()->viewport()->height() - 8))));
+    QVERIFY(select(before - 1));
+    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"OIE step"_s, u"Mapper"_s})));
     QCOMPARE(steps()->model()->rowCount(), before + 1);
     QVERIFY(isStep(m_person->write("step.variable", u"family"_s)));
     QVERIFY(isStep(
@@ -190,6 +184,14 @@ void tst_FortyEdits::editTheSteps()
     QVERIFY(isStep(m_person->chooseFromCommand("steps.changeKind", {u"XSLT"_s})));
     QVERIFY(select(1));
     QVERIFY(isStep(press(Qt::Key_Delete)));
+    QVERIFY(m_person->write("sampleFilter", u"PID.5.1"_s));
+    auto *sample = m_person->see<QTreeView>("sampleTree");
+    const auto field = [sample] {
+        return SimulatedUser::row(sample, u"PID.5.1 "_s, Qt::MatchStartsWith);
+    };
+    QVERIFY(SimulatedUser::expect(u"PID.5.1"_s, [&] { return field().isValid(); }));
+    QVERIFY(isStep(m_person->drag(sample, field(), steps()->viewport(),
+                                  QPoint(40, steps()->viewport()->height() - 8))));
     m_person->keepScreen("forty-2-steps");
 }
 
