@@ -300,7 +300,8 @@ void MessageBrowser::setSearchKey(const SecretKey &key)
 QWidget *MessageBrowser::withPeopleRow(QWidget *body)
 {
     m_people = new PeopleRow(m_messageService);
-    connect(m_people, &PeopleRow::personChosen, m_filterLine, &FilterLine::addTerms);
+    connect(m_people, &PeopleRow::personChosen, this,
+            [this](const QString &term) { setFilterText(withOnlyPatient(m_ranLine, term)); });
     connect(m_people, &PeopleRow::textSearchRequested, this,
             [this] { setFilterText(withPatientAsText(m_ranLine)); });
 

@@ -19,6 +19,52 @@
 
 namespace millrace::ui {
 
+namespace {
+
+QString shownPatientData(const QString &text)
+{
+    return isMaskOn() ? masked(text) : text;
+}
+
+QString withLiteralAmpersands(QString text)
+{
+    return text.replace(u'&', u"&&"_s);
+}
+
+QString peopleSummary(const PeopleFound &people)
+{
+    using enum PeopleFound::Conflict;
+    switch (people.conflict) {
+    case None: break;
+    case NoSharedIdentifier:
+        return people.count > 1 ? PeopleRow::tr("%1 identifiers").arg(grouped(people.count))
+                                : PeopleRow::tr("No shared identifier");
+    case GivenNames: return PeopleRow::tr("The given names differ");
+    case BirthDates: return PeopleRow::tr("The birth dates differ");
+    }
+    return people.count == 0 ? PeopleRow::tr("No patient") : PeopleRow::tr("1 patient");
+}
+
+QString severalPeopleWarning(PeopleFound::Conflict conflict)
+{
+    using enum PeopleFound::Conflict;
+    switch (conflict) {
+    case None: break;
+    case NoSharedIdentifier:
+        return SeveralPeopleLabel::tr(
+            "These messages may concern several patients: they share no identifier.");
+    case GivenNames:
+        return SeveralPeopleLabel::tr(
+            "These messages may concern several patients: their given names differ.");
+    case BirthDates:
+        return SeveralPeopleLabel::tr(
+            "These messages may concern several patients: their birth dates differ.");
+    }
+    return {};
+}
+
+} // namespace
+
 void PeopleRequest::start(const std::vector<MessageSelection> &messages,
                           const std::function<void(const Result<PeopleFound> &)> &done)
 {
@@ -100,12 +146,7 @@ void PeopleRow::load()
     m_request.start(m_searches, [this](const Result<PeopleFound> &people) {
         m_people = people ? *people : PeopleFound();
         m_count->setToolTip(people ? QString() : people.error().message);
-        if (!people)
-            m_count->setText(tr("The patients could not be read"));
-        else if (people->count == 1)
-            m_count->setText(tr("1 patient"));
-        else
-            m_count->setText(tr("%1 patients").arg(grouped(people->count)));
+        m_count->setText(people ? peopleSummary(*people) : tr("The patients could not be read"));
         layout()->activate();
         showPeople();
     });
@@ -116,13 +157,6 @@ void PeopleRow::resizeEvent(QResizeEvent *event)
     QWidget::resizeEvent(event);
     if (event->size().width() != event->oldSize().width())
         showPeople();
-}
-
-QString PeopleRow::textOf(const Person &person) const
-{
-    const QString label = personLabel(person, m_people.listed);
-    return u"%1   %2"_s.arg(isMaskOn() ? masked(label) : label, grouped(person.messages))
-        .replace(u'&', u"&&"_s);
 }
 
 // Those for whom there is no room are in a menu.
@@ -140,20 +174,35 @@ void PeopleRow::showPeople()
     more->setObjectName(u"morePeople"_s);
     more->setMenu(new QMenu(more.get()));
     int room = m_buttons->width() - more->sizeHint().width();
-    for (const Person &person : m_people.listed) {
-        const auto choose = [this, term = personTerm(person)] { Q_EMIT personChosen(term); };
-        auto button = room >= 0 ? std::make_unique<QPushButton>(textOf(person)) : nullptr;
-        if (button)
-            room -= button->sizeHint().width() + row->spacing();
+    const auto add = [&](QAbstractButton *created, const QString &text, const QString &term) {
+        std::unique_ptr<QAbstractButton> button(created);
+        const auto choose = [this, term] { Q_EMIT personChosen(term); };
+        const int maxTextWidth = m_buttons->width() * 3 / 5;
+        button->setText(
+            withLiteralAmpersands(fontMetrics().elidedText(text, Qt::ElideRight, maxTextWidth)));
+        button->setToolTip(u"<p>%1</p>"_s.arg(text.toHtmlEscaped().replace(u"); "_s, u")<br>"_s)));
+        room -= button->sizeHint().width() + row->spacing();
         if (room < 0) {
-            more->menu()->addAction(textOf(person), this, choose);
-            continue;
+            more->menu()->addAction(button->text(), this, choose);
+            return;
         }
-
-        button->setObjectName(u"person"_s);
-        button->setToolTip(tr("Show only the messages of this patient"));
-        connect(button.get(), &QPushButton::clicked, this, choose);
+        connect(button.get(), &QAbstractButton::clicked, this, choose);
         row->addWidget(button.release());
+    };
+
+    const QStringList merges = unlistedMerges(m_people);
+    for (const Person &person : m_people.listed) {
+        auto *button = new QPushButton;
+        button->setObjectName(u"person"_s);
+        add(button, personLabel(person, shownPatientData), personTerm(person));
+        for (const QString &identifier : person.mergedIdentifiers) {
+            if (!merges.contains(identifier))
+                continue;
+            auto *link = new LinkButton({});
+            link->setObjectName(u"mergedIdentifier"_s);
+            add(link, tr("Merged with %1").arg(shownPatientData(identifier)),
+                patientTerm(identifier));
+        }
     }
 
     if (m_people.count > std::ssize(m_people.listed))
@@ -206,8 +255,8 @@ void SeveralPeopleLabel::showResult(const Result<PeopleFound> &people)
         return setText(tr("The patients could not be read: %1").arg(people.error().message));
 
     QStringList lines;
-    if (people->count > 1)
-        lines += tr("These messages concern %1 patients.").arg(grouped(people->count));
+    if (people->conflict != PeopleFound::Conflict::None)
+        lines += severalPeopleWarning(people->conflict);
     if (people->messagesWithOthers == 1)
         lines += tr("1 message also names another patient.");
     else if (people->messagesWithOthers > 1)

@@ -36,7 +36,8 @@ private:
     std::unique_ptr<QObject> m_receiver;
 };
 
-/// The row above the list of messages, with a button for each person who matches.
+/// The row above the list of messages, with a button for each identifier of the patients who match,
+/// and a link for the other identifier of each merge.
 class PeopleRow : public QWidget
 {
     Q_OBJECT
@@ -51,7 +52,7 @@ public:
     void refresh();
 
 Q_SIGNALS:
-    /// The user wants only the messages of one person. `term` finds those.
+    /// The user wants the messages under one identifier. `term` finds those.
     void personChosen(const QString &term);
     void textSearchRequested();
 
@@ -61,7 +62,6 @@ protected:
 private:
     void load();
     void showPeople();
-    QString textOf(const Person &person) const;
 
     PeopleRequest m_request;
     std::vector<MessageSelection> m_searches;

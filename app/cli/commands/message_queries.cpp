@@ -45,16 +45,27 @@ Result<std::optional<PeopleFound>> peopleIn(const EngineServices &services,
     return std::optional(people);
 }
 
+QString conflictText(PeopleFound::Conflict conflict)
+{
+    using enum PeopleFound::Conflict;
+    switch (conflict) {
+    case None: break;
+    case NoSharedIdentifier: return u"they share no identifier"_s;
+    case GivenNames: return u"their given names differ"_s;
+    case BirthDates: return u"their birth dates differ"_s;
+    }
+    return {};
+}
+
 // The output of a job often goes to a log, so this names nobody.
 Result<void> warnOfSeveralPeople(const EngineServices &services,
                                  const std::vector<MessageSelection> &selections)
 {
     ASSIGN_OR_RETURN(const std::optional<PeopleFound> people, peopleIn(services, selections));
-    if (people && people->count > 1) {
-        printError(
-            u"warning: these messages concern %1 patients; \"millrace messages\" lists them"_s.arg(
-                people->count),
-            LogLevel::Warning);
+    if (people && people->conflict != PeopleFound::Conflict::None) {
+        printError(u"warning: these messages may concern several patients, because %1; "
+                   "\"millrace messages\" lists them"_s.arg(conflictText(people->conflict)),
+                   LogLevel::Warning);
     }
     if (people && people->messagesWithOthers > 0) {
         printError(u"warning: another patient is also named in %1"_s.arg(
@@ -131,7 +142,7 @@ Result<void> listPeople(const EngineServices &services, const std::vector<Messag
     for (const MessageQuery &query : queries)
         selections.push_back({query});
     ASSIGN_OR_RETURN(const std::optional<PeopleFound> people, peopleIn(services, selections));
-    if (!people || people->count == 1)
+    if (!people)
         return {};
     if (people->count == 0) {
         printError(u"no patient was found. To search all text, leave out \"patient:\""_s,
@@ -139,11 +150,19 @@ Result<void> listPeople(const EngineServices &services, const std::vector<Messag
         return {};
     }
 
-    printError(u"warning: %1 patients match:"_s.arg(people->count), LogLevel::Warning);
-    for (const Person &person : people->listed) {
-        printError(escapedForTerminal(u"  %1, in %2: %3"_s.arg(
-                       personLabel(person, people->listed), counted(person.messages, u"message"_s),
-                       personTerm(person))),
+    if (people->conflict != PeopleFound::Conflict::None) {
+        printError(u"warning: these messages may concern several patients, because %1:"_s.arg(
+                       conflictText(people->conflict)),
+                   LogLevel::Warning);
+        for (const Person &person : people->listed) {
+            printError(
+                escapedForTerminal(u"  %1: %2"_s.arg(personLabel(person), personTerm(person))),
+                LogLevel::Warning);
+        }
+    }
+    for (const QString &identifier : unlistedMerges(*people)) {
+        printError(escapedForTerminal(u"a merge names another identifier; see also "_s
+                                      + patientTerm(identifier)),
                    LogLevel::Warning);
     }
     return {};

@@ -13,5 +13,6 @@ millrace_add_module(millrace_matching
         message_filter.cpp
         ordered_values.cpp
         patient_search.cpp
+        people_counter.cpp
         value_lists.cpp
 )

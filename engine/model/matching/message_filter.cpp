@@ -353,6 +353,9 @@ private:
         if (value().contains(u'*'))
             return MessageFilterTr::tr("patient: matches whole words. To find a part of a name, "
                                        "search for text or for a field, as in PID-5.1=Sm*");
+        if (hasPersonKey(value()))
+            return MessageFilterTr::tr("patient: no longer takes a key that begins with #p. Search "
+                                       "for the identifier alone");
         if (PatientSearch(value()).isEmpty())
             return MessageFilterTr::tr("patient: expects a name, an identifier or a birth date, as "
                                        "in patient:\"Ann Lee 1944-02-11\"");

@@ -4,7 +4,6 @@
 #include "engine/base/literals.h"
 #include "engine/model/matching/filter_words.h"
 
-#include <QCryptographicHash>
 #include <QDate>
 #include <QLocale>
 #include <QRegularExpression>
@@ -14,8 +13,6 @@
 namespace millrace {
 
 namespace {
-
-constexpr int personKeyDigits = 8;
 
 // Unicode does not decompose these letters, but keyboards without them write them like this.
 const char *plainSpellingOf(char32_t letter)
@@ -60,20 +57,39 @@ bool isDigitAt(const QByteArray &text, qsizetype at)
     return at >= 0 && at < text.size() && text[at] >= '0' && text[at] <= '9';
 }
 
-// Punctuation between digits does not end a word, so that 123 is no word of 123-45-6789.
-QByteArrayList wordsOfPatient(const QString &text)
+// O'Neil is also written ONeil and O Neil. Returns whether `first` and `rest` may be such parts.
+bool areHalvesOfName(QByteArrayView first, QByteArrayView rest)
 {
-    QByteArray folded = withoutAccents(text.toUtf8()).toLower();
-    for (qsizetype at = 0; at < folded.size(); ++at) {
-        const char c = folded[at];
-        const bool joinsDigits = (c == '-' || c == '.' || c == '/') && isDigitAt(folded, at - 1)
-            && isDigitAt(folded, at + 1);
-        if (uchar(c) < 0x80 && !QChar::isLetterOrNumber(uchar(c)) && !joinsDigits)
-            folded[at] = ' ';
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    return first.size() <= 2 && std::ranges::all_of(first, isLetter) && rest.size() >= 2
+        && (isLetter(rest[0]) || uchar(rest[0]) >= 0x80);
+}
+
+QByteArrayList endingsOfName(const QByteArray &word)
+{
+    QByteArrayList endings;
+    for (const qsizetype length : {1, 2}) {
+        if (areHalvesOfName(word.left(length), word.mid(length)))
+            endings += word.mid(length);
     }
-    QByteArrayList words = folded.split(' ');
-    words.removeAll(QByteArray());
+    return endings;
+}
+
+QByteArrayList wordsWithJoinedNames(const QString &text)
+{
+    QByteArrayList words = wordsOfPatient(text);
+    for (qsizetype at = words.size() - 1; at > 0; --at) {
+        if (areHalvesOfName(words[at - 1], words[at]))
+            words += QByteArray(words[at - 1] + words[at]);
+    }
     return words;
+}
+
+QString withoutApostrophes(QString text)
+{
+    static const QRegularExpression apostrophe(
+        uR"((?<![\p{L}\p{N}\p{M}])[A-Za-z]{1,2}\K['’ʼ](?=[A-Za-z]{2}))"_s);
+    return text.remove(apostrophe);
 }
 
 // Turns "11 Feb 1944" and "February 11, 1944" into "1944-2-11". Without the spaces, it could be an
@@ -126,10 +142,11 @@ bool isBornOn(const Patient &patient, const QByteArray &date)
     return born.startsWith(date);
 }
 
-const QRegularExpression &personKeyPattern()
+bool isRequiredPatient(const FilterTerm &term)
 {
-    static const QRegularExpression key(uR"((?<!\S)#p([0-9a-f]{%1})(?!\S))"_s.arg(personKeyDigits));
-    return key;
+    const FilterKeyword *keyword = filterKeyword(term.key);
+    return keyword && keyword->key == FilterKey::Patient && term.op == FilterOperator::Colon
+        && !term.isNegated;
 }
 
 QString spacedPatientWords(QString text)
@@ -163,50 +180,54 @@ QByteArray withoutAccents(const QByteArray &text)
     return result;
 }
 
-Person Patient::person() const
+// Punctuation between digits does not end a word, so that 123 is no word of 123-45-6789.
+QByteArrayList wordsOfPatient(const QString &text)
+{
+    QByteArray folded = withoutAccents(text.toUtf8()).toLower();
+    for (qsizetype at = 0; at < folded.size(); ++at) {
+        const char c = folded[at];
+        const bool joinsDigits = (c == '-' || c == '.' || c == '/') && isDigitAt(folded, at - 1)
+            && isDigitAt(folded, at + 1);
+        if (uchar(c) < 0x80 && !QChar::isLetterOrNumber(uchar(c)) && !joinsDigits)
+            folded[at] = ' ';
+    }
+    QByteArrayList words = folded.split(' ');
+    words.removeAll(QByteArray());
+    return words;
+}
+
+QString Patient::shownIdentifier() const
 {
     const auto shown = std::ranges::find(identifiers, false, &PatientIdentifier::isConfidential);
-    PatientIdentifier identifier = identifiers.empty() ? PatientIdentifier() : identifiers.front();
-    if (shown != identifiers.end())
-        identifier = *shown;
-
-    const QByteArrayList parts{identifier.value.toUtf8(), identifier.authority.toUtf8(),
-                               wordsOfPatient(name).join(' '), birthDate.toLatin1()};
-    const QByteArray digest = QCryptographicHash::hash(parts.join('\n'),
-                                                       QCryptographicHash::Sha256);
-    if (identifier.isConfidential)
-        identifier = {};
-
-    QStringList date{birthDate.left(4), birthDate.mid(4, 2), birthDate.mid(6)};
-    date.removeAll(QString());
-    return {name, date.join(u'-'), identifier.value, identifier.authority,
-            QString::fromLatin1(digest.toHex().first(personKeyDigits))};
+    return shown == identifiers.end() ? QString() : shown->value;
 }
 
 PatientSearch::PatientSearch(const QString &text)
-    : m_key(personKeyPattern().match(text).captured(1))
 {
-    const QString typed = withNumberedMonths(QString(text).remove(personKeyPattern()));
+    const QString typed = withNumberedMonths(text);
     for (const QString &token : spacedPatientWords(typed).split(u' ')) {
         const QByteArrayList parts = wordsOfPatient(token);
         if (parts.size() > 1 && std::ranges::any_of(token, [](QChar c) { return c.isDigit(); }))
             m_identifiers.push_back(parts);
     }
 
-    const QByteArrayList words = wordsOfPatient(typed);
+    const QByteArrayList words = wordsOfPatient(withoutApostrophes(typed));
     for (const QByteArray &word : words) {
         // A number that stands alone is an identifier.
         const bool mayBeYear = words.size() > 1 && word.size() == 4 && word.toInt() >= 1800;
-        m_words.push_back({word, mayBeYear ? QByteArrayList{word} : birthDatesMeantBy(word)});
+        m_words.push_back({word, mayBeYear ? QByteArrayList{word} : birthDatesMeantBy(word),
+                           endingsOfName(word)});
     }
 }
 
 bool PatientSearch::matches(const Patient &patient) const
 {
-    QStringList texts = patient.nameParts;
+    QStringList texts = patient.nameParts + QStringList(patient.resourceId);
     for (const PatientIdentifier &identifier : patient.identifiers)
         texts += identifier.value;
-    const QByteArrayList known = wordsOfPatient(texts.join(u' '));
+    QByteArrayList known;
+    for (const QString &text : texts)
+        known += wordsWithJoinedNames(text);
 
     const auto isKnown = [&](const Word &word) {
         return known.contains(word.text)
@@ -219,8 +240,14 @@ bool PatientSearch::matches(const Patient &patient) const
         });
     };
     return !isEmpty() && std::ranges::all_of(m_words, isKnown)
-        && std::ranges::all_of(m_identifiers, isInOneText)
-        && (m_key.isEmpty() || m_key == patient.person().key);
+        && std::ranges::all_of(m_identifiers, isInOneText);
+}
+
+bool PatientSearch::hasWordsOf(const QString &identifier) const
+{
+    return std::ranges::all_of(wordsOfPatient(identifier), [this](const QByteArray &word) {
+        return std::ranges::count(m_words, word, &Word::text) > 0;
+    });
 }
 
 QStringList searchedPatients(const MessageQuery &query)
@@ -239,16 +266,39 @@ bool searchesPatient(const MessageQuery &query)
     return !searchedPatients(query).isEmpty();
 }
 
-QString personLabel(const Person &person, const std::vector<Person> &all)
+bool hasPersonKey(const QString &text)
 {
-    const bool hasLookalike = std::ranges::any_of(all, [&person](const Person &other) {
-        return other.identifier == person.identifier && other.authority != person.authority;
-    });
-    QStringList parts{person.name, person.birthDate, person.identifier};
-    if (hasLookalike && !person.authority.isEmpty())
-        parts.last() += u" (%1)"_s.arg(person.authority);
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
+    static const QRegularExpression key(uR"((?<!\S)#p[0-9a-f]{8}(?!\S))"_s);
+    return text.contains(key);
+}
+
+QString personLabel(const Person &person, const std::function<QString(const QString &)> &shown)
+{
+    const auto show = [&shown](const QString &text) { return shown ? shown(text) : text; };
+    QStringList all;
+    for (const PersonDetails &details : person.details) {
+        QStringList parts{details.name, details.birthDate};
+        parts.removeAll(QString());
+        all += u"%1 (%2)"_s.arg(show(parts.join(u" · "_s)), QLocale().toString(details.messages))
+                   .trimmed();
+    }
+    if (person.details.size() == Person::maxDetails)
+        all += u"…"_s;
+
+    const QString details = all.join(u"; "_s);
+    return person.identifier.isEmpty() ? details
+                                       : u"%1: %2"_s.arg(show(person.identifier), details);
+}
+
+QStringList unlistedMerges(const PeopleFound &people)
+{
+    QStringList merged;
+    for (const Person &person : people.listed)
+        merged += person.mergedIdentifiers;
+    for (const Person &person : people.listed)
+        merged.removeAll(person.identifier);
+    merged.removeDuplicates();
+    return merged;
 }
 
 QString patientTerm(const QString &text)
@@ -258,24 +308,34 @@ QString patientTerm(const QString &text)
 
 QString personTerm(const Person &person)
 {
-    // The words let the word lists help, and tell the user whom the key stands for.
-    return patientTerm(u"%1 %2 #p%3"_s.arg(person.name, person.identifier, person.key));
+    const bool hasOnlyName = person.identifier.isEmpty() && !person.details.empty();
+    return patientTerm(hasOnlyName ? person.details.front().name : person.identifier);
+}
+
+QString withOnlyPatient(const QString &line, const QString &term)
+{
+    QStringList parts;
+    for (const FilterTerm &each : splitFilter(line)) {
+        if (!isRequiredPatient(each))
+            parts += line.mid(each.start, each.length);
+        else if (!parts.contains(term))
+            parts += term;
+    }
+    return parts.join(u' ');
 }
 
 QString withPatientAsText(const QString &line)
 {
     QStringList parts;
     for (const FilterTerm &term : splitFilter(line)) {
-        const FilterKeyword *keyword = filterKeyword(term.key);
-        if (!keyword || keyword->key != FilterKey::Patient || term.op != FilterOperator::Colon
-            || term.isNegated) {
+        if (!isRequiredPatient(term)) {
             parts += line.mid(term.start, term.length);
             continue;
         }
 
         static const QRegularExpression plain(uR"(\A\w[\w./-]*\z)"_s,
                                               QRegularExpression::UseUnicodePropertiesOption);
-        const QString words = spacedPatientWords(QString(term.value).remove(personKeyPattern()));
+        const QString words = spacedPatientWords(term.value);
         for (const QString &word : words.split(u' ', Qt::SkipEmptyParts))
             parts += word.contains(plain) ? word : u"\"%1\""_s.arg(word);
     }

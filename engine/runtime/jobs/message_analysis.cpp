@@ -3,6 +3,7 @@
 
 #include "engine/model/errors/error_text.h"
 #include "engine/model/errors/warning_state.h"
+#include "engine/model/matching/people_counter.h"
 #include "engine/runtime/jobs/field_comparison.h"
 #include "engine/runtime/jobs/field_counter.h"
 #include "engine/runtime/jobs/message_audit.h"
@@ -168,55 +169,6 @@ Result<qint64> countContents(MessageReader &reader, const std::vector<CountedMes
         RETURN_IF_ERROR(forEachRaw(reader, channelId, ids, proceed, count));
     return unreadable;
 }
-
-// Counts the messages of each person who matches a `patient:` term.
-class PeopleCounter
-{
-public:
-    void lookFor(const MessageQuery &query)
-    {
-        m_searches.clear();
-        for (const ContentCondition &condition : query.contents) {
-            if (condition.kind == ContentCondition::Kind::Patient
-                && condition.wanted == Wanted::Present)
-                m_searches.emplace_back(condition.text);
-        }
-    }
-
-    void add(const Content &raw)
-    {
-        std::set<QString> counted;
-        bool hasOthers = false;
-        for (const Patient &patient : patientsIn(raw.data, raw.dataType)) {
-            const auto isMeant = [&](const PatientSearch &each) { return each.matches(patient); };
-            if (std::ranges::none_of(m_searches, isMeant)) {
-                hasOthers = true;
-                continue;
-            }
-            const Person person = patient.person();
-            if (counted.insert(person.key).second)
-                ++m_byKey.try_emplace(person.key, person).first->second.messages;
-        }
-        m_messagesWithOthers += hasOthers ? 1 : 0;
-    }
-
-    PeopleFound result() const
-    {
-        PeopleFound found{{}, std::ssize(m_byKey), m_messagesWithOthers};
-        for (const auto &[key, person] : m_byKey)
-            found.listed.push_back(person);
-        std::ranges::stable_sort(found.listed, {}, [](const Person &each) {
-            return std::tuple(-each.messages, each.name, each.identifier);
-        });
-        found.listed.resize(std::min(found.listed.size(), PeopleFound::maxListed));
-        return found;
-    }
-
-private:
-    std::vector<PatientSearch> m_searches;
-    std::map<QString, Person> m_byKey;
-    qint64 m_messagesWithOthers = 0;
-};
 
 struct CountedGroup : ErrorGroup
 {
@@ -431,11 +383,11 @@ Result<PeopleFound> findPeople(MessageReader &reader, const std::vector<MessageS
                 }));
         }
 
-        counter.lookFor(selection.query);
+        counter.lookFor(searchedPatients(selection.query));
         RETURN_IF_ERROR(forEachRaw(reader, selection.query.channelId, ids, proceed,
                                    [&counter](const Content *raw) {
                                        if (raw)
-                                           counter.add(*raw);
+                                           counter.add(patientsIn(raw->data, raw->dataType));
                                    }));
     }
     return counter.result();

@@ -282,6 +282,7 @@ ENUM(ReprocessJob::State, Running, Paused, Canceled, Interrupted, Finished);
 ENUM(ReprocessResult, Accepted, Waiting, Filtered, NotSent, Refused, MayHaveArrived, Failed,
      Removed, LeftOut);
 ENUM(SearchGap::Kind, Damaged, NotStored, Attachment, Base64, NoColumn, NoPatient);
+ENUM(PeopleFound::Conflict, None, NoSharedIdentifier, GivenNames, BirthDates);
 ENUM(ReprocessRequest::TakenOut, LeaveOut, Include);
 ENUM(ReprocessRequest::PossiblyReplaced, HoldBack, Send);
 ENUM(ReprocessRequest::Waiting, LeaveOut, Include);
@@ -469,8 +470,9 @@ STRUCT(ReprocessPlan, channelId, version, isRepair, notBefore, messages, sends, 
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
        total, results, messages, way, wasOnlyChanged);
 STRUCT(SearchGap, kind, channelId, example);
-STRUCT(Person, name, birthDate, identifier, authority, key, messages);
-STRUCT(PeopleFound, listed, count, messagesWithOthers);
+STRUCT(PersonDetails, name, birthDate, messages);
+STRUCT(Person, identifier, details, messages, mergedIdentifiers);
+STRUCT(PeopleFound, listed, count, messagesWithOthers, conflict);
 STRUCT(ResolveRequest, messages, action, note, reach, subject);
 STRUCT(TakeOutRequest, messages, destinations, action);
 STRUCT(TakenOut, metaDataId, destinationName, messages, overtaking);

@@ -206,6 +206,8 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
     for (const ContentCondition &condition : query.contents) {
         Text text{condition, {}, {}};
         if (condition.kind == ContentCondition::Kind::Patient) {
+            if (hasPersonKey(condition.text)) // In a job that an earlier version has stored.
+                return Error{ErrorCode::Invalid, u"patient: no longer takes a key with #p"_s};
             text.patient.emplace(condition.text);
             text.condition.types = {ContentType::Raw};
             matcher.m_contents.push_back(std::move(text));
@@ -358,7 +360,8 @@ bool MessageMatcher::Text::mayNamePatient(const QByteArray &searchable) const
 {
     const QByteArray text = withoutAccents(withoutX12Wrapping(searchable));
     const auto mayBeInText = [&text](const PatientSearch::Word &word) {
-        return !word.dates.isEmpty() || containsIgnoringCase(text, word.text);
+        return !word.dates.isEmpty()
+            || containsIgnoringCase(text, word.endings.isEmpty() ? word.text : word.endings.last());
     };
     return std::ranges::all_of(patient->words(), mayBeInText) || hasEscapedLetters(searchable)
         || searchable.contains("\\/") || searchable.contains("<![CDATA[");

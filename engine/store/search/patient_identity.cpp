@@ -25,7 +25,7 @@ QString joinKnownParts(QStringList parts, const QString &separator)
     return parts.join(separator);
 }
 
-// `origins` are the names of the issuer, the best one first.
+// `origins` are the names of the issuer.
 void addPatientIdentifier(Patient &patient, const QString &value, QStringList origins = {},
                           const QString &type = {})
 {
@@ -37,18 +37,18 @@ void addPatientIdentifier(Patient &patient, const QString &value, QStringList or
     if (value.isEmpty() || value == u"\"\"")
         return;
 
-    origins.removeAll(QString());
-    const QString authority = origins.value(0).remove(u"urn:oid:"_s);
     origins += type;
     const bool isConfidential = !origins.filter(confidential).isEmpty()
         || (value.contains(socialSecurityNumber) && !origins.contains(u"MR"_s));
-    patient.identifiers.push_back({value, authority, isConfidential});
+    patient.identifiers.push_back({value, isConfidential});
 }
 
-void addPatientName(Patient &patient, const QString &family, const QString &given)
+void addPatientName(Patient &patient, const QString &family, const QStringList &given)
 {
-    if (patient.name.isEmpty())
-        patient.name = joinKnownParts({family, given}, u", "_s);
+    if (patient.name.isEmpty()) {
+        patient.name = joinKnownParts({family, given.value(0)}, u", "_s);
+        patient.givenNames = joinKnownParts(given, u" "_s);
+    }
     patient.nameParts << family << given;
 }
 
@@ -141,12 +141,15 @@ public:
     {
         const QString whole = m_isJson || below(name, {u"text"}) >= 0 ? text(below(name, {u"text"}))
                                                                       : text(name);
-        addPatientName(patient, text(below(name, {u"family"})), text(below(name, {u"given"})));
+        QStringList given;
+        for (const int node : allBelow(name, u"given"))
+            given += text(node);
+        addPatientName(patient, text(below(name, {u"family"})), given);
         if (patient.name.isEmpty())
             patient.name = whole;
 
         patient.nameParts += whole;
-        for (const QStringView part : {QStringView(u"family"), {u"given"}, {u"suffix"}}) {
+        for (const QStringView part : {QStringView(u"family"), {u"suffix"}}) {
             for (const int node : allBelow(name, part))
                 patient.nameParts += text(node);
         }
@@ -240,9 +243,8 @@ Patients patientsInFhir(const PatientTree &tree)
         addFhirIdentifiers(tree, resource, patient);
         patient.birthDate = birthDateDigits(tree.text(tree.below(resource, {u"birthDate"})));
 
-        // Other messages know the patient only by this ID.
         const QString id = tree.text(tree.below(resource, {u"id"}));
-        patient.nameParts += id;
+        patient.resourceId = id;
         known.insert(u"Patient/"_s + id);
         for (const PatientIdentifier &identifier : patient.identifiers)
             known.insert(identifier.value);
@@ -321,39 +323,55 @@ Patient patientInHl7Fields(const PatientSegment &segment, std::initializer_list<
     }
     for (const int field : names) {
         for (int at = 1, count = segment.repetitions(field); at <= count; ++at) {
-            addPatientName(patient, segment.value(field, at), segment.value(field, at, 2));
-            // The parts of a family name such as "van den Berg", further given names, and a suffix.
+            addPatientName(patient, segment.value(field, at),
+                           {segment.value(field, at, 2), segment.value(field, at, 3)});
+            // The parts of a family name such as "van den Berg", and a suffix.
             patient.nameParts << segment.value(field, at, 1, 2) << segment.value(field, at, 1, 3)
-                              << segment.value(field, at, 3) << segment.value(field, at, 4);
+                              << segment.value(field, at, 4);
         }
     }
     return patient;
 }
 
+void connectMergedRecords(Patient &former, Patient &current)
+{
+    // MRG has only what differs from PID.
+    if (former.name.isEmpty()) {
+        former.name = current.name;
+        former.givenNames = current.givenNames;
+        former.nameParts = current.nameParts;
+    }
+    former.birthDate = current.birthDate;
+
+    const QString from = former.shownIdentifier();
+    const QString to = current.shownIdentifier();
+    if (!from.isEmpty() && !to.isEmpty() && from != to) {
+        former.mergedIdentifiers += to;
+        current.mergedIdentifiers += from;
+    }
+}
+
 Patients patientsInHl7(const std::vector<PatientSegment> &segments)
 {
     Patients patients;
-    Patient current;
+    std::optional<size_t> current;
     bool movesToOtherPerson = false;
     for (const PatientSegment &segment : segments) {
         if (segment.is(u"MSH")) {
             const QString event = segment.value(9, 1, 2);
             movesToOtherPerson = event == u"A43" || event == u"A44" || event == u"A45";
         } else if (segment.is(u"PID")) {
-            current = patientInHl7Fields(segment, {3, 2, 4}, {5, 9});
-            addPatientIdentifier(current, segment.value(19), {}, u"SS"_s);
-            current.birthDate = birthDateDigits(segment.value(7));
-            patients.push_back(current);
+            current = patients.size();
+            patients.push_back(patientInHl7Fields(segment, {3, 2, 4}, {5, 9}));
+            addPatientIdentifier(patients.back(), segment.value(19), {}, u"SS"_s);
+            patients.back().birthDate = birthDateDigits(segment.value(7));
         } else if (segment.is(u"MRG")) {
             Patient former = patientInHl7Fields(segment, {1, 4, 2}, {7});
             if (former.identifiers.empty() && former.name.isEmpty())
                 continue;
 
-            // MRG has only what differs from PID.
-            if (former.name.isEmpty() && !movesToOtherPerson)
-                std::tie(former.name, former.nameParts) = std::tie(current.name, current.nameParts);
-            if (!movesToOtherPerson)
-                former.birthDate = current.birthDate;
+            if (!movesToOtherPerson && current)
+                connectMergedRecords(former, patients[*current]);
             former.isFormer = true;
             patients.push_back(former);
         }
@@ -417,8 +435,8 @@ private:
             return;
         }
 
-        addPatientName(*m_named, segment.value(3), segment.value(4));
-        m_named->nameParts << segment.value(5) << segment.value(7);
+        addPatientName(*m_named, segment.value(3), {segment.value(4), segment.value(5)});
+        m_named->nameParts << segment.value(7);
         const QString qualifier = segment.value(8);
         addPatientIdentifier(*m_named, segment.value(9), {},
                              qualifier == u"34" ? u"SS"_s : QString());
@@ -465,7 +483,7 @@ Patient patientInDicom(const std::vector<DicomElement> &elements)
     Patient patient;
     for (const QString &name : values(elements, Name) + values(elements, OtherNames)) {
         const QStringList parts = name.section(u'=', 0, 0).split(u'^');
-        addPatientName(patient, parts.value(0), parts.value(1));
+        addPatientName(patient, parts.value(0), parts.mid(1, 2));
         patient.nameParts += name;
     }
 
@@ -540,16 +558,16 @@ QString patientCellText(const QByteArray &content, const QString &dataType,
             return PatientSearch(term).matches(patient);
         });
     });
-    const Person shown = (match == patients.end() ? patients.front() : *match).person();
-    return joinKnownParts({shown.name, shown.identifier, patients.size() > 1 ? u"…"_s : QString()},
-                          u" · "_s);
+    const Patient &shown = match == patients.end() ? patients.front() : *match;
+    return joinKnownParts(
+        {shown.name, shown.shownIdentifier(), patients.size() > 1 ? u"…"_s : QString()}, u" · "_s);
 }
 
 QString firstPatientIdentifier(const QByteArray &content)
 {
     const Patients patients = patientsInText(content, PatientFormats::Clinical);
     // Senders fill in a placeholder, such as 999999999, for an unknown social security number.
-    return patients.empty() ? QString() : patients.front().person().identifier;
+    return patients.empty() ? QString() : patients.front().shownIdentifier();
 }
 
 } // namespace millrace

@@ -489,6 +489,13 @@ void WordQuery::requirePatient(const QString &words)
     const PatientSearch search(words);
     for (const PatientSearch::Word &word : search.words()) {
         const std::vector<Part> parts = partsOfValue(QString::fromUtf8(word.text));
+        if (!word.endings.isEmpty()) {
+            Requirement requirement{{parts.front()}};
+            for (const QByteArray &ending : word.endings)
+                requirement.alternatives.push_back(partsOfValue(QString::fromUtf8(ending)).front());
+            m_requirements.push_back(std::move(requirement));
+            continue;
+        }
         if (word.dates.isEmpty()) {
             for (const Part &part : parts)
                 m_requirements.push_back({{part}});

@@ -183,35 +183,34 @@ def all_words_must_be_whole_words_of_one_patient(box):
         "patient:Le*": "whole words",
         "patient:1,2": "one patient",
         "patient:": "expects a name",
+        'patient:"Lee Ann 1 #p0a1b2c3d"': "identifier alone",
     }.items():
         done = box.run("messages", "--channel", "c", "--query", query, code=None)
         assert done.returncode != 0 and advice in done.stderr.decode(), (query, done.stderr)
 
 
 @check
-def people_are_listed_and_never_merged(box):
+def people_are_listed_by_identifier(box):
     found = store(
         box,
         {
             "a": hl7(pid("1^^^NORTH", "Lee^Ann", "19440211")),
-            "again": hl7(pid("1^^^NORTH", "LEE^ANN", "194402110930")),
-            "authority": hl7(pid("1^^^SOUTH", "Lee^Ann", "19440211")),
-            "born": hl7(pid("1^^^NORTH", "Lee^Ann", "19550101")),
+            "again": hl7(pid("1^^^&1.2.3&ISO", "LEE^ANN", "194402110930")),
+            "undated": hl7(pid("1", "Lee^Ann")),
+            "married": hl7(pid("1^^^NORTH", "Roe^Ann", "19440211")),
+            "born": hl7(pid("2^^^NORTH", "Lee^Ann", "19550101")),
             "secret": hl7(pid("111-22-3333", "Lee^Bo")),
             "other": hl7(pid("111-22-4444", "Lee^Bo"), pid("9", "Roe^Kim")),
         },
     )
     said = warnings(box, "messages", "--channel", "c", "--query", "patient:lee")
-    assert "5 patients match" in said and "111-22" not in said, said
-    listed = re.findall(r"   (.*), in (\d) messages?: (patient:.*)", said)
+    assert "share no identifier" in said and "111-22" not in said, said
     expect(
-        sorted((label, count, found(term)) for label, count, term in listed),
+        [(label, found(term)) for label, term in re.findall(r"   (.*): (patient:.*)", said)],
         [
-            ("LEE, ANN · 1944-02-11 · 1 (NORTH)", "2", "a again"),
-            ("Lee, Ann · 1944-02-11 · 1 (SOUTH)", "1", "authority"),
-            ("Lee, Ann · 1955-01-01 · 1 (NORTH)", "1", "born"),
-            ("Lee, Bo", "1", "other"),
-            ("Lee, Bo", "1", "secret"),
+            ("1: LEE, ANN · 1944-02-11 (2); Lee, Ann (1)", "a again undated married"),
+            ("Lee, Bo (2)", "secret other"),
+            ("2: Lee, Ann · 1955-01-01 (1)", "born"),
         ],
     )
 
@@ -222,11 +221,20 @@ def people_are_listed_and_never_merged(box):
         ["resolve", "--note", "n"],
     ):
         said = warnings(box, command, "--channel", "c", "--query", "patient:lee", *options)
-        assert "concern 5 patients" in said and "also named in 1 message" in said, (command, said)
+        assert "several patients" in said and "also named in 1 message" in said, (command, said)
     delete = "delete-messages", "--channel", "c", "--query"
-    assert "patient" not in warnings(box, *delete, "patient:19550101")
-    assert "concern 2 patients" in warnings(box, *delete, "patient:ann")
-    expect(found("patient:lee"), "secret other")
+    assert "several patients" in warnings(box, *delete, 'patient:"bo lee"')
+    assert "patient" not in warnings(box, *delete, "patient:1")
+    expect(found("patient:lee"), "born")
+
+
+@check
+def an_apostrophe_may_be_left_out(box):
+    names = {"mark": "O'Neil", "curly": "O’Neil", "joined": "ONEIL", "space": "O Neil"}
+    messages = {key: hl7(pid("1", name + "^Ann")) for key, name in names.items()}
+    found = store(box, messages | {"initial": hl7(pid("2", "O^Neil"))})
+    everyone = " ".join(names)
+    expect_all(found, {"patient:ONeil": everyone, "patient:O'Neil": everyone})
 
 
 @check

@@ -46,6 +46,7 @@ def message_with(rng, name, number):
     forms = {
         f"MSH|^~\\&|A\rPID|1||{number}-7||{name}^O\\T\\Neil||{born:%Y%m%d}0930\r": 40,
         f"MSH|^~\\&|A\rPID|1||1||{escaped}\rMRG|{number}-7\r": 5,
+        f"MSH|^~\\&|A\rPID|1||{number}-7||{name[0]}'{name[1:]}\r": 5,
         f"MSH|^x\\&|A\rPID|1||||firstx{name}\r": 1,
         json.dumps({"name": name}): 10,
         json.dumps({"name": "a/b\n" + name}, ensure_ascii=False): 10,

@@ -1325,10 +1325,10 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QVERIFY(shown("peopleRow").isEmpty());
     type(u"patient:sampleson"_s);
     QVERIFY(waitForIdle());
-    QCOMPARE(texts("peopleCount"), QStringList{u"2 patients"_s});
+    QCOMPARE(texts("peopleCount"), QStringList{u"2 identifiers"_s});
     QCOMPARE(texts("person"),
-             (QStringList{u"Sampleson, Robin · 1952-04-13 · 000123   2"_s,
-                          u"Sampleson, Kim · 1988-11-02 · 000871   1"_s}));
+             (QStringList{u"000123: Sampleson, Robin · 1952-04-13 (2)"_s,
+                          u"000871: Sampleson, Kim · 1988-11-02 (1)"_s}));
 
     setMasking(Masking::On);
     QVERIFY(waitForIdle());
@@ -1343,7 +1343,9 @@ void tst_MessageActions::listsThePeopleOfASearch()
     for (const Command command : {Command::Export, Command::Delete, Command::Reprocess}) {
         m_browser->messageActions()->action(command)->trigger();
         QVERIFY(waitForIdle());
-        QCOMPARE(texts("severalPeople"), QStringList{u"These messages concern 2 patients."_s});
+        QCOMPARE(texts("severalPeople"),
+                 QStringList{
+                     u"These messages may concern several patients: they share no identifier."_s});
     }
     ui::test::keepScreen(*m_browser, u"messages-people"_s);
 
@@ -1357,7 +1359,7 @@ void tst_MessageActions::listsThePeopleOfASearch()
 
     QTest::mouseClick(shown("searchAsText").first(), Qt::LeftButton);
     QVERIFY(waitForIdle());
-    QCOMPARE(m_browser->filterText(), u"Sampleson Robin 000123"_s);
+    QCOMPARE(m_browser->filterText(), u"000123"_s);
     QVERIFY(shown("peopleRow").isEmpty());
 
     type(u"Kim"_s);
@@ -1368,6 +1370,18 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QApplication::sendEvent(table->viewport(), &event);
     inOpenMenu(named(u"Search for this patient"_s));
     QCOMPARE(m_browser->filterText(), u"Kim patient:\"Sampleson Kim 000871\""_s);
+
+    RawMessage merge;
+    merge.content = adt(1).replace("1001||FAM1^GIVEN", "77||Newname^Robin") + "\rMRG|000123\r";
+    need(m_engine->messages().send(m_channel, merge).result());
+    type(u"patient:77 patient:77"_s);
+    QVERIFY(waitForIdle());
+    QCOMPARE(texts("mergedIdentifier"), QStringList{u"Merged with 000123"_s});
+    ui::test::keepScreen(*m_browser, u"messages-merge"_s);
+    QTest::mouseClick(shown("mergedIdentifier").first(), Qt::LeftButton);
+    QVERIFY(waitForIdle());
+    QCOMPARE(m_browser->filterText(), u"patient:\"000123\""_s);
+    QCOMPARE(model()->rowCount(), 3);
 }
 
 void tst_MessageActions::filtersByFields()
