@@ -155,7 +155,11 @@ QString withStagePrefix(const QString &line, const QString &prefix)
 
 QString withAllStages(const QString &line)
 {
-    return withStagePrefix(line, u"all:"_s);
+    const auto withPath = [](const FilterTerm &term, QString text) {
+        const QString path = withDashedFields(withDashedX12Element(term.key));
+        return FieldSelector::parse(path) ? text.replace(0, term.key.size(), path) : text;
+    };
+    return withStagePrefix(withRewrittenTerms(line, withPath), u"all:"_s);
 }
 
 QString upgradedFilter(const QString &line)
@@ -171,7 +175,7 @@ QString upgradedFilter(const QString &line)
         // Dates were compared only in Raw.
         const bool comparesDate = term.op >= FilterOperator::Less
             && term.op <= FilterOperator::GreaterOrEqual;
-        return comparesDate ? text : withAllStages(text);
+        return comparesDate ? text : withStagePrefix(text, u"all:"_s);
     });
 }
 

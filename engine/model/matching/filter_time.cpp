@@ -20,6 +20,17 @@ FilterTimeSpan dayOf(QDate date)
     return between(date.startOfDay(), date.addDays(1).startOfDay());
 }
 
+// When the clocks go back, a local time occurs twice, and Qt may choose either.
+Timestamp firstOccurrenceOf(const QDateTime &local)
+{
+    const Timestamp time = local.toMSecsSinceEpoch();
+    const int offsetBefore = QDateTime::fromMSecsSinceEpoch(time - 3 * 3'600'000).offsetFromUtc();
+    const Timestamp earlier = time - 1000LL * (offsetBefore - local.offsetFromUtc());
+    return earlier < time && QDateTime::fromMSecsSinceEpoch(earlier).time() == local.time()
+        ? earlier
+        : time;
+}
+
 // The span matches the precision: a minute for "10:15", a second for "10:15:30", a millisecond with
 // a fraction.
 std::optional<FilterTimeSpan> timeOn(QDate date, const QString &text)
@@ -32,7 +43,7 @@ std::optional<FilterTimeSpan> timeOn(QDate date, const QString &text)
     for (const Form &form : {Form{"H:m", 60'000}, Form{"H:m:s", 1000}, Form{"H:m:s.z", 1}}) {
         const QTime time = QTime::fromString(text, QLatin1String(form.format));
         if (time.isValid()) {
-            const Timestamp start = QDateTime(date, time).toMSecsSinceEpoch();
+            const Timestamp start = firstOccurrenceOf(QDateTime(date, time));
             return FilterTimeSpan{start, start + form.millis};
         }
     }
@@ -73,10 +84,13 @@ std::optional<FilterTimeSpan> agoOf(const QString &text, const QDateTime &now)
 std::optional<FilterTimeSpan> readTimeSpan(const QString &written, const QDateTime &now)
 {
     const QString text = written.trimmed().toLower();
-    if (text == QLatin1String("today"))
-        return dayOf(now.date());
-    if (text == QLatin1String("yesterday"))
-        return dayOf(now.date().addDays(-1));
+    for (const auto &[word, days] : {std::pair("today"_L1, 0), {"yesterday"_L1, -1}}) {
+        const QDate day = now.date().addDays(days);
+        if (text == word)
+            return dayOf(day);
+        if (text.section(u' ', 0, 0) == word)
+            return timeOn(day, text.sliced(word.size()).trimmed());
+    }
     if (text == QLatin1String("now"))
         return between(now, now);
     if (const auto ago = agoOf(text, now))

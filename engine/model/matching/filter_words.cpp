@@ -296,6 +296,14 @@ QString withDashedFields(QString key)
     return key.replace(dot, u"-"_s);
 }
 
+QString withDashedX12Element(QString key)
+{
+    // Only capitals count, so that a misspelled column is still refused.
+    static const QRegularExpression element(
+        uR"(\A([A-Z][A-Z\d]{1,2})(?|0([1-9])|([1-9]\d))((?:\.[1-9]\d?)?)\z)"_s);
+    return key.replace(element, uR"(\1-\2\3)"_s);
+}
+
 std::vector<FilterTerm> splitFilter(const QString &line)
 {
     std::vector<FilterTerm> terms;

@@ -87,6 +87,9 @@ struct FilterTerm
 /// Returns `key` with its HL7 fields written as paths, so that `PID.3.1`, as scripts spell it,
 /// becomes `PID-3.1`. The length does not change.
 QString withDashedFields(QString key);
+/// Returns the path of an element that `key` names as X12's guides do: `CLM-1` for `CLM01`, and
+/// `SV1-1.2` for `SV101.2`. Any other key is unchanged.
+QString withDashedX12Element(QString key);
 
 /// Splits `line` into terms at spaces outside quotes. Within quotes, "" is a literal quote. An
 /// unclosed quote extends to the end of the line.

@@ -68,7 +68,10 @@ public:
 
 private:
     const QString &value() const { return m_term->value; }
-    StagedField stagedField() const { return StagedField::parse(withDashedFields(m_term->key)); }
+    StagedField stagedField() const
+    {
+        return StagedField::parse(withDashedFields(withDashedX12Element(m_term->key)));
+    }
     Wanted wanted(bool isNot) const
     {
         return m_term->isNegated != isNot ? Wanted::Absent : Wanted::Present;

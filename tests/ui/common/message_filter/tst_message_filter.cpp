@@ -9,6 +9,7 @@
 #include "ui/common/message_filter/filter_completion.h"
 #include "ui/common/message_filter/saved_searches.h"
 
+#include <QScopeGuard>
 #include <QSettings>
 #include <QTest>
 
@@ -146,6 +147,7 @@ private Q_SLOTS:
     void comparesDates();
     void times_data();
     void times();
+    void repeatedTimeMeansTheFirst();
     void linesForOthers();
     void termsComeIn_data();
     void termsComeIn();
@@ -223,6 +225,8 @@ void tst_MessageFilter::asks_data()
     row("mrn=1, 2", "MRN ~ \\A(?s:1)\\z|\\A(?s:2)\\z");
     row("-mrn==\"a,b\",c*", "not MRN ~ \\A(?-i:a\\,b)\\z|\\A(?-i:c\\*)\\z");
     row("mrn=\"a,b\"", "MRN = a,b");
+    row("CLM01=A1", "text CLM-1 'A1'");
+    row("N301=A1 NM110=B SV101.2=C", "text N3-1 'A1'; text NM1-10 'B'; text SV1-1.2 'C'");
     row("PID-5.1=Probanda", "text PID-5.1 'Probanda'");
     row("-OBX[2]-5:\"a b\"", "not text OBX[2]-5 'a b'");
     row("/a/b[2]/@c!~^1", "not pattern /a/b[2]/@c '^1'");
@@ -318,6 +322,7 @@ void tst_MessageFilter::reportsErrors_data()
     row("400100 AND ORU", "“and” is not needed");
     row("400100 NOT ORU", "“-” to negate a term");
     row("PID-8=F,", "Commas list values");
+    row("icd10=E11", "Unknown keyword");
     row("PID-5~(", "not a valid regular expression");
     row("mrn = 1", "without spaces");
     row("mrn>", "needs a value to compare with");
@@ -435,6 +440,8 @@ void tst_MessageFilter::times_data()
     row("2026-11-03 7:05", at(2026, 11, 3, 7, 5), at(2026, 11, 3, 7, 6));
     row("2026-11-03T07:05:09", at(2026, 11, 3, 7, 5, 9), at(2026, 11, 3, 7, 5, 10));
     row("7:05:09.120", at(2026, 11, 30, 7, 5, 9, 120), at(2026, 11, 30, 7, 5, 9, 121));
+    row("yesterday 22:00", at(2026, 11, 29, 22), at(2026, 11, 29, 22, 1));
+    row("Today 6:00", at(2026, 11, 30, 6), at(2026, 11, 30, 6, 1));
     row("90s", now.addSecs(-90), now.addSecs(-90));
     row("4w", now.addDays(-28), now.addDays(-28));
     for (const char *wrong :
@@ -451,6 +458,26 @@ void tst_MessageFilter::times()
     QCOMPARE(span.has_value(), start.isValid());
     if (span)
         QCOMPARE(*span, (FilterTimeSpan{start.toMSecsSinceEpoch(), end.toMSecsSinceEpoch()}));
+}
+
+void tst_MessageFilter::repeatedTimeMeansTheFirst()
+{
+    const auto restore = qScopeGuard([zone = qgetenv("TZ")] {
+        zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+        tzset();
+    });
+    qputenv("TZ", "America/New_York");
+    tzset();
+    const auto utcOf = [](const QString &local) {
+        return QDateTime::fromMSecsSinceEpoch(readTimeSpan(local, now)->start)
+            .toUTC()
+            .toString(u"HH:mm"_s);
+    };
+    QCOMPARE(utcOf(u"2027-11-07 00:59"_s), u"04:59"_s);
+    QCOMPARE(utcOf(u"2027-11-07 02:00"_s), u"07:00"_s);
+    QCOMPARE(utcOf(u"2027-11-07 01:00"_s), u"05:00"_s);
+    QCOMPARE(utcOf(u"2027-11-07 01:59"_s), u"05:59"_s);
+    QCOMPARE(utcOf(u"2027-03-14 03:00"_s), u"07:00"_s);
 }
 
 void tst_MessageFilter::linesForOthers()
