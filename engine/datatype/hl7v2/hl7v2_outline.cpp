@@ -55,6 +55,28 @@ public:
         return std::move(m_outline);
     }
 
+    Outline findOnly(QByteArrayView name, const std::vector<int> &numbers)
+    {
+        m_numbers = &numbers;
+        // Each kind of line break is looked for with memchr(), which is fast in a long document.
+        const std::string_view text(m_content.data(), size_t(m_content.size()));
+        size_t nextReturn = text.find('\r');
+        size_t nextFeed = text.find('\n');
+        for (size_t start = 0; start < text.size() && !m_outline.isTruncated;) {
+            const size_t end = std::min({nextReturn, nextFeed, text.size()});
+            const QByteArrayView segment = skipSegmentPadding(
+                m_content.sliced(qsizetype(start), qsizetype(end - start)));
+            if (name.size() == segmentNameSize && segment.startsWith(name))
+                readSegment(segment);
+            start = end + 1;
+            if (end == nextReturn)
+                nextReturn = text.find('\r', start);
+            else
+                nextFeed = text.find('\n', start);
+        }
+        return std::move(m_outline);
+    }
+
 private:
     void readSegment(QByteArrayView segment)
     {
@@ -79,6 +101,8 @@ private:
 
         while (fields.next(field)) {
             ++path.field;
+            if (m_numbers && std::ranges::count(*m_numbers, path.field) == 0)
+                continue;
             PieceReader repetitions(field, m_delimiters.repetition);
             QByteArrayView repetition;
             for (path.repetition = 1; repetitions.next(repetition); ++path.repetition)
@@ -115,6 +139,7 @@ private:
     const QByteArrayView m_content;
     const size_t m_maxFields;
     const Er7Delimiters m_delimiters;
+    const std::vector<int> *m_numbers = nullptr; // The fields to read, or null for all.
     QHash<QString, int> m_occurrences;
     FieldRange m_next;
     Outline m_outline;
@@ -247,6 +272,12 @@ Outline er7Outline(QByteArrayView content, const QByteArray &segmentDelimiter, s
 {
     const QByteArray delimiters = segmentDelimiter + "\r\n";
     return Er7FieldFinder(content, maxFields).find(delimiters);
+}
+
+Outline er7OutlineOfFields(QByteArrayView content, const QString &segment,
+                           const std::vector<int> &numbers, size_t maxFields)
+{
+    return Er7FieldFinder(content, maxFields).findOnly(segment.toLatin1(), numbers);
 }
 
 std::vector<FieldRange> hl7XmlFields(QByteArrayView xml)

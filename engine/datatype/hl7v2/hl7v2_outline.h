@@ -21,6 +21,10 @@ Er7Delimiters findEr7Delimiters(QByteArrayView content);
 /// `segmentDelimiter`. Lines that do not start with a segment name are skipped. More than
 /// `maxFields` values set Outline::isTruncated.
 Outline er7Outline(QByteArrayView content, const QByteArray &segmentDelimiter, size_t maxFields);
+/// Like er7Outline() with the usual delimiters, but returns only the values of the fields with
+/// these `numbers` in the segments of one name. That is several times faster.
+Outline er7OutlineOfFields(QByteArrayView content, const QString &segment,
+                           const std::vector<int> &numbers, size_t maxFields);
 
 /// Returns the leaf elements with names such as PID.5.1, including those of a message that is
 /// embedded in a CDATA section or a comment.

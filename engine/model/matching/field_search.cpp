@@ -183,6 +183,11 @@ FieldSelector FieldSelector::fromMatch(const QRegularExpressionMatch &match)
     return selector;
 }
 
+std::vector<int> FieldSelector::fieldNumbers() const
+{
+    return m_key ? std::vector{m_field.field, m_key->m_field.field} : std::vector{m_field.field};
+}
+
 QString FieldSelector::toString() const
 {
     QString text;

@@ -52,6 +52,8 @@ public:
     const std::vector<Step> &steps() const { return m_steps; }
     const QString &attribute() const { return m_attribute; }
     bool hasQualifier() const { return m_key != nullptr; }
+    /// Only for Syntax::Hl7. Returns the numbers of the fields that select() reads.
+    std::vector<int> fieldNumbers() const;
     /// Returns the path in its usual spelling, which parse() accepts.
     QString toString() const;
 

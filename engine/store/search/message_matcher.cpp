@@ -313,7 +313,7 @@ Result<bool> MessageMatcher::columnsMatch(
 Result<bool> MessageMatcher::Text::isInField(const QByteArray &content,
                                              const StageFormat *format) const
 {
-    const Outline outline = outlineIn(field->syntax(), content, format);
+    const Outline outline = outlineFor(*field, content, format);
     for (const FieldSelector::Selected &selected : field->select(content, outline)) {
         if (const Result<bool> found = isFound(pattern, condition.text, selected.value);
             !found || *found)

@@ -17,6 +17,8 @@ namespace millrace {
 
 namespace {
 
+constexpr size_t maxSearchedParts = 2'000'000;
+
 // A channel that only passes images on often has the data type Raw.
 bool mayBeDicom(const QByteArray &content, const QString &dataType)
 {
@@ -213,7 +215,7 @@ QByteArray searchableContent(const QByteArray &content, const QString &dataType)
 Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
                   const StageFormat *format)
 {
-    constexpr size_t maxParts = 2'000'000;
+    constexpr size_t maxParts = maxSearchedParts;
     if (isReadAsRecords(syntax, content, format))
         return recordOutline(content, *format, maxParts);
 
@@ -238,6 +240,16 @@ Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
     }
     }
     return outline;
+}
+
+Outline outlineFor(const FieldSelector &selector, const QByteArray &content,
+                   const StageFormat *format)
+{
+    const bool isEr7 = selector.syntax() == FieldSelector::Syntax::Hl7 && content.startsWith("MSH")
+        && !isReadAsRecords(selector.syntax(), content, format);
+    return isEr7 ? er7OutlineOfFields(content, selector.field().segment, selector.fieldNumbers(),
+                                      maxSearchedParts)
+                 : outlineIn(selector.syntax(), content, format);
 }
 
 bool containsSegment(const QByteArray &content, const QString &segment)

@@ -24,6 +24,9 @@ QByteArray searchableContent(const QByteArray &content, const QString &dataType)
 /// `format`, unless null, says how to read a content that is neither XML, JSON nor HL7.
 Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
                   const StageFormat *format = nullptr);
+/// Like outlineIn(), but may leave out the parts that `selector` does not read.
+Outline outlineFor(const FieldSelector &selector, const QByteArray &content,
+                   const StageFormat *format = nullptr);
 /// Returns what the descriptor of the data type says.
 RecordLayout recordLayoutOf(const StageFormat &format);
 /// Returns the one of `formats` that applies to a content if that has records, or else null.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7.h"
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "tests/support/test_main.h"
@@ -40,6 +41,35 @@ class TestEr7 : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void anOutlineOfSomeFieldsIsAPartOfTheWhole()
+    {
+        const QByteArrayList pieces{"\r",     "\n", "\r\n", "\rOBX|", "\n OBX", "\rMSH|^~\\&|",
+                                    "\rPID|", "|",  "|",    "^",      "~",      "&",
+                                    "OBX",    "é"};
+        const auto described = [](const FieldRange &range) {
+            return u"%1 %2-%3"_s.arg(range.name()).arg(range.start).arg(range.end);
+        };
+        std::mt19937 random(1);
+        for (int run = 0; run < 2000; ++run) {
+            QByteArray content = header;
+            for (int count = 0; count < 30; ++count)
+                content += pieces[qsizetype(random() % size_t(pieces.size()))];
+            const QString segment = run % 4 == 0 ? u"MSH"_s : u"OBX"_s;
+
+            const auto valuesOf = [&](const Outline &outline) {
+                QStringList values;
+                for (const FieldRange &range : outline.fields) {
+                    const int field = range.path.field;
+                    if (range.path.segment == segment && (field == 1 || field == 3))
+                        values += described(range);
+                }
+                return values;
+            };
+            QCOMPARE(valuesOf(er7OutlineOfFields(content, segment, {3, 1}, 1000)),
+                     valuesOf(er7Outline(content, "\r", 1000)));
+        }
+    }
+
     void readsDelimiters_data();
     void readsDelimiters();
     void readsBackAHeaderWithoutDelimiters();
