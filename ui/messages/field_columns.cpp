@@ -5,7 +5,6 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
-#include "engine/model/matching/list_columns.h"
 #include "ui/messages/message_list_model.h"
 
 #include <QSettings>
@@ -69,8 +68,7 @@ void FieldColumns::reset()
 
 void FieldColumns::lookForPatient()
 {
-    const bool isShown = m_automatic.contains(patientField)
-        || std::ranges::any_of(m_model.metaDataColumns(), isPatientColumn);
+    const bool isShown = m_automatic.contains(patientField);
     if (isShown || m_model.rowCount() == 0 || std::exchange(m_hasLookedForPatient, true))
         return;
 

@@ -847,7 +847,7 @@ void MessageBrowser::exportList(const QString &path)
     MessageCsv columns{{}, m_model->fieldColumns()};
     int column = m_model->columnOf(MessageListModel::Column::MetaData);
     for (const MetaDataColumn &metaData : m_model->metaDataColumns()) {
-        if (!m_table->isColumnHidden(column++))
+        if (m_table->isColumnWanted(column++))
             columns.metaData.push_back(metaData);
     }
     ListExport::start(m_messageService, {m_queries, columns, m_channelNames, path}, *bar);
@@ -937,12 +937,13 @@ void MessageBrowser::resizeEvent(QResizeEvent *event)
     updateSplit();
 }
 
-// The table takes only the rows that it has, up to the user's limit or about a third of the page.
+// The table takes only the rows that it has, up to the user's limit or a third of the page.
 void MessageBrowser::updateSplit()
 {
     // The splitter's own height is not final while the browser is being resized.
     const int room = height() - m_searchBar->sizeHint().height();
-    const int limit = m_tableHeight > 0 ? m_tableHeight : (room - scaled(150, this)) * 42 / 100;
+    const int limit = m_tableHeight > 0 ? m_tableHeight
+                                        : std::min(room / 3, (room - scaled(150, this)) * 42 / 100);
     if (m_list->awaitsRows() && isVisible())
         return; // The panes would jump twice.
     const int table = m_list->heightWithin(limit, m_tableHeight > 0 ? 1 : 3);
@@ -1286,7 +1287,8 @@ void MessageBrowser::runFilter()
     m_model->setQueries(m_queries);
     // The name of a connector depends on the channel, which only a query has.
     const MessageQuery &searched = m_queries.empty() ? filter.conditions : m_queries.front();
-    m_fieldColumns->setAutomatic(automaticFields(m_searched, m_model->metaDataColumns(), searched),
+    // A column such as MRN does not replace the patient's name.
+    m_fieldColumns->setAutomatic(automaticFields(m_searched, {}, searched),
                                  searchedPatients(searched));
     if (view() != View::List)
         showView();

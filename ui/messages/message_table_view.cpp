@@ -288,7 +288,9 @@ int MessageTableView::heightForRows(int rows) const
 void MessageTableView::resizeEvent(QResizeEvent *event)
 {
     QTreeView::resizeEvent(event);
-    if (!m_hasUserWidths)
+    if (m_hasUserWidths)
+        restoreDroppedColumns();
+    else
         applyMetrics();
 }
 
@@ -297,6 +299,7 @@ void MessageTableView::addColumnActions(QMenu *menu)
     for (int column = 1; column < header()->count(); ++column) {
         const QString title = m_messages->headerData(column, Qt::Horizontal).toString();
         QAction *action = menu->addAction(title, this, [this, column](bool isShown) {
+            restoreDroppedColumns();
             if (m_messages->kindOf(column) == Column::Field)
                 Q_EMIT fieldColumnClosed(m_messages->fieldAt(column));
             else
@@ -305,7 +308,7 @@ void MessageTableView::addColumnActions(QMenu *menu)
                 applyMetrics();
         });
         action->setCheckable(true);
-        action->setChecked(!isColumnHidden(column));
+        action->setChecked(isColumnWanted(column));
     }
     menu->addSeparator();
     menu->addAction(tr("Add a field…"), this, &MessageTableView::fieldColumnRequested);
@@ -328,6 +331,7 @@ void MessageTableView::placeFieldColumns(int first)
 
 void MessageTableView::resetColumns()
 {
+    restoreDroppedColumns();
     for (int column = 0; column < header()->count(); ++column) {
         const Column kind = m_messages->kindOf(column);
         setColumnHidden(column,
@@ -354,14 +358,20 @@ int MessageTableView::rowsUpTo(int limit) const
 
 void MessageTableView::restoreColumns(const QString &key)
 {
+    restoreDroppedColumns();
     restoreHeader(header(), key);
     m_hasUserWidths = QSettings().value(key + u"Resized"_s).toBool();
+    if (!m_hasUserWidths)
+        applyMetrics();
 }
 
-void MessageTableView::saveColumns(const QString &key) const
+void MessageTableView::saveColumns(const QString &key)
 {
+    restoreDroppedColumns();
     saveHeader(header(), key);
     QSettings().setValue(key + u"Resized"_s, m_hasUserWidths);
+    if (!m_hasUserWidths)
+        applyMetrics();
 }
 
 void MessageTableView::setModel(QAbstractItemModel *model)
@@ -377,8 +387,25 @@ void MessageTableView::setModel(QAbstractItemModel *model)
             applyMetrics();
     });
 
+    connect(m_messages, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &parent) {
+        // A new message may have a longer ID or value.
+        const auto isCut = [this](int column) {
+            const Column kind = m_messages->kindOf(column);
+            return (kind == Column::Id || kind == Column::MetaData) && !isColumnHidden(column)
+                && columnWidth(column) < preferredWidth(column);
+        };
+        for (int column = 0; column < header()->count() && !parent.isValid() && !m_hasUserWidths;
+             ++column) {
+            if (isCut(column))
+                return applyMetrics();
+        }
+    });
+
     // The header resizes its last section while columns come and go. That is not the user's doing.
-    const auto beginChange = [this] { m_isApplyingMetrics = true; };
+    const auto beginChange = [this] {
+        restoreDroppedColumns();
+        m_isApplyingMetrics = true;
+    };
     const auto endChange = [this] {
         m_isApplyingMetrics = false;
         setDelegates();
@@ -402,10 +429,12 @@ void MessageTableView::setModel(QAbstractItemModel *model)
             setColumnWidth(outcome,
                            std::max(columnWidth(outcome), header()->sectionSizeHint(outcome)));
     });
+    connect(m_messages, &QAbstractItemModel::modelAboutToBeReset, this,
+            &MessageTableView::restoreDroppedColumns);
     connect(m_messages, &QAbstractItemModel::modelReset, this,
             [this, columns = m_messages->metaDataColumns().size()]() mutable {
                 const size_t now = m_messages->metaDataColumns().size();
-                if (std::exchange(columns, now) == now)
+                if (std::exchange(columns, now) == now && m_hasUserWidths)
                     return;
                 setDelegates();
                 applyMetrics();
@@ -433,17 +462,16 @@ int MessageTableView::preferredWidth(int column) const
 
     const int title = text(m_messages->headerData(column, Qt::Horizontal).toString());
     switch (m_messages->kindOf(column)) {
-    case Column::Id: return text(QString::number(888888));
+    case Column::Id: {
+        MessageId highest = 0;
+        for (int row = 0; row < m_messages->rowCount(); ++row)
+            highest = std::max(highest, m_messages->idAt(row));
+        return std::max(title, text(QString::number(highest) + u'0'));
+    }
     case Column::Received:
         return text(m_messages->hasEarlierYears() ? u"0000-00-00 00:00:00"_s : u"00-00 00:00:00"_s);
-    case Column::MetaData: {
-        // In a search of several channels, the matches often lack a column.
-        const auto number = size_t(column - m_messages->columnOf(Column::MetaData));
-        const bool isEmpty = m_messages->columnOf(Column::Channel) >= 0
-            && m_messages->rowCount() > 0
-            && m_messages->valuesOf(m_messages->metaDataColumns()[number].name).isEmpty();
-        return isEmpty ? title : std::max(title, text(u"MMMMMMMM"_s));
-    }
+    case Column::MetaData:
+        return std::min(widthInView(column), std::max(title, text(QString(20, u'0'))));
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
             return std::clamp(widthInView(column), text(u"Sampleson, Robin · 00012345"_s),
@@ -468,7 +496,7 @@ int MessageTableView::preferredWidth(int column) const
         int widest = title;
         for (const QString &name : m_messages->channelNames())
             widest = std::max(widest, text(name));
-        return widest;
+        return std::min(widest, scaled(220, this));
     }
     case Column::Outcome: {
         int widest = title;
@@ -476,7 +504,7 @@ int MessageTableView::preferredWidth(int column) const
             widest = std::max(widest, text(outcomeLabel(outcome)));
         return widest;
     }
-    case Column::Note: return std::max(leastNoteWidth(), viewport()->width() * 3 / 10);
+    case Column::Note: break;
     }
     return title;
 }
@@ -520,78 +548,64 @@ int MessageTableView::leastNoteWidth() const
     return widest;
 }
 
-// The note and the channel's name get their width first. The other columns give way in turn.
+bool MessageTableView::isColumnWanted(int column) const
+{
+    return !isColumnHidden(column) || std::ranges::count(m_droppedColumns, column) > 0;
+}
+
+void MessageTableView::restoreDroppedColumns()
+{
+    const QScopedValueRollback guard(m_isApplyingMetrics, true);
+    for (const int column : std::exchange(m_droppedColumns, {}))
+        setColumnHidden(column, false);
+}
+
+// A narrow table drops whole columns, because a cut value is of no use. The note gets the rest.
 void MessageTableView::applyMetrics()
 {
     if (!m_messages || m_isApplyingMetrics)
         return;
 
     const QScopedValueRollback guard(m_isApplyingMetrics, true);
+    const int note = m_messages->columnOf(Column::Note);
     std::map<int, int> widths;
-    int lacking = -viewport()->width();
+    int rest = viewport()->width();
     for (int column = 0; column < m_messages->columnCount(); ++column) {
-        if (isColumnHidden(column))
+        if (!isColumnWanted(column))
             continue;
         widths[column] = preferredWidth(column)
             + (header()->visualIndex(column) == 0 ? indentation() : 0);
-        lacking += widths[column];
+        rest -= column == note ? 0 : widths[column];
     }
 
-    // Beside a form or added fields, the width of a whole reason would leave no other column
-    // readable.
-    const bool isNarrow = width() < scaled(900, this);
-    const bool hasChosenFields = m_messages->fieldColumns().size()
-        > m_messages->fieldColumns().count(patientField);
-    const bool isCrowded = m_messages->columnOf(Column::Channel) >= 0
-        && m_messages->metaDataColumns().size() > 2;
-
-    MessageId highest = 0;
-    for (int row = 0; row < m_messages->rowCount(); ++row)
-        highest = std::max(highest, m_messages->idAt(row));
-    const int idWidth = fontMetrics().horizontalAdvance(QString::number(highest) + u"0"_s)
-        + scaled(18, this);
-
-    // The reason of a failure does not fit beside a form in any case.
-    const int usedNoteWidth = std::max(widthInView(m_messages->columnOf(Column::Note)),
-                                       scaled(128, this));
-    const bool hasLongReason = leastNoteWidth() > scaled(200, this);
-
-    const std::pair<Column, int> narrowest[] = {
-        {Column::Id,
-         idWidth
-             + (header()->visualIndex(m_messages->columnOf(Column::Id)) == 0 ? indentation() : 0)},
-        {Column::Outcome, widthInView(m_messages->columnOf(Column::Outcome))},
-        {Column::Note, isNarrow ? usedNoteWidth : QWIDGETSIZE_MAX},
-        {Column::MetaData, scaled(76, this)},
-        {Column::Destinations, scaled(100, this)},
-        {Column::Note, std::max(leastNoteWidth(), scaled(304, this))},
-        {Column::Field, fontMetrics().horizontalAdvance(u"00000000000000"_s) + scaled(18, this)},
-        {Column::Note, isNarrow || hasChosenFields ? scaled(128, this) : leastNoteWidth()},
-        {Column::Field, scaled(hasChosenFields ? 76 : 140, this)},
-        {Column::Channel, isNarrow ? scaled(100, this) : QWIDGETSIZE_MAX},
-        {Column::Note, isNarrow && hasLongReason ? scaled(80, this) : QWIDGETSIZE_MAX},
-        {Column::MetaData, scaled(56, this)},
-        {Column::Note, isCrowded ? scaled(240, this) : QWIDGETSIZE_MAX},
-        {Column::MetaData, scaled(24, this)},
-        {Column::Field, scaled(40, this)},
-        {Column::Note, scaled(128, this)},
-        {Column::Channel, scaled(80, this)}};
-    for (const auto &[kind, least] : narrowest) {
-        const auto isOfKind = [this, wanted = kind, floor = least](const auto &entry) {
-            return m_messages->kindOf(entry.first) == wanted && entry.second > floor;
-        };
-        auto remaining = int(std::ranges::count_if(widths, isOfKind));
-        for (auto &entry : widths) {
-            if (!isOfKind(entry) || lacking <= 0)
-                continue;
-            const int given = std::min(lacking / remaining--, std::max(0, entry.second - least));
-            entry.second -= given;
-            lacking -= given;
-        }
+    const std::vector<MetaDataColumn> &metaData = m_messages->metaDataColumns();
+    const auto source = std::ranges::find(metaData, u"SOURCE"_s, &MetaDataColumn::name);
+    const int sourceColumn = source == metaData.end()
+        ? -1
+        : m_messages->columnOf(Column::MetaData) + int(source - metaData.begin());
+    // A column goes if the note would otherwise be narrower than this.
+    const std::pair<int, int> order[] = {
+        {sourceColumn, leastNoteWidth()},
+        {m_messages->columnOf(Column::Channel), scaled(128, this)},
+        {m_messages->columnOf(Column::Destinations), leastNoteWidth()},
+        {note, scaled(80, this)}};
+    std::vector<int> dropped;
+    for (const auto &[column, noteWidth] : order) {
+        if (!widths.contains(column) || rest >= (widths.contains(note) ? noteWidth : 0))
+            continue;
+        rest += widths.extract(column).mapped();
+        dropped.push_back(column);
     }
+    if (widths.contains(note))
+        widths[note] = rest;
 
-    for (const auto &[column, width] : widths)
+    m_droppedColumns = dropped;
+    for (const int column : dropped)
+        setColumnHidden(column, true);
+    for (const auto &[column, width] : widths) {
+        setColumnHidden(column, false);
         header()->resizeSection(column, width);
+    }
 }
 
 MessageId MessageTableView::currentMessage() const
@@ -746,7 +760,7 @@ void MessageTableView::copyRows() const
     const auto lineOf = [this](const auto &cellAt) {
         QStringList cells;
         for (int visual = 0; visual < header()->count(); ++visual) {
-            if (const int column = header()->logicalIndex(visual); !isColumnHidden(column))
+            if (const int column = header()->logicalIndex(visual); isColumnWanted(column))
                 cells += cellAt(column).toString();
         }
         return cells.join(u'\t');

@@ -52,9 +52,11 @@ public:
     /// Gives the columns their usual order and widths, and hides those that are rarely needed.
     void resetColumns();
     /// Restores the columns that saveColumns() saved in QSettings under `key`. Until the user
-    /// resizes one, their widths follow that of the table, so that the note stays in view.
+    /// resizes one, their widths follow that of the table, and the least important ones give way.
     void restoreColumns(const QString &key);
-    void saveColumns(const QString &key) const;
+    void saveColumns(const QString &key);
+    /// Returns whether a column is shown, or is hidden only because the table is too narrow.
+    bool isColumnWanted(int column) const;
     /// Returns the height that shows the header and `rows` rows.
     int heightForRows(int rows) const;
     /// Returns the number of rows, including those of expanded messages, but at most `limit`.
@@ -101,6 +103,7 @@ private:
     int widthInView(int column) const;
     int leastNoteWidth() const;
     void applyMetrics();
+    void restoreDroppedColumns();
     void setDelegates();
     void placeFieldColumns(int first);
 
@@ -109,6 +112,7 @@ private:
     MessageListModel *m_messages = nullptr;
     std::pair<ChannelId, MessageId> m_current;
     bool m_isBeingRead = false; ///< The user has chosen a row, and has not scrolled since.
+    std::vector<int> m_droppedColumns; ///< Those that are hidden for lack of room.
     bool m_hasUserWidths = false;
     bool m_isApplyingMetrics = false;
     ChannelConfig m_channel;

@@ -159,9 +159,8 @@ void WindowMenus::fillPageMenu()
          {"preview.values", "preview.pane", "preview.input", "preview.sent"});
     fold(m_pageMenu, tr("Show"),
          {"messages.showList", "messages.showErrors", "messages.showFields", "messages.rawAndSent",
-          "messages.details", "messages.differences", "messages.indent", "messages.wrap",
-          "messages.lineEnds", "messages.maximizePane", "messages.maximizeTable",
-          "messages.maximizeViewer"});
+          "messages.details", "messages.indent", "messages.wrap", "messages.lineEnds",
+          "messages.maximizePane", "messages.maximizeTable", "messages.maximizeViewer"});
     fold(m_pageMenu, tr("Go to"),
          {"messages.nextHit", "messages.previousHit", "messages.nextChange",
           "messages.previousChange"});

@@ -41,13 +41,13 @@ QStringList reasonsAt(const std::vector<ConnectorSummary> &connectors)
     return reasons;
 }
 
-} // namespace
-
 bool isPatientColumn(const MetaDataColumn &column)
 {
     return column.name.contains("MRN"_L1, Qt::CaseInsensitive)
         || column.name.contains("PATIENT"_L1, Qt::CaseInsensitive);
 }
+
+} // namespace
 
 QStringList automaticFields(const std::vector<ChannelConfig> &channels,
                             const std::vector<MetaDataColumn> &shown, const MessageQuery &query)

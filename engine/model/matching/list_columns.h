@@ -10,8 +10,6 @@
 
 namespace millrace {
 
-/// Returns whether the name of a column suggests that it identifies the patient.
-bool isPatientColumn(const MetaDataColumn &column);
 /// Returns the fields that a list shows by default. These are `patientField`, if one of `channels`
 /// receives HL7 v2 and has no column for the patient among `shown`, and those that `query`
 /// searches.

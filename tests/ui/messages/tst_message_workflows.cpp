@@ -126,7 +126,7 @@ void tst_MessageWorkflows::showsRowsAndStages_data()
     QTest::addColumn<int>("leastRows");
     QTest::newRow("1280") << QSize(1280, 720) << 6;
     QTest::newRow("1440") << QSize(1440, 900) << 10;
-    QTest::newRow("1920") << QSize(1920, 1080) << 13;
+    QTest::newRow("1920") << QSize(1920, 1080) << 12;
 }
 
 void tst_MessageWorkflows::showsRowsAndStages()
@@ -152,7 +152,7 @@ void tst_MessageWorkflows::showsRowsAndStages()
         const QTextCursor found = text->document()->find(expected[number - 1]);
         QVERIFY(!found.isNull() && visible.contains(text->cursorRect(found)));
         QCOMPARE(text->horizontalScrollBar()->maximum(), 0);
-        QVERIFY(visible.height() >= 7 * text->fontMetrics().height());
+        QVERIFY(visible.height() >= (number <= 3 ? 7 : 3) * text->fontMetrics().height());
         QVERIFY(visible.width() >= 36 * text->fontMetrics().horizontalAdvance(u'x'));
     }
     const MessageTableView *table = m_browser->table();
@@ -201,13 +201,21 @@ void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
         }
         return rects;
     };
-    const QList<QRect> first = places();
+    QList<QRect> first = places();
+    QStringList subject;
     m_browser->showMessage(100);
     QSet<QString> looks;
     const MessageId last = isNightly() ? 1 : 76; // The contents repeat.
     for (MessageId id = 100; id >= last; --id) {
         QVERIFY(waitForIdle());
         QCOMPARE(panes->message()->messageId, id);
+        // Only the line between the two rows may move, and only for another type or destination.
+        const Value type = panes->message()->connectorMessages[0].metaData.value(u"TYPE"_s);
+        const QStringList now{type.toText(), QString::number(panes->destination())};
+        QCOMPARE(places()[0].topLeft(), first[0].topLeft());
+        QCOMPARE(places()[5].bottomLeft(), first[5].bottomLeft());
+        if (std::exchange(subject, now) != now)
+            first = places();
         QCOMPARE(places(), first);
         looks += panes->pane(2)->notice().left(20) + panes->pane(4)->notice();
         QTest::keyClick(m_browser->table(), Qt::Key_Down);
@@ -215,6 +223,7 @@ void tst_MessageWorkflows::movingThroughMessagesMovesNoPane()
     QVERIFY(looks.size() >= 2);
     m_browser->setFilterText(u"Sampleson"_s);
     QVERIFY(waitForIdle() && !panes->findChild<QLineEdit *>(u"findInPanes"_s)->isVisible());
+    first = places();
     panes->findChild<QAction *>(u"messages.find"_s)->trigger();
     QVERIFY(waitForIdle() && find<QLineEdit>("findInPanes")->isVisible());
     QCOMPARE(places(), first);

@@ -266,7 +266,7 @@ private Q_SLOTS:
             QCOMPARE(table->height(), table->heightForRows(6));
             QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
             QVERIFY(table->columnWidth(table->messages()->columnOf(MessageListModel::Column::Note))
-                    > 300);
+                    >= 200);
             QVERIFY(m_window->find("filterLine")->width() > 400);
             for (int number = 1; number <= 4; ++number) { // A file has no response to measure.
                 const ContentText *text = browser->panes()->pane(number)->text();
@@ -280,7 +280,7 @@ private Q_SLOTS:
                 const int lines = int(room.height() / pitch);
                 qInfo("%s, pane %d: %d columns, %d lines", qPrintable(name), number, columns,
                       lines);
-                QVERIFY(columns >= 50 && lines >= 9);
+                QVERIFY(columns >= 50 && lines >= (number == 4 ? 3 : 12)); // Sent repeats Encoded.
             }
             QVERIFY(browser->panes()->pane(5)->height() >= browser->panes()->pane(4)->height());
 
@@ -294,6 +294,134 @@ private Q_SLOTS:
             QVERIFY(m_window->press(Qt::Key_Escape) && !m_window->find("reprocessForm"));
             QCOMPARE(table->geometry(), list);
         }
+    }
+
+    void aLongMessageGetsTheRoom_data()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<int>("leastRows");
+        QTest::newRow("1280") << QSize(1280, 720) << 14;
+        QTest::newRow("1920") << QSize(1920, 1080) << 24;
+    }
+
+    void aLongMessageGetsTheRoom()
+    {
+        QFETCH(QSize, size);
+        QFETCH(int, leastRows);
+        start({upperCaseUnits}, size);
+        send(resultMessage(1).replace("ORU^R01^ORU_R01", "ADT^A08"));
+        for (int count = 1; count <= 50; ++count)
+            send(resultMessage(count % 2 == 0 ? 54 : count));
+        MessageBrowser *browser = open(targetForMessages(m_id));
+        keepScreen(**m_window, u"long-message-"_s + QLatin1String(QTest::currentDataTag()));
+
+        const MessagePanes *panes = browser->panes();
+        const ContentText *raw = panes->pane(1)->text();
+        const QTextDocument *document = raw->document();
+        const double pitch = document->documentLayout()
+                                 ->blockBoundingRect(document->lastBlock().previous())
+                                 .height();
+        const int rows = int((raw->viewport()->height() - document->documentMargin()) / pitch);
+        qInfo("Raw has %d rows", rows);
+        QVERIFY(rows >= leastRows);
+        QVERIFY(browser->table()->height() <= browser->height() / 3);
+
+        const auto dividers = [&] {
+            return QList{panes->pane(1)->mapTo(browser, QPoint()), panes->pane(5)->pos()};
+        };
+        const auto step = [&] {
+            QTest::keyClick(browser->table(), Qt::Key_Down);
+            return waitForIdle();
+        };
+        const QList<QPoint> before = dividers();
+        for (int id = 50; id > 1; --id) {
+            QVERIFY(step());
+            QCOMPARE(browser->shownMessage(), id);
+            QCOMPARE(dividers(), before);
+        }
+
+        auto *divider = browser->findChild<QWidget *>(u"rowDivider"_s);
+        QTest::mousePress(divider, Qt::LeftButton);
+        QTest::mouseMove(divider, divider->rect().center() - QPoint(0, 100));
+        QTest::mouseRelease(divider, Qt::LeftButton);
+        const QList<QPoint> dragged = dividers();
+        QVERIFY(std::abs(before[1].y() - 100 - dragged[1].y()) <= 2);
+        QVERIFY(step());
+        QCOMPARE(browser->shownMessage(), 1);
+        QCOMPARE(dividers(), dragged);
+    }
+
+    void theRowsShareTheHeightByTheirContent()
+    {
+        start({});
+        send(resultMessage(54));
+        MessagePanes *panes = open(targetForMessages(m_id))->panes();
+        const auto show = [&](const QString &type, const auto &change) {
+            Message message = *panes->message();
+            message.connectorMessages[0].connectorMap.insert(u"mirth_type"_s, type);
+            change(message.connectorMessages[0], message.connectorMessages[1]);
+            panes->setMessage(message);
+            panes->revealOutcome();
+            QVERIFY(waitForIdle());
+            keepScreen(**m_window, u"room-"_s + type);
+        };
+        const auto upperPercent = [panes] {
+            const int upper = panes->pane(1)->height();
+            return qRound(100.0 * upper / (upper + panes->pane(4)->height()));
+        };
+        QVERIFY(upperPercent() >= 70);
+
+        show(u"response"_s, [](ConnectorMessage &, ConnectorMessage &destination) {
+            destination.response->message = QByteArray("A line of the response\n").repeated(200);
+        });
+        QCOMPARE(upperPercent(), 50);
+        show(u"failure"_s, [](ConnectorMessage &, ConnectorMessage &destination) {
+            destination.response.reset();
+            destination.status = MessageStatus::Error;
+            destination.setError(ErrorKind::Processing, u"Error writing the file: no space"_s, {});
+        });
+        QVERIFY(upperPercent() >= 50 && panes->details()->height() >= 240);
+
+        QCOMPARE(panes->pane(2)->width() / 10, panes->pane(5)->width() / 10);
+        ChannelConfig channel = panes->channel();
+        channel.storageMode = StorageMode::Production;
+        panes->setChannel(channel);
+        show(u"production"_s, [](ConnectorMessage &source, ConnectorMessage &destination) {
+            source.transformed.reset();
+            destination.transformed.reset();
+        });
+        QVERIFY(panes->pane(2)->width() < panes->pane(1)->width() / 2);
+    }
+
+    void aNarrowListKeepsThePatient()
+    {
+        start({}, {1440, 900});
+        send(resultMessage(1), 2);
+        const MessageBrowser *browser = open(targetForSearch(u"ORU"_s));
+        const MessageTableView *table = browser->table();
+        const auto titles = [table] {
+            QStringList shown;
+            for (int visual = 0; visual < table->header()->count(); ++visual) {
+                const int column = table->header()->logicalIndex(visual);
+                const QString cell = table->model()->index(0, column).data().toString();
+                const QString title = table->model()->headerData(column, Qt::Horizontal).toString();
+                const bool isWhole = title == u"Destinations"
+                    || table->fontMetrics().horizontalAdvance(cell) + 16
+                        <= table->columnWidth(column);
+                if (!table->isColumnHidden(column))
+                    shown += isWhole ? title : QString(title + u" is cut"_s);
+            }
+            return shown.join(u' ');
+        };
+        const QString all = titles();
+        QVERIFY2(all.contains(u"Channel") && all.contains(u"SOURCE"), qPrintable(all));
+
+        QVERIFY(m_window->click(m_window->find("reprocess")));
+        keepScreen(**m_window, u"list-beside-a-form"_s);
+        QCOMPARE(titles(), u"Received ID MRN TYPE Patient Destinations Outcome Note"_s);
+        QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
+        QVERIFY(m_window->press(Qt::Key_Escape));
+        QCOMPARE(titles(), all);
     }
 
     void f1FollowsTheFocus()

@@ -30,6 +30,7 @@
 #include <QToolButton>
 #include <QToolTip>
 #include <QVBoxLayout>
+#include <QtMath>
 
 namespace millrace::ui {
 
@@ -203,6 +204,7 @@ void ContentPane::clearDetails()
     m_showsXml->setVisible(false);
     m_settings->hide();
     m_payload.reset();
+    m_repeatsEncoded = false;
     m_views->noticePage()->setLinks(NoticePage::StorageLink::Hidden, {});
 }
 
@@ -289,6 +291,11 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
     if (stage.earlier && !stage.isEarlierContradicted && (!hasPayload || sent->isPayloadSent)
         && stage.earlier->data == (hasPayload ? m_payload->data : data))
         sameness = m_stage.type == ContentType::Sent ? tr("same as Encoded") : tr("same as Raw");
+    // A File Writer's template often adds only a line break.
+    m_repeatsEncoded = m_stage.type == ContentType::Sent && stage.earlier
+        && !stage.isEarlierContradicted
+        && QByteArrayView(stage.earlier->data).trimmed()
+            == QByteArrayView(hasPayload ? m_payload->data : data).trimmed();
     if (sent)
         showSent(std::move(*sent), sameness.isEmpty() ? QStringList() : QStringList{sameness});
     else if (!sameness.isEmpty())
@@ -350,6 +357,26 @@ void ContentPane::showSent(SentProperties sent, QStringList details)
 void ContentPane::setLineEnds(ContentText::LineEnds lineEnds)
 {
     text()->setLineEnds(lineEnds);
+}
+
+int ContentPane::wantedHeight() const
+{
+    constexpr int minRows = 3;
+    constexpr int maxRows = 100;
+    const int columnWidth = text()->fontMetrics().horizontalAdvance(u'0');
+    const qsizetype columns = isVisible() ? std::max(30, width() / columnWidth - 4) : 55;
+    qsizetype rows = 0;
+    if (!m_repeatsEncoded && !m_views->showsNotice()) {
+        const QStringView start = QStringView(ownText().text.text).left(maxRows * (columns + 1));
+        for (const QStringView line : start.split(u'\n', Qt::SkipEmptyParts))
+            rows += 1 + line.size() / columns;
+    }
+    // Hex and tables have no text to count.
+    if (!m_repeatsEncoded && !m_views->showsNotice() && view() != View::Text)
+        rows = std::max<qsizetype>(rows, std::min<qsizetype>(maxRows, bytes().size() / 32));
+    const double margins = 2 * text()->document()->documentMargin();
+    return m_header->height() + 1
+        + qCeil(margins + text()->rowHeight() * std::clamp<int>(int(rows), minRows, maxRows));
 }
 
 void ContentPane::focusContent()

@@ -96,6 +96,9 @@ public:
     /// Returns the unmasked bytes on display: the payload of Sent, the message of a response, or
     /// else the stage's content.
     const QByteArray &bytes() const { return m_views->bytes(); }
+    /// Returns about how high the pane must be to show everything, up to a limit.
+    /// A notice counts as three lines, and so does Sent content that equals Encoded.
+    int wantedHeight() const;
     void focusContent();
     /// Saves the content to `fileName`, or asks for a file name if that is empty. The table of a
     /// DICOM message saves the binary file, or emits imageRequested() if that lacks its pixels.
@@ -143,6 +146,7 @@ private:
     std::shared_ptr<const PatientMask> m_mask;
     const Conversions *m_conversions = nullptr;
     bool m_isSerialized = false;
+    bool m_repeatsEncoded = false;
     bool m_isParsing = false; ///< Whether Sent content is being read in the background.
     LatestRequest m_contentRequest; ///< Identifies stale results of that.
 

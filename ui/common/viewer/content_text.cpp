@@ -613,6 +613,11 @@ QMimeData *ContentText::createMimeDataFromSelection() const
     return new SelectedText(m_content, textCursor().selectionStart(), textCursor().selectionEnd());
 }
 
+double ContentText::rowHeight() const
+{
+    return fontMetrics().lineSpacing() + lineGap();
+}
+
 int ContentText::signWidth() const
 {
     return scaled(8, this); // Also without signs, so that equal lines wrap alike in all panes.

@@ -107,6 +107,8 @@ public:
     /// Scrolls so that the row of `position` comes first, as far as the text's length allows.
     void scrollToTop(int position);
 
+    /// Returns the distance between two rows in pixels.
+    double rowHeight() const;
     /// Returns the width of the line number area in pixels.
     int gutterWidth() const;
     /// Paints the line number area. Called by that child widget.

@@ -35,12 +35,35 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int stateVersion = 5;
+constexpr int stateVersion = 6;
+constexpr int stateVersionWithMoreToggles = 5; // It began with two that no longer exist.
 
 // Returns the type of StageContent::earlier for Encoded or Sent.
 ContentType earlierType(ContentType type)
 {
     return type == ContentType::Sent ? ContentType::Encoded : ContentType::Raw;
+}
+
+QString typeOfMessage(const Message &message)
+{
+    const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
+    if (!source)
+        return {};
+    for (const auto &name : {u"mirth_type"_s, u"message_type"_s}) {
+        if (const Value type = source->connectorMap.value(name); !type.isNull())
+            return type.toText();
+    }
+    return source->metaData.value(u"TYPE"_s).toText();
+}
+
+// Returns whether no message of this channel has Transformed content on its way to `destination`.
+bool lacksTransformedStage(const ChannelConfig &channel, MetaDataId destination)
+{
+    const auto transforms = [](const ConnectorConfig *config) {
+        return config && (config->transformer.hasEnabledStep() || config->filter.hasEnabledRule());
+    };
+    return !StorageSettings::forMode(channel.storageMode).stores(ContentType::Transformed, true)
+        || (!transforms(&channel.source) && !transforms(channel.connector(destination)));
 }
 
 // Returns a link to the revision of the channel that has received the displayed message.
@@ -335,7 +358,7 @@ void MessagePanes::revealOutcome()
 
 void MessagePanes::connectTools()
 {
-    connect(m_tools, &PaneTools::toggled, this, &MessagePanes::toolToggled);
+    connect(m_tools, &PaneTools::toggled, this, &MessagePanes::applyTools);
     connect(m_links, &PaneLinks::leveled, this, &MessagePanes::updateTree);
     onMaskChanged(this, [this] { updateMask(); });
     connect(m_path, &MessagePath::connectorChosen, this, &MessagePanes::showConnector);
@@ -359,19 +382,12 @@ void MessagePanes::connectTools()
             [this](int start) { pane(m_active)->text()->showRange(start, start); });
 }
 
-void MessagePanes::toolToggled(PaneTools::Toggle toggle)
+void MessagePanes::applyTools()
 {
-    switch (toggle) {
-    case PaneTools::Toggle::Selection: m_links->updateMarks(); return;
-    case PaneTools::Toggle::Differences: m_links->compare(); return;
-    case PaneTools::Toggle::LineEnds:
-    case PaneTools::Toggle::Wrap:
-    case PaneTools::Toggle::Indent:
-        for (ContentPane *pane : m_panes)
-            applyOptions(pane);
-        m_links->compare();
-        updateTree();
-    }
+    for (ContentPane *pane : m_panes)
+        applyOptions(pane);
+    m_links->compare();
+    updateTree();
 }
 
 void MessagePanes::applyOptions(ContentPane *pane) const
@@ -490,6 +506,36 @@ void MessagePanes::showMessage()
     updateChanges();
     m_links->compare();
     updateTree();
+    shareRoomSoon();
+}
+
+// The owner may go on to choose the destination and the page of the details.
+void MessagePanes::shareRoomSoon()
+{
+    QMetaObject::invokeMethod(this, &MessagePanes::shareRoom, Qt::QueuedConnection);
+}
+
+// Measuring each message would move the divider while the user steps through the list.
+void MessagePanes::shareRoom()
+{
+    if (!m_message || m_awaitsMask || std::ranges::any_of(m_panes, &ContentPane::isReading))
+        return;
+    const std::tuple subject(m_channel.id, qint64(m_channel.revision), destination(),
+                             typeOfMessage(*m_message));
+    if (std::exchange(m_measured, subject) == subject)
+        return;
+
+    const auto highest = [this](std::initializer_list<int> numbers) {
+        int height = 0;
+        for (const int number : numbers)
+            height = std::max(height, pane(number)->wantedHeight());
+        return height;
+    };
+    const int errorsHeight = m_details->page() == MessageDetails::Page::Errors ? scaled(240, this)
+                                                                               : 0;
+    const bool isMiddleEmpty = !pane(2)->notice().isEmpty()
+        && lacksTransformedStage(m_channel, destination());
+    m_grid->setNeeds({highest({1, 2, 3}), std::max(highest({4, 5}), errorsHeight), isMiddleEmpty});
 }
 
 void MessagePanes::fillPane(ContentPane *pane)
@@ -543,6 +589,7 @@ void MessagePanes::addPane(ContentType type)
         m_links->compare();
         if (pane == this->pane(m_active))
             updateTree();
+        shareRoomSoon();
     });
 
     connect(pane, &ContentPane::imageRequested, this, [this] {
@@ -603,6 +650,7 @@ void MessagePanes::follow(MetaDataId destination)
     setActive(m_active);
     m_links->compare();
     updateHits();
+    shareRoomSoon();
 }
 
 void MessagePanes::updateChanges()
@@ -825,7 +873,7 @@ QByteArray MessagePanes::saveState() const
     for (int toggle = 0; toggle < PaneTools::toggleCount; ++toggle)
         out << m_tools->isOn(PaneTools::Toggle(toggle));
     out << m_pageBeforeErrors.value_or(int(m_details->page()));
-    out << (view() == PaneGrid::View::RawAndSent);
+    out << (view() == PaneGrid::View::RawAndSent) << m_grid->draggedShare();
     return state;
 }
 
@@ -835,6 +883,10 @@ void MessagePanes::restoreState(const QByteArray &state)
     int version = 0;
     int followed = 0;
     in >> version >> followed;
+    if (version == stateVersionWithMoreToggles) {
+        in.skipRawData(2);
+        version = stateVersion;
+    }
     std::array<bool, PaneTools::toggleCount> toggles{};
     for (bool &isOn : toggles)
         in >> isOn;
@@ -849,7 +901,9 @@ void MessagePanes::restoreState(const QByteArray &state)
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));
 
     bool isPair = false; // Version 1.2 did not save it.
-    in >> isPair;
+    double share = 0;
+    in >> isPair >> share;
+    m_grid->setDraggedShare(share);
     setView(isPair ? PaneGrid::View::RawAndSent : PaneGrid::View::FiveStages);
 }
 

@@ -95,7 +95,7 @@ public:
     /// Describes that field, its origin and the caret position. Empty if the pane has no text.
     QString statusText() const;
 
-    /// Returns the destination, view and toggles for restoreState().
+    /// Returns the destination, view, divider and toggles for restoreState().
     QByteArray saveState() const;
     /// Restores a saved state. Does nothing if it is malformed. A destination that no longer
     /// exists is skipped.
@@ -134,7 +134,9 @@ private:
     void updateMaximized();
     void updateSearch();
     void connectTools();
-    void toolToggled(PaneTools::Toggle toggle);
+    void applyTools();
+    void shareRoomSoon();
+    void shareRoom();
     void addPane(ContentType type);
     void fillPane(ContentPane *pane);
     void setActive(int number);
@@ -164,6 +166,10 @@ private:
     ContentSearch m_filterSearch;
     /// The text in the find bar, or else m_filterSearch.
     std::shared_ptr<const ContentSearch> m_search = std::make_shared<const ContentSearch>();
+
+    /// What shareRoom() last measured: the channel and its revision, the destination, and the type
+    /// of the message.
+    std::optional<std::tuple<ChannelId, qint64, MetaDataId, QString>> m_measured;
 
     PaneGrid *m_grid;
     MessageDetails *m_details;

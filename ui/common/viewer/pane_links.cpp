@@ -128,9 +128,8 @@ void PaneLinks::compare()
 
 void PaneLinks::showComparison()
 {
-    const bool areMarked = m_panes.tools()->isOn(PaneTools::Toggle::Differences);
     for (size_t index = 0; index < PaneCount; ++index) {
-        PaneMarks marks = areMarked ? m_compared->marks(index) : PaneMarks();
+        PaneMarks marks = m_compared->marks(index);
         text(index)->setDifferences(std::move(marks.ranges));
         text(index)->setLineChanges(std::move(marks.lines));
         text(index)->setNote({}, {});
@@ -262,10 +261,7 @@ void PaneLinks::open()
             return text(index)->bringIntoView(position);
         }
     }
-    if (selected().part >= 0 && m_panes.tools()->isOn(PaneTools::Toggle::Selection))
-        reveal(selected());
-    else if (m_panes.tools()->isOn(PaneTools::Toggle::Differences))
-        reveal(m_compared->firstChange());
+    reveal(selected().part >= 0 ? selected() : m_compared->firstChange());
 }
 
 PanePart PaneLinks::selected() const
@@ -314,8 +310,7 @@ void PaneLinks::selectAtCaret(size_t index)
     const int top = text(index)->verticalScrollBar()->value();
     const int left = text(index)->horizontalScrollBar()->value();
     updateMarks();
-    if (m_panes.tools()->isOn(PaneTools::Toggle::Selection))
-        reveal(field ? selected() : partFrom(index, position));
+    reveal(field ? selected() : partFrom(index, position));
     text(index)->verticalScrollBar()->setValue(top);
     text(index)->horizontalScrollBar()->setValue(left);
     m_panes.details()->changes()->startReplay();
@@ -422,11 +417,10 @@ PaneLinks::Related PaneLinks::relatedIn(PanePart from, size_t index) const
 void PaneLinks::updateMarks()
 {
     using enum ContentText::FieldMark;
-    const bool isLinked = m_panes.tools()->isOn(PaneTools::Toggle::Selection);
     const PanePart from = selected();
     for (size_t index = 0; index < PaneCount; ++index) {
         const bool isAtCaret = m_selection && m_selection->cause == Selection::Cause::Caret;
-        const bool isShown = isAtCaret ? isLinked : index != ResponsePane;
+        const bool isShown = isAtCaret || index != ResponsePane;
         const Related related = isShown ? relatedIn(from, index) : Related();
         std::vector<TextRange> ranges;
         for (const int part : related.parts)

@@ -52,18 +52,13 @@ PaneTools::PaneTools(QWidget *parent) : QObject(parent), m_viewMenu(new QMenu(tr
         return addToggle(toggle, createCommand(id, text, iconName, key, toolTip, this));
     };
     m_viewMenu->setToolTipsVisible(true);
-    m_viewMenu->addActions(
-        {add(Toggle::Wrap, "messages.wrap", tr("Wrap lines"),
-             tr("Continue long lines on the next row"), {}, Qt::ALT | Qt::Key_Z),
-         add(Toggle::Indent, "messages.indent", tr("Indent"),
-             tr("Indent XML and JSON without changing the stored content")),
-         add(Toggle::LineEnds, "messages.lineEnds", tr("Line ends"), tr("Show how each line ends")),
-         add(Toggle::Differences, "messages.differences", tr("Differences"),
-             tr("Underline fields that differ from pane 1")),
-         add(Toggle::Selection, "messages.selection", tr("Linked selection"),
-             tr("Highlight the field at the cursor in all panes"))});
-    for (const Toggle toggle :
-         {Toggle::Selection, Toggle::Differences, Toggle::Indent, Toggle::Wrap})
+    m_viewMenu->addActions({add(Toggle::Wrap, "messages.wrap", tr("Wrap lines"),
+                                tr("Continue long lines on the next row"), {}, Qt::ALT | Qt::Key_Z),
+                            add(Toggle::Indent, "messages.indent", tr("Indent"),
+                                tr("Indent XML and JSON without changing the stored content")),
+                            add(Toggle::LineEnds, "messages.lineEnds", tr("Line ends"),
+                                tr("Show how each line ends"))});
+    for (const Toggle toggle : {Toggle::Indent, Toggle::Wrap})
         setOn(toggle, true);
 }
 

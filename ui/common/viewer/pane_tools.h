@@ -27,8 +27,8 @@ class PaneTools : public QObject
     Q_OBJECT
 
 public:
-    /// The display options. Selection highlights the field at the caret in all panes.
-    enum class Toggle { Selection, Differences, LineEnds, Indent, Wrap };
+    /// The display options.
+    enum class Toggle { LineEnds, Indent, Wrap };
     static constexpr int toggleCount = int(Toggle::Wrap) + 1;
 
     explicit PaneTools(QWidget *parent);
