@@ -399,11 +399,14 @@ void FieldsView::applySearch()
 
 void FieldsView::setStatistics(FieldStatistics statistics)
 {
-    const QString typeBefore = currentType() ? currentType()->name : QString();
+    // The only type of an earlier search was not the user's choice.
+    const QString typeBefore = m_types->currentIndex() > 0 ? currentType()->name : QString();
     const QSignalBlocker quiet(m_types);
     m_types->clear();
     m_fields->clear();
     m_statistics = std::move(statistics);
+    if (m_statistics.allTypes)
+        m_types->addItem(tr("All types (%1)").arg(grouped(m_statistics.allTypes->messages)));
     for (const MessageTypeStatistics &type : m_statistics.types) {
         m_types->addItem(u"%1 (%2)"_s.arg(type.name.isEmpty() ? tr("No type") : type.name.left(40),
                                           grouped(type.messages)));
@@ -420,7 +423,11 @@ void FieldsView::setStatistics(FieldStatistics statistics)
 const MessageTypeStatistics *FieldsView::currentType() const
 {
     const int at = m_types->currentIndex();
-    return at < 0 ? nullptr : &m_statistics.types[size_t(at)];
+    if (at < 0)
+        return nullptr;
+    if (!m_statistics.allTypes)
+        return &m_statistics.types[size_t(at)];
+    return at == 0 ? &*m_statistics.allTypes : &m_statistics.types[size_t(at - 1)];
 }
 
 const FieldStatistic *FieldsView::currentField() const

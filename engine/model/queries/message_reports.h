@@ -107,6 +107,8 @@ struct FieldStatistics
     std::vector<VolumeInterval> volume; ///< Consecutive, oldest first. Includes the baseline.
     qint64 baselineMessages = 0; ///< The number that was read of the baseline.
     std::vector<FieldChange> changes = {}; ///< Most important first.
+    /// The messages of all `types` together, if there are several. It has no name.
+    std::optional<MessageTypeStatistics> allTypes = {};
 };
 
 } // namespace millrace

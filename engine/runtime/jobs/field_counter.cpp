@@ -206,6 +206,39 @@ bool FieldCounter::add(const QByteArray &content)
     return true;
 }
 
+MessageTypeStatistics FieldCounter::statisticsOfAllTypes() const
+{
+    FieldCounter merged;
+    Type &all = merged.m_types[{}];
+    for (const auto &[identity, type] : m_types) {
+        all.messages += type.messages;
+        QStringList groups(type.groups.size(), QString());
+        for (auto group = type.groups.begin(); group != type.groups.end(); ++group)
+            groups[group.value()] = group.key();
+        for (const QString &group : groups)
+            all.groups.insert(group, all.groups.value(group, int(all.groups.size())));
+
+        for (const auto &[path, field] : type.fields) {
+            const auto [entry, isNew] = all.fields.try_emplace(path, field);
+            Field &sum = entry->second;
+            sum.place[0] = all.groups.value(groups[field.place[0]]);
+            if (isNew)
+                continue;
+
+            const FieldStatistic &part = field.statistic;
+            sum.statistic.filled += part.filled;
+            sum.statistic.minLength = std::min(sum.statistic.minLength, part.minLength);
+            sum.statistic.maxLength = std::max(sum.statistic.maxLength, part.maxLength);
+            sum.statistic.maxRepetitions = std::max(sum.statistic.maxRepetitions,
+                                                    part.maxRepetitions);
+            sum.statistic.hasUncountedValues |= part.hasUncountedValues;
+            for (auto value = field.values.begin(); value != field.values.end(); ++value)
+                sum.values[value.key()] += value.value();
+        }
+    }
+    return merged.statistics().front();
+}
+
 std::vector<MessageTypeStatistics> FieldCounter::statistics(Detail detail) const
 {
     std::vector<MessageTypeStatistics> types;

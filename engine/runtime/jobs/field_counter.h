@@ -22,6 +22,8 @@ public:
     enum class Detail { Summary, Complete };
     /// Returns the statistics of all messages added, most frequent type first.
     std::vector<MessageTypeStatistics> statistics(Detail detail = Detail::Summary) const;
+    /// Returns the statistics of all messages added, as if they had one type without a name.
+    MessageTypeStatistics statisticsOfAllTypes() const;
 
 private:
     struct Field

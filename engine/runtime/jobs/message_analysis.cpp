@@ -353,6 +353,8 @@ Result<FieldStatistics> countFields(MessageReader &reader, const FieldStatistics
     FieldCounter counter;
     ASSIGN_OR_RETURN(statistics.unreadable, countContents(reader, messages, counter, proceed));
     statistics.types = counter.statistics();
+    if (statistics.types.size() > 1)
+        statistics.allTypes = counter.statisticsOfAllTypes();
     if (!baseline.empty()) {
         FieldCounter other;
         ASSIGN_OR_RETURN(const qint64 unreadable, countContents(reader, baseline, other, proceed));

@@ -489,7 +489,8 @@ STRUCT(VolumeRequest, boundaries, channels, withConnectors);
 STRUCT(VolumeSeries, channelId, metaDataId, intervals, lastMessage);
 STRUCT(FieldChange, kind, part, path, value, field, type, typePath, inBaseline, baselineMessages,
        inCompared, comparedMessages);
-STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMessages, changes);
+STRUCT(FieldStatistics, messages, hasMore, unreadable, types, volume, baselineMessages, changes,
+       allTypes);
 STRUCT(DeleteRequest, messages, connectors);
 STRUCT(DeleteAllRequest, channelId, whenRunning, clearStatistics);
 STRUCT(ExportRequest::SingleContent, type, connector, fileName);

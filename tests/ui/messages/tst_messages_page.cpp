@@ -19,6 +19,7 @@
 #include "ui/shell/help/context_help.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -422,6 +423,26 @@ private Q_SLOTS:
         QCOMPARE(table->horizontalScrollBar()->maximum(), 0);
         QVERIFY(m_window->press(Qt::Key_Escape));
         QCOMPARE(titles(), all);
+    }
+
+    void fieldsStartWithAllTypes()
+    {
+        start({});
+        send(resultMessage(1), 3);
+        send(resultMessage(0).replace("ORU^R01^ORU_R01", "ADT^A08") + "ZAB|x\r");
+        QVERIFY(open(targetForMessages(m_id)) && m_window->run(u"messages.showFields"_s));
+        QTRY_COMPARE(m_window->find<QComboBox>("messageTypes")->currentText(), u"All types (4)"_s);
+        const auto filled = [this](const QString &path) {
+            const auto rows =
+                m_window->find<QTreeWidget>("fieldTable")->findItems(path, Qt::MatchExactly);
+            return rows.size() == 1 ? rows[0]->text(2) : QString();
+        };
+        QCOMPARE(filled(u"PID-7"_s), u"100 %"_s);
+        QCOMPARE(filled(u"OBX-5"_s), u"75 %"_s);
+        QCOMPARE(filled(u"ZAB-1"_s), u"25 %"_s);
+
+        m_window->find<QComboBox>("messageTypes")->setCurrentIndex(2);
+        QCOMPARE(filled(u"ZAB-1"_s), u"100 %"_s);
     }
 
     void f1FollowsTheFocus()
