@@ -35,14 +35,39 @@ using Column = MessageListModel::Column;
 
 constexpr double messageRowHeight = 22; // Less than in other tables, to leave room for the panes.
 
-// The destination chips of a row, with the connector of each.
+// The destination chips of a row, with the connector of each. An empty place has null.
 struct Chips
 {
     ChainChips chains;
     std::vector<std::vector<const ConnectorSummary *>> connectors;
 };
 
-Chips destinationChips(const MessageSummary &message)
+// Returns nothing if `channel` does not have all of `destinations`, or if none is missing before
+// them.
+std::optional<Chips> chipsWithEmptyPlaces(const std::vector<const ConnectorSummary *> &destinations,
+                                          const ChannelConfig &channel)
+{
+    Chips chips;
+    size_t placed = 0;
+    bool hasEmptyPlace = false;
+    for (const ConnectorConfig &config : channel.destinations) {
+        if (!config.enabled || placed == destinations.size())
+            continue;
+        if (chips.chains.empty() || !config.waitForPrevious) {
+            chips.chains.emplace_back();
+            chips.connectors.emplace_back();
+        }
+        const bool isNext = destinations[placed]->metaDataId == config.metaDataId;
+        const ConnectorSummary *connector = isNext ? destinations[placed++] : nullptr;
+        chips.chains.back().push_back(connector ? std::optional(connector->status) : std::nullopt);
+        chips.connectors.back().push_back(connector);
+        hasEmptyPlace |= !isNext;
+    }
+    return hasEmptyPlace && placed == destinations.size() ? std::optional(chips) : std::nullopt;
+}
+
+// `channel` is empty in a list of several channels, whose rows have no places in common.
+Chips destinationChips(const MessageSummary &message, const ChannelConfig &channel)
 {
     std::vector<const ConnectorSummary *> destinations;
     for (const ConnectorSummary &connector : message.connectors) {
@@ -52,6 +77,9 @@ Chips destinationChips(const MessageSummary &message)
     std::sort(destinations.begin(), destinations.end(), [](const auto *a, const auto *b) {
         return std::pair(a->chainId, a->orderId) < std::pair(b->chainId, b->orderId);
     });
+    if (const std::optional<Chips> spaced = chipsWithEmptyPlaces(destinations, channel))
+        return *spaced;
+
     Chips chips;
     for (const ConnectorSummary *destination : destinations) {
         if (chips.connectors.empty()
@@ -111,7 +139,9 @@ public:
 class ChipDelegate : public RowDelegate<TextDelegate>
 {
 public:
-    using RowDelegate::RowDelegate;
+    ChipDelegate(const ChannelConfig &channel, QObject *parent)
+        : RowDelegate(parent), m_channel(channel)
+    {}
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override
@@ -145,7 +175,7 @@ public:
                 paintStatusChip(painter, topLeft, message->connectors.front().status, option.font,
                                 tokens);
         } else {
-            const ChainChips chains = destinationChips(*message).chains;
+            const ChainChips chains = destinationChips(*message, m_channel).chains;
             painter->save();
             if (chainChipsWidth(chains, option.font) <= rect.width())
                 paintChainChips(painter, rect, chains, option.font, tokens);
@@ -161,6 +191,9 @@ protected:
         RowDelegate::initStyleOption(option, index);
         option->text.clear(); // the text is for copying and screen readers
     }
+
+private:
+    const ChannelConfig &m_channel;
 };
 
 // Aligns the first column's title with its text instead of the expand arrows, and gives the
@@ -232,7 +265,7 @@ private:
 } // namespace
 
 MessageTableView::MessageTableView(QWidget *parent)
-    : QTreeView(parent), m_chips(new ChipDelegate(this)),
+    : QTreeView(parent), m_chips(new ChipDelegate(m_channel, this)),
       m_figures(new RowDelegate<CountDelegate>(this))
 {
     setObjectName(u"messageTable"_s);
@@ -484,8 +517,8 @@ int MessageTableView::preferredWidth(int column) const
         for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount());
              row < end; ++row) {
             if (const MessageSummary *message = m_messages->summary(m_messages->index(row, 0)))
-                widest = std::max(widest,
-                                  chainChipsWidth(destinationChips(*message).chains, font()));
+                widest = std::max(
+                    widest, chainChipsWidth(destinationChips(*message, m_channel).chains, font()));
         }
         return std::max(
             {title, scaled(100, this), std::min(widest + scaled(14, this), scaled(230, this))});
@@ -699,7 +732,7 @@ const ConnectorSummary *MessageTableView::chipAt(const QPoint &position) const
     }
     if (kind != Column::Destinations)
         return nullptr;
-    const Chips chips = destinationChips(*message);
+    const Chips chips = destinationChips(*message, m_channel);
     if (chainChipsWidth(chips.chains, font()) > rect.width())
         return nullptr; // The cell shows counts.
     const auto [chain, place] = chainChipAt(position, rect, chips.chains, font());

@@ -863,6 +863,25 @@ void tst_MessageTable::copies()
             connectors += call[1].toInt();
     }
     QCOMPARE(connectors, (QList<int>{1, 2, 3}));
+
+    // A destination that did not get the message keeps its place.
+    const auto placeOf = [&](MetaDataId connector) {
+        for (int x = cell.left(); x < cell.left() + 200; ++x) {
+            chosen.clear();
+            QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, QPoint(x, cell.center().y()));
+            if (!chosen.isEmpty() && chosen.last()[1].toInt() == connector)
+                return x;
+        }
+        return -1;
+    };
+    const int ofArchive = placeOf(1);
+    const int ofLab = placeOf(2);
+    ChannelConfig channel;
+    for (const MetaDataId id : {9, 1, 2, 3})
+        channel.destinations.emplace_back().metaDataId = id;
+    view.setChannel(channel);
+    QVERIFY(ofLab > ofArchive);
+    QCOMPARE(placeOf(1), ofLab);
 }
 
 void tst_MessageTable::timesForPeople()

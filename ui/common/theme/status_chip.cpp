@@ -185,9 +185,10 @@ void paintChainChips(QPainter *painter, const QRect &rect, const ChainChips &cha
             painter->drawLine(line, bracketTop + bracketHeight, end, bracketTop + bracketHeight);
         }
         double chipX = x + bracketInset;
-        for (MessageStatus status : chain) {
-            paintStatusChip(painter, {rect.left() + scaled(chipX, font), chipTop}, status, font,
-                            tokens);
+        for (const std::optional<MessageStatus> status : chain) {
+            if (status)
+                paintStatusChip(painter, {rect.left() + scaled(chipX, font), chipTop}, *status,
+                                font, tokens);
             chipX += chipWidth + chipGap;
         }
         x += chainWidth(chain.size()) + chainGap;

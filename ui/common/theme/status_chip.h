@@ -14,6 +14,7 @@
 #include <QRect>
 #include <QString>
 
+#include <optional>
 #include <vector>
 
 class QPainter;
@@ -28,7 +29,8 @@ void paintStatusChip(QPainter *painter, const QPoint &topLeft, MessageStatus sta
                      const QFont &font, const Tokens &tokens);
 
 /// The statuses of one message, grouped by destination chain: [S E] [S] [F].
-using ChainChips = std::vector<std::vector<MessageStatus>>;
+/// A destination without a status keeps its place empty.
+using ChainChips = std::vector<std::vector<std::optional<MessageStatus>>>;
 int chainChipsWidth(const ChainChips &chains, const QFont &font);
 /// Paints the chips with a bracket around each chain, left-aligned and vertically centered in
 /// `rect`.
