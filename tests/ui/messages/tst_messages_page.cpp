@@ -445,6 +445,26 @@ private Q_SLOTS:
         QCOMPARE(filled(u"ZAB-1"_s), u"100 %"_s);
     }
 
+    void segmentNamesStayInView()
+    {
+        start({});
+        const auto leftEdgeOf = [this](const QByteArray &name) {
+            send(resultMessage(0) + name + '|' + QByteArray("word ").repeated(60) + "needle\r");
+            MessageBrowser *browser = open(
+                targetForSearch(u"needle %1"_s.arg(QString::fromLatin1(name))));
+            browser->panes()->tools()->setOn(PaneTools::Toggle::Wrap, false);
+            ContentText *raw = browser->panes()->pane(1)->text();
+            const int hit = int(raw->toPlainText().indexOf(u"needle"_s));
+            raw->showRange(hit + 6, hit + 6);
+            keepScreen(**m_window, u"pinned-names"_s);
+            const QImage edge = raw->viewport()->grab(QRect(0, 0, 30, raw->height())).toImage();
+            const bool isScrolled = raw->horizontalScrollBar()->value() > 0;
+            browser->panes()->tools()->setOn(PaneTools::Toggle::Wrap, true);
+            return isScrolled ? edge : QImage();
+        };
+        QVERIFY(leftEdgeOf("ZAB") != leftEdgeOf("ZCD"));
+    }
+
     void f1FollowsTheFocus()
     {
         start({});

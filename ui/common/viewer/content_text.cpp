@@ -189,6 +189,9 @@ ContentText::ContentText(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new
         highlightVisibleLines();
     });
 
+    // Scrolling would move the pinned names along.
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(),
+            qOverload<>(&QWidget::update));
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
         verticalScrollBar()->setValue(verticalScrollBar()->sliderPosition());
         Q_EMIT scrolled();
@@ -477,7 +480,7 @@ void ContentText::bringIntoView(int position)
         const QTextLine row = block.layout()->lineForTextPosition(cursor.positionInBlock());
         verticalScrollBar()->setValue(block.firstLineNumber() + row.lineNumber() - rows / 2);
     }
-    if (at.left() < 0 || at.right() > viewport()->width() - 24)
+    if (at.left() < pinnedWidth() || at.right() > viewport()->width() - 24)
         horizontalScrollBar()->setValue(
             std::max(0, horizontalScrollBar()->value() + at.left() - viewport()->width() / 3));
 }
@@ -507,6 +510,8 @@ void ContentText::showRange(int start, int end)
     cursor.setPosition(std::min(start, last), QTextCursor::KeepAnchor);
     setTextCursor(cursor);
     ensureCursorVisible();
+    if (const int covered = pinnedWidth() - cursorRect().left(); covered > 0)
+        horizontalScrollBar()->setValue(horizontalScrollBar()->value() - covered);
 }
 
 void ContentText::updateSelections()
@@ -700,6 +705,39 @@ void ContentText::paintEvent(QPaintEvent *event)
     paintOddCharacters(painter);
     paintMark(painter);
     paintNote(painter);
+    paintPinnedNames(painter);
+}
+
+int ContentText::pinnedWidth() const
+{
+    const bool hasSegments = kind() == TextKind::Hl7
+        || (kind() == TextKind::Records && m_format.dataType.name == ediTypeName);
+    return hasSegments && horizontalScrollBar()->value() > 0
+        ? int(document()->documentMargin()) + fontMetrics().horizontalAdvance(u"MSH "_s)
+        : 0;
+}
+
+void ContentText::paintPinnedNames(QPainter &painter)
+{
+    const int width = pinnedWidth();
+    if (width == 0)
+        return;
+
+    const Tokens &tokens = Tokens::of(palette());
+    painter.fillRect(0, 0, width, viewport()->height(), tokens[Token::Alternate]);
+    painter.setFont(font());
+    painter.setPen(tokens[Token::CodeKeyword]);
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const double top = blockBoundingGeometry(block).translated(contentOffset()).top();
+        if (top > viewport()->height())
+            return;
+        const auto number = size_t(block.blockNumber());
+        if (number >= m_numbers.size() || m_numbers[number] == 0)
+            continue;
+        const QString start = block.text().left(3);
+        painter.drawText(QPointF(document()->documentMargin(), top + fontMetrics().ascent()),
+                         start.size() > 2 && !start[2].isLetterOrNumber() ? start.left(2) : start);
+    }
 }
 
 // Draws a button-like frame around each placeholder.

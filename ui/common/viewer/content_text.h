@@ -153,6 +153,9 @@ private:
     void paintMarkedBlocks(QPainter &painter);
     void paintMark(QPainter &painter);
     void paintFolds(QPainter &painter);
+    /// Returns how much of the left edge is covered by segment names that have scrolled away.
+    int pinnedWidth() const;
+    void paintPinnedNames(QPainter &painter);
     int foldAt(int position) const; ///< Returns -1 if there is none.
     enum class Layer { BelowText, AboveText };
     void paintDifferences(QPainter &painter, Layer layer);
