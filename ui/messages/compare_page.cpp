@@ -9,6 +9,7 @@
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/name_value_tree.h"
+#include "ui/common/viewer/text/named_fields.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/selection_highlight.h"
 #include "ui/common/widgets/text.h"
@@ -27,6 +28,30 @@ namespace {
 
 constexpr size_t maxListedDifferences = 500;
 constexpr int stageIndexRole = Qt::UserRole + 1;
+constexpr int comparedFieldsRole = Qt::UserRole + 2; // The names of the fields of a row.
+
+// Returns the name of the fields of a row, and of what their segments are about, such as the tests.
+QString describeFields(const QStringList &names, const ChangedRanges &changed,
+                       const ContentText &text)
+{
+    QStringList parts;
+    for (const QString &name : names) {
+        const FieldRange field = changed.byName.value(name);
+        const FieldPath &path = field.path;
+        if (path.field == 0)
+            continue;
+        if (parts.isEmpty())
+            parts += text.elementAt(field).name;
+        const int coded = NamedFields().codedField(path.segment);
+        if (const FieldRange *subject = coded > 0
+                ? text.fields().find({path.segment, path.occurrence, coded, 1, 2})
+                : nullptr)
+            parts += text.content().text.mid(subject->start, subject->end - subject->start);
+    }
+    parts.removeAll(QString());
+    parts.removeDuplicates();
+    return parts.join(u", "_s);
+}
 
 QString comparisonText(const StageComparison &stage)
 {
@@ -309,12 +334,20 @@ void ComparePage::showStage()
 
     m_differences->clear();
     const auto stage = std::ranges::find(m_stages, m_stage, &StageComparison::stage);
-    const size_t count = stage == m_stages.end() ? 0 : stage->differences.size();
+    const size_t count = stage == m_stages.end() ? 0 : stage->rows.size();
     for (size_t i = 0; i < std::min(count, maxListedDifferences); ++i) {
         auto *row = new QTreeWidgetItem(m_differences);
-        setFullValue(row, 0, stage->differences[i].field);
-        setFullValue(row, 2, stage->differences[i].before);
-        setFullValue(row, 3, stage->differences[i].after);
+        QStringList fields;
+        for (const size_t at : stage->rows[i])
+            fields += stage->differences[at].field;
+        const authoring::ContentDifference &first = stage->differences[stage->rows[i].front()];
+        row->setData(0, comparedFieldsRole, fields);
+        setFullValue(row, 0,
+                     fields.size() == 1
+                         ? first.field
+                         : u"%1 × %2"_s.arg(fields.size()).arg(withoutPositions(first.field)));
+        setFullValue(row, 2, first.before);
+        setFullValue(row, 3, first.after);
         for (const int column : {0, 2, 3})
             row->setFont(column, editorFont());
     }
@@ -358,9 +391,10 @@ void ComparePage::markDifferences()
                 text->setDifferences(changed[side].ranges);
                 for (int row = 0; row < m_differences->topLevelItemCount(); ++row) {
                     QTreeWidgetItem *item = m_differences->topLevelItem(row);
-                    const FieldRange field = changed[side].byName.value(fullValue(item, 0));
-                    if (field.path.field > 0)
-                        item->setText(1, text->elementAt(field).name);
+                    const QString name = describeFields(
+                        item->data(0, comparedFieldsRole).toStringList(), changed[side], *text);
+                    if (!name.isEmpty())
+                        setFullValue(item, 1, name);
                 }
             }
         });
@@ -370,7 +404,7 @@ void ComparePage::showDifference()
 {
     const QTreeWidgetItem *item = m_differences->currentItem();
     for (size_t side = 0; item && side < m_sides.size(); ++side) {
-        QString name = fullValue(item, 0);
+        QString name = item->data(0, comparedFieldsRole).toStringList().value(0);
         if (name.endsWith(u"(order)")) // Its value says what has moved.
             name =
                 fullValue(item, m_differences->columnCount() - 1).section(u" at position "_s, 0, 0);

@@ -4,6 +4,9 @@
 #include "engine/authoring/sent_content.h"
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
+#include <map>
 #include <set>
 
 namespace millrace::ui {
@@ -23,6 +26,25 @@ void hideValues(authoring::ContentDifference &difference, const PatientMask &mas
     };
     difference = {mask.withoutKnown(difference.field), hidden(difference.before),
                   hidden(difference.after)};
+}
+
+std::vector<std::vector<size_t>> foldedRows(const std::vector<authoring::ContentDifference> &all)
+{
+    std::map<QStringList, std::vector<size_t>> alike;
+    for (size_t at = 0; at < all.size(); ++at)
+        alike[{withoutPositions(all[at].field), all[at].before, all[at].after}].push_back(at);
+
+    std::vector<std::vector<size_t>> rows;
+    for (const auto &[change, group] : alike) {
+        if (group.size() >= 3) {
+            rows.push_back(group);
+            continue;
+        }
+        for (const size_t at : group)
+            rows.push_back({at});
+    }
+    std::ranges::sort(rows);
+    return rows;
 }
 
 StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, StageKey stage)
@@ -48,6 +70,7 @@ StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, Sta
             side = QString::fromLatin1(side).toUtf8();
     }
     result.differences = authoring::compareContents(bytes[0], bytes[1], format);
+    result.rows = foldedRows(result.differences); // Masked values could be equal by chance.
     for (authoring::ContentDifference &difference : result.differences) {
         for (const ComparedMessage &side : messages) {
             if (side.mask)
@@ -58,6 +81,12 @@ StageComparison compareStage(const std::array<ComparedMessage, 2> &messages, Sta
 }
 
 } // namespace
+
+QString withoutPositions(QString field)
+{
+    static const QRegularExpression position(uR"(\[\d+\])"_s);
+    return field.remove(position);
+}
 
 std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> &messages)
 {

@@ -28,8 +28,13 @@ struct StageComparison
     std::array<bool, 2> hasContent{};
     /// Empty unless both messages have content. Of Sent, the payload is compared.
     std::vector<authoring::ContentDifference> differences;
+    /// The indexes of the differences for each row of a list. Three or more repetitions of a field
+    /// that differ in the same way share a row.
+    std::vector<std::vector<size_t>> rows = {};
 };
 
+/// Returns `OBX-5` for `OBX[2]-5`.
+QString withoutPositions(QString field);
 /// Compares each stage that either message has. Connectors correspond by their metadata IDs. The
 /// masks hide the values of the differences, but do not change which are found.
 std::vector<StageComparison> compareStages(const std::array<ComparedMessage, 2> &messages);

@@ -12,6 +12,7 @@
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/messages/compare_page.h"
 #include "ui/messages/message_browser.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/messages_page.h"
@@ -463,6 +464,34 @@ private Q_SLOTS:
             return isScrolled ? edge : QImage();
         };
         QVERIFY(leftEdgeOf("ZAB") != leftEdgeOf("ZCD"));
+    }
+
+    void aComparisonNamesTheTestsAndFoldsEqualChanges()
+    {
+        start({});
+        const auto result = [](const QByteArray &potassium, const QByteArray &status) {
+            QByteArray message = resultMessage(0);
+            int number = 0;
+            for (const QByteArray name : {"Sodium", "Potassium", "Chloride", "Urea"}) {
+                ++number;
+                message += "OBX|" + QByteArray::number(number) + "|NM|" + name.left(2) + '^'
+                    + name + "||" + (number == 2 ? potassium : "1") + "||||||" + status + '\r';
+            }
+            return message;
+        };
+        send(result("4.1", "P"));
+        send(result("6.4", "F"));
+        QVERIFY(waitForIdle());
+        open(targetForComparison({m_id, 1}, {m_id, 2}));
+        const auto *table = m_window->find<QTreeWidget>("differences");
+        QTRY_COMPARE(table->topLevelItemCount(), 2);
+        const auto row = [table](int at) {
+            return QString(table->topLevelItem(at)->text(0) + u": "_s
+                           + table->topLevelItem(at)->text(1));
+        };
+        QCOMPARE(row(0),
+                 u"4 × OBX-11: Observation Result Status, Sodium, Potassium, Chloride, Urea"_s);
+        QCOMPARE(row(1), u"OBX[2]-5: Observation Value, Potassium"_s);
     }
 
     void f1FollowsTheFocus()
