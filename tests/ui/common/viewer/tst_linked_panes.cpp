@@ -119,6 +119,21 @@ private Q_SLOTS:
         QTRY_COMPARE(changes(), u"600 × OBX-6 Units:x>y"_s);
     }
 
+    void anElementOfTheEnvelopeHasItsOwnName()
+    {
+        const QByteArray isa = "ISA*00*          *00*          *ZZ*SENDER         *ZZ*RECEIVER     "
+                               "  *260302*0941*^*00501*000000001*0*P*:~ST*837*1~";
+        Message message = sent(isa, QByteArray(isa).replace("*P*", "*T*"));
+        for (ConnectorMessage &connector : message.connectorMessages) {
+            for (std::optional<Content> *content : {&connector.raw, &connector.encoded}) {
+                if (*content)
+                    (*content)->dataType = u"EDI/X12"_s;
+            }
+        }
+        m_panes->setMessage(message);
+        QCOMPARE(changes(), u"ISA-15 Interchange Usage Indicator:P>T"_s);
+    }
+
     void aCopyOpensAtTheRefusedField()
     {
         const QByteArray received = QByteArray(results).replace("\r", "\r\n");

@@ -18,6 +18,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
+#include <QRegularExpression>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -53,6 +54,30 @@ protected:
     }
 };
 
+// A step matters more than its line, so "Step 1, line 2" becomes "Step 1" before it is cut.
+QString withoutLineOfStep(const QString &authors)
+{
+    static const QRegularExpression line(uR"(, \D+ \d+)"_s);
+    return QString(authors).remove(line);
+}
+
+class AuthorDelegate : public SmallRowDelegate
+{
+public:
+    using SmallRowDelegate::SmallRowDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        SmallRowDelegate::initStyleOption(option, index);
+        const bool wraps = index.siblingAtColumn(ChangesPage::Field).data(changeWrapsRole).toBool();
+        const int width = option->fontMetrics.horizontalAdvance(option->text)
+            + scaled(12, option->font);
+        if (!wraps && option->rect.isValid() && width > option->rect.width())
+            option->text = withoutLineOfStep(option->text);
+    }
+};
+
 } // namespace
 
 ChangesPage::ChangesPage(QWidget *parent)
@@ -63,6 +88,7 @@ ChangesPage::ChangesPage(QWidget *parent)
     setAutoFillBackground(true);
     m_table->setObjectName(u"changedFields"_s);
     m_table->setItemDelegateForColumn(Field, new PathEndDelegate(m_table));
+    m_table->setItemDelegateForColumn(By, new AuthorDelegate(m_table));
     m_table->setRootIsDecorated(false);
     m_table->setUniformRowHeights(false);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -279,30 +305,42 @@ void ChangesPage::fill()
     Q_EMIT compared();
 }
 
-// Each column gets the width of its title. Those that want more share the rest.
+// Each column gets the width of its title, and By that of its steps. Those that want more share the
+// rest.
 void ChangesPage::fitColumns()
 {
     constexpr int shares[] = {34, 18, 18, 30}; // In percent, by column.
     QHeaderView *header = m_table->header();
-    const auto titleWidth = [&](int column) {
-        return header->fontMetrics().horizontalAdvance(m_table->headerItem()->text(column))
-            + scaled(18, this);
+    const auto widthOf = [&](const QString &text) {
+        return header->fontMetrics().horizontalAdvance(text) + scaled(18, this);
+    };
+    int stepsWidth = 0;
+    for (const ChangedField &field : m_changes.fields)
+        stepsWidth = std::max(stepsWidth, widthOf(withoutLineOfStep(field.authorsText())));
+    stepsWidth = std::min(stepsWidth, m_table->viewport()->width() / 3);
+    const auto leastWidth = [&](int column) {
+        return std::max(widthOf(m_table->headerItem()->text(column)),
+                        column == By ? stepsWidth : 0);
     };
 
     m_table->setWordWrap(false); // The widths are measured for one line.
     int rest = m_table->viewport()->width();
     std::vector<std::pair<int, int>> wishes;
     for (const int column : {Field, Received, Sent, By}) {
-        const int needed = static_cast<QAbstractItemView *>(m_table)->sizeHintForColumn(column);
-        wishes.emplace_back(std::max(0, needed - titleWidth(column)), column);
-        rest -= titleWidth(column);
+        int needed = static_cast<QAbstractItemView *>(m_table)->sizeHintForColumn(column);
+        if (column == By) { // Its delegate may have measured the shorter text.
+            for (const ChangedField &field : m_changes.fields)
+                needed = std::max(needed, widthOf(field.authorsText()));
+        }
+        wishes.emplace_back(std::max(0, needed - leastWidth(column)), column);
+        rest -= leastWidth(column);
     }
     std::ranges::sort(wishes, {},
                       [&](const auto &wish) { return 100 * wish.first / shares[wish.second]; });
     int restShares = 100;
     for (const auto &[wanted, column] : wishes) {
         const int extra = std::min(wanted, rest * shares[column] / restShares);
-        header->resizeSection(column, titleWidth(column) + extra);
+        header->resizeSection(column, leastWidth(column) + extra);
         rest -= extra;
         restShares -= shares[column];
     }

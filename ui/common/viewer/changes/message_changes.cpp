@@ -213,6 +213,8 @@ private:
 
         NamedFields::Field field = owner.content.fieldOf(part);
         field.range.hasComponents = name.contains(u'.');
+        if (owner.content.part(part).role == authoring::ContentPart::Role::Segment)
+            field.range.path.field = 0;
         const bool isHl7Segment = owner.fields.kind() == TextKind::Hl7
             && owner.content.part(part).role == authoring::ContentPart::Role::Segment;
         if (const QString description = m_last.fields.description(field);

@@ -250,7 +250,7 @@ QString NamedFields::description(const Field &field) const
 {
     const FieldPath &path = field.range.path;
     if (m_syntax == ediTypeName)
-        return x12SegmentName(path.segment);
+        return x12ElementName(path.segment, path.field);
     if (m_syntax != hl7Syntax || path.field == 0)
         return {};
     const bool isPart = path.component > 1 || field.range.hasComponents;

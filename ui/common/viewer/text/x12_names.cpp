@@ -1,7 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/viewer/text/x12_names.h"
 
+#include <QHash>
+
 namespace millrace::ui {
+
+QString x12ElementName(QStringView id, int number)
+{
+    static const QHash<QStringView, QList<const char *>> names{
+        {u"ISA",
+         {"Authorization Information Qualifier", "Authorization Information",
+          "Security Information Qualifier", "Security Information", "Sender ID Qualifier",
+          "Interchange Sender ID", "Receiver ID Qualifier", "Interchange Receiver ID",
+          "Interchange Date", "Interchange Time", "Repetition Separator",
+          "Interchange Control Version Number", "Interchange Control Number",
+          "Acknowledgment Requested", "Interchange Usage Indicator",
+          "Component Element Separator"}},
+        {u"GS",
+         {"Functional Identifier Code", "Application Sender's Code", "Application Receiver's Code",
+          "Date", "Time", "Group Control Number", "Responsible Agency Code", "Version"}},
+        {u"ST",
+         {"Transaction Set Identifier Code", "Transaction Set Control Number",
+          "Implementation Convention Reference"}},
+        {u"SE", {"Number of Included Segments", "Transaction Set Control Number"}},
+        {u"GE", {"Number of Transaction Sets Included", "Group Control Number"}},
+        {u"IEA", {"Number of Included Functional Groups", "Interchange Control Number"}}};
+    const char *name = names.value(id).value(number - 1);
+    return name ? QString::fromLatin1(name) : x12SegmentName(id);
+}
 
 QString x12SegmentName(QStringView id)
 {
