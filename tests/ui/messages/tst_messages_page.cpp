@@ -2,6 +2,7 @@
 // Tests the Messages page in the main window: its room, its list, and the steps behind changes.
 #include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/steps.h"
+#include "engine/model/config/retry_settings.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
@@ -492,6 +493,21 @@ private Q_SLOTS:
         QCOMPARE(row(0),
                  u"4 × OBX-11: Observation Result Status, Sodium, Potassium, Chloride, Urea"_s);
         QCOMPARE(row(1), u"OBX[2]-5: Observation Value, Potassium"_s);
+    }
+
+    void aMessageThatWasTakenOutDoesNotReadAsQueued()
+    {
+        Message message;
+        ConnectorMessage &row = message.connectorMessages.emplace_back();
+        row.metaDataId = 1;
+        row.status = row.response.emplace().status = MessageStatus::Queued;
+        const auto shown = [&] {
+            return stageContent(message, {}, {1, ContentType::Response}).response->status;
+        };
+        QCOMPARE(shown(), MessageStatus::Queued);
+        row.status = MessageStatus::Error;
+        row.processingError = u"Connection refused"_s + takenOutNote;
+        QCOMPARE(shown(), MessageStatus::Error);
     }
 
     void f1FollowsTheFocus()

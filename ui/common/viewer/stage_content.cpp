@@ -4,6 +4,7 @@
 #include "engine/authoring/content/dicom_view.h"
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/model/errors/error_text.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/status_chip.h"
@@ -349,6 +350,12 @@ StageContent stageContent(const Message &message, const ChannelConfig &channel, 
         stage.response = connector->response;
     else if (key.type == ContentType::ProcessedResponse)
         stage.response = connector->processedResponse;
+    // The stored response is that of the last attempt, after which the message still waited.
+    const bool hasLeftQueue = connector->status == MessageStatus::Error
+        && (connector->processingError.contains(QString(takenOutNote).trimmed())
+            || connector->processingError.contains(QString(givenUpLeadIn).trimmed()));
+    if (stage.response && stage.response->status == MessageStatus::Queued && hasLeftQueue)
+        stage.response->status = MessageStatus::Error;
     if (stage.response)
         stage.content = Content{stage.response->message,
                                 key.type == ContentType::Response
