@@ -15,6 +15,7 @@
 #include "tests/support/wait.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/volume_chart.h"
 #include "ui/messages/job_panel.h"
 #include "ui/messages/message_actions.h"
@@ -546,6 +547,9 @@ private:
         m_engine->flushEvents();
         QTRY_VERIFY_WITH_TIMEOUT((notifier->poll(), notified.size() == 1), pollTimeoutMs);
         QVERIFY(notified[0][0].toString().startsWith(u"Long queue: ADT to Radiology / RIS has "));
+        Q_EMIT notifier->notified(u"Long queue has ended"_s);
+        const QString notice = MessageBar::noticeOf(*user.window())->text();
+        QVERIFY2(notice.endsWith(u"has ended") && !notice.contains(u"RIS"), qPrintable(notice));
         user.window()->navigateTo({PageId::Alerts});
         QVERIFY(waitForIdle());
         user.keepScreen("night-4-alerts");

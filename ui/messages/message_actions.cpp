@@ -533,7 +533,7 @@ void MessageActions::showReprocessed(const JobOutcome &outcome)
     if (outcome.filtered > 0)
         text += u' ' + tr("Filtered, and not delivered: %1.").arg(grouped(outcome.filtered));
     if (outcome.waiting > 0)
-        text += u' ' + tr("Waiting in a queue: %1.").arg(grouped(outcome.waiting));
+        text += u' ' + tr("Put into a queue: %1.").arg(grouped(outcome.waiting));
     if (outcome.leftOpen > 0)
         text += u' '
             + tr("Still undelivered, because the stored content cannot be sent: %1.")

@@ -156,21 +156,25 @@ MainWindow::MainWindow(const EngineServices &services,
 
     // An alert can repeat every few seconds, and must not bury other notices each time.
     auto *alert = new MessageBar(m_columns->widget(1));
-    connect(new DesktopNotifier(services.configuration, services.monitor, this),
-            &DesktopNotifier::notified, this,
-            [this, alert, count = 0](const QString &text) mutable {
-                if (QSystemTrayIcon::isSystemTrayAvailable())
-                    return;
-                count = alert->hasMessage() ? count + 1 : 1;
-                if (count == 1)
-                    alert->announce(MessageBar::Kind::Warning, tr("Alert"), text,
-                                    {{tr("Show the channels"), [this, alert] {
+    connect(
+        new DesktopNotifier(services.configuration, services.monitor, this),
+        &DesktopNotifier::notified, this, [this, alert, count = 0](const QString &text) mutable {
+            if (QSystemTrayIcon::isSystemTrayAvailable())
+                return;
+            count = alert->hasMessage() ? count + 1 : 1;
+            // The notice can outlast what it reports, so it has the time and the latest text.
+            const QString time = QTime::currentTime().toString(u"HH:mm"_s);
+            const QString line = QString(text).replace(u'\n', u"; "_s);
+            if (count == 1)
+                alert->announce(MessageBar::Kind::Warning, tr("Alert at %1: %2").arg(time, line),
+                                {}, {{tr("Show the channels"), [this, alert] {
                                           alert->dismiss();
                                           navigateTo({PageId::Dashboard});
                                       }}});
-                else
-                    alert->setLead(tr("%1 alerts, which Events lists. The first:").arg(count));
-            });
+            else
+                alert->setLead(tr("%1 alerts, which Events lists. The last, at %2: %3")
+                                   .arg(QString::number(count), time, line));
+        });
 
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, m_notice, m_question, this);
