@@ -197,6 +197,27 @@ void readJsonCodes(const QJsonValue &value, const QString &name, ParsedError &er
     }
 }
 
+// An XDS registry gives its reasons in attributes, often within a multipart body.
+QString readRegistryErrors(const QString &body, ParsedError &error)
+{
+    static const QRegularExpression tag(
+        uR"(<(?:[\w.-]+:)?RegistryError(?:\s+[\w:.-]+\s*=\s*(?:"[^"]*"|'[^']*'))+)"_s);
+    QStringList reasons;
+    for (const QRegularExpressionMatch &match : tag.globalMatch(body)) {
+        QXmlStreamReader xml(match.captured() + "/>"_L1);
+        xml.setNamespaceProcessing(false);
+        xml.readNextStartElement();
+        const QXmlStreamAttributes attributes = xml.attributes();
+        if (attributes.value("severity"_L1).endsWith(u"Warning"))
+            continue;
+        const QString code = attributes.value("errorCode"_L1).toString();
+        const QString words = attributes.value("codeContext"_L1).toString().simplified();
+        addCode(error, code);
+        reasons += words.isEmpty() ? code : words;
+    }
+    return reasons.join(u"; "_s);
+}
+
 // Returns what the body of an HTTP error says, or nothing for a web page, binary content or a long
 // document. Adds the codes in it to `error`.
 QString readErrorBody(const QString &body, ParsedError &error)
@@ -206,6 +227,9 @@ QString readErrorBody(const QString &body, ParsedError &error)
     QString text = body.trimmed();
     if (body.size() > maxParsedAnswer || body.contains(unreadable))
         return {};
+
+    if (const QString reasons = readRegistryErrors(text, error); !reasons.isEmpty())
+        return reasons;
 
     if (text.startsWith(u'<')) {
         // "Response as XML" wraps the body, and can put the headers in front of it.

@@ -55,6 +55,14 @@ void TestErrorText::theReasonComesFirst_data()
     row("capitals", httpError("400 ", "{\"Message\": \"No ward\"}"), "400 No ward");
     row("DICOM", of("DICOM Sender", "Error status code received from DICOM server: 0xA700"),
         "0xA700");
+    row("XDS",
+        httpError(
+            "500 Error",
+            "--part\r\n\r\n<rs:RegistryResponse><rs:RegistryErrorList>"
+            "<rs:RegistryError codeContext='Old' severity='urn:ErrorSeverityType:Warning'/>"
+            "<rs:RegistryError errorCode='XDSUnknownPatientId' codeContext='No ID 7^^^&amp;1'/>"
+            "</rs:RegistryErrorList></rs:RegistryResponse>"),
+        "500 No ID 7^^^&1");
     row("FHIR", httpError("422 Unprocessable: Unknown code U", "{\"a\": 1}"), "422 Unknown code U");
     row("JSON", httpError("400 Bad", "{\"error\": \"Bad\", \"message\": \"No ward\"}"),
         "400 No ward");
