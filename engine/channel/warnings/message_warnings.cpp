@@ -15,6 +15,13 @@ bool isRequestWithoutBody(const RawMessage &raw)
     return method == u"GET" || method == u"HEAD" || method == u"DELETE" || method == u"OPTIONS";
 }
 
+bool isRequestWithForm(const RawMessage &raw)
+{
+    return raw.sourceMap.value(u"headers"_s)
+        .toText()
+        .contains(u"application/x-www-form-urlencoded", Qt::CaseInsensitive);
+}
+
 } // namespace
 
 bool hasUndecodableBytes(const QByteArray &text)
@@ -33,7 +40,8 @@ Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles
     }
 
     if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
-        warnings += diagnostic("empty-message"_code);
+        warnings += isRequestWithForm(raw) ? diagnostic("empty-message/form"_code)
+                                           : diagnostic("empty-message"_code);
     else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
         warnings += diagnostic("invalid-bytes"_code);
 

@@ -16,7 +16,10 @@ std::vector<DiagnosticType> inputWarningRows()
          .failsWithWarningsAsErrors = true,
          .meaning = "The message is empty, as after a form POST or a SOAP call without `arg0`. "
                     "HTTP requests that have no body by nature, such as GET, are exempt.",
-         .texts = {{"", "The message is empty."}}},
+         .texts = {{"", "The message is empty."},
+                   {"form",
+                    "The message is empty, because the body was read as a form. Its values are in "
+                    "the source map's parameters."}}},
         {.code = "invalid-bytes",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

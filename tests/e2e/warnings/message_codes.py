@@ -408,6 +408,9 @@ def the_right_encoding_restores_the_text(box):
         ).close()
     expect((codes_of(box, "web"), last_word("web")), ([["undeclared-utf8"], []], "µg"))
 
+    urllib.request.urlopen(url, b"text").close()  # As with curl -d, it is sent as a form.
+    assert "was read as a form" in box.output("messages", "--channel", "web", "--id", 3)
+
 
 def set_level(box, code, level, *options):
     box.run("warnings", "--set", f"{code}={level}", *options)
