@@ -269,8 +269,11 @@ QJsonObject traceJson(const MessageTrace &trace)
     QJsonArray messages;
     for (const TracedMessage &message : trace.messages) {
         QJsonArray connectors;
-        for (const ConnectorSummary &connector : message.summary.connectors)
+        for (ConnectorSummary connector : message.summary.connectors) {
+            if (connector.metaDataId == sourceMetaDataId) // A repair renews its date.
+                connector.receivedDate = message.summary.receivedDate;
             connectors.append(tracedConnectorJson(connector));
+        }
         QJsonObject row{{u"channel"_s, message.channelName},
                         {u"channelId"_s, message.channelId},
                         {u"messageId"_s, message.summary.messageId},

@@ -69,6 +69,21 @@ def a_report_is_kept_before_any_destination_has_made_content(box):
 
 
 @check
+def a_trace_keeps_the_time_of_receipt(box):
+    box.serve(chain(box, destination(box, script_writer("throw 'down';"))))
+    box.send_all("out", "a")
+
+    def received():
+        [trace] = box.json("trace", "--channel", "out", "--id", 1)
+        return [each["receivedDate"] for each in trace["messages"][0]["connectors"]]
+
+    before = received()
+    reprocess(box, "--process-again")
+    after = received()
+    assert after[0] == before[0] and after[1] > before[1], (before, after)
+
+
+@check
 def what_a_step_has_read_is_kept_wherever_the_run_has_ended(box):
     read = f"""var path = '{box.folder}/report', text = '';
         try {{ text = FileUtil.read(path); FileUtil.deleteFile(new java.io.File(path)); }} catch (e) {{}}
