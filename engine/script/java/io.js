@@ -36,8 +36,12 @@ java.throwables({
     'java.nio.charset.UnsupportedCharsetException': 'java.lang.IllegalArgumentException',
     'java.nio.charset.IllegalCharsetNameException': 'java.lang.IllegalArgumentException',
 });
-const notFound = (path, error) =>
-    fail('java.io.FileNotFoundException', path + ' (' + native.errorText(error) + ')');
+// In an isolated workspace, the user needs to know where the file belongs.
+const notFound = (path, error) => {
+    const local = native.mappedPath(path, true) ?? path;
+    fail('java.io.FileNotFoundException',
+         `${path} (${native.errorText(error)})` + (local === path ? '' : ` (mapped to ${local})`));
+};
 const openFile = (path, mode) => {
     const handle = native.openFile(path, mode);
     return handle < 0 ? notFound(path, -handle) : handle;

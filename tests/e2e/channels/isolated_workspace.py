@@ -6,6 +6,7 @@ import contextlib
 import http.server
 import json
 import pathlib
+import re
 import select
 import shutil
 import socket
@@ -195,6 +196,23 @@ def a_later_channel_takes_no_file_below_a_target(box):
     box.run("import", box.channel("in", ("File Reader", "FileReceiver", reader | FAST_POLLING)))
     assert b"cannot be isolated" in box.run("deploy", "--channel", "in", code=1).stderr
     assert file.exists()
+
+
+@check
+def a_missing_file_is_named_with_its_local_place(box):
+    step = """var reasons = [];
+        for each (var read in [(path) => FileUtil.read(path), (path) => new java.io.FileReader(path)]) {
+            try { read('/srv/site/wards.csv'); } catch (e) { reasons.push(e); }
+        }
+        throw 'errors: ' + reasons.length + reasons.join();"""
+    start(box, box.channel("lab", step=step))
+    box.send("lab", b"x")
+    places = re.findall(r"mapped to ([^)]+)", stored(box))
+    assert len(places) >= 2 and len(set(places)) == 1, stored(box)
+    pathlib.Path(places[0]).parent.mkdir(parents=True, exist_ok=True)
+    pathlib.Path(places[0]).write_text("North")
+    box.send("lab", b"x")
+    assert "errors: 0" in stored(box)
 
 
 @check
