@@ -377,7 +377,13 @@ def administer(w, message, url):
     for line in (
         *("version", "help", "relay", "complete deploy channel", "alerts --export a", "settings"),
         *("history --channel lab --diff 1", "resources", "certificates", "oie servers", "warnings"),
-        *("endpoints", "consent", "environment", "sample-reply --channel lab", "report --include-values"),
+        *(
+            "endpoints",
+            "consent",
+            "environment",
+            "sample-reply --channel lab",
+            "report --include-values",
+        ),
         *("export-certificate --alias lab", "create-certificate --alias other"),
         *("remove-certificate --alias other", "lookup list", "create-channel blank --name blank"),
         "delete-channel --channel blank --yes",

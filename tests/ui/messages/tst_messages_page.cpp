@@ -475,8 +475,8 @@ private Q_SLOTS:
             int number = 0;
             for (const QByteArray name : {"Sodium", "Potassium", "Chloride", "Urea"}) {
                 ++number;
-                message += "OBX|" + QByteArray::number(number) + "|NM|" + name.left(2) + '^'
-                    + name + "||" + (number == 2 ? potassium : "1") + "||||||" + status + '\r';
+                message += "OBX|" + QByteArray::number(number) + "|NM|" + name.left(2) + '^' + name
+                    + "||" + (number == 2 ? potassium : "1") + "||||||" + status + '\r';
             }
             return message;
         };
