@@ -51,6 +51,7 @@ millrace_add_module(millrace_store
         schema/run_record_upgrade.cpp
         schema/schema.cpp
         schema/upgrade.cpp
+        search/content_scanner.cpp
         search/decoded_text.cpp
         search/message_matcher.cpp
         search/patient_identity.cpp

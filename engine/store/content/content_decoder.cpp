@@ -20,6 +20,13 @@ ContentDecoder::ContentDecoder(const ChannelRows &channel, QString messages)
     : m_channel(channel), m_messages(std::move(messages))
 {}
 
+ContentDecoder ContentDecoder::offline(const ChannelRows &channel, std::span<const ContentRow> rows)
+{
+    ContentDecoder decoder(channel);
+    decoder.m_offlineRows = rows;
+    return decoder;
+}
+
 Result<QByteArray> ContentDecoder::decode(const ContentRow &row)
 {
     if (std::exchange(m_message, row.messageId) != row.messageId)
@@ -57,7 +64,7 @@ Result<QByteArray> ContentDecoder::base(ContentType type)
     return m_bases[type] = *content;
 }
 
-Result<ContentRow> ContentDecoder::baseRow(ContentType type)
+Result<void> ContentDecoder::readSmallBases(ContentType type)
 {
     if (!m_messages.isEmpty() && !m_smallBases.contains(type)) {
         Result<BaseRows> all = selectBases(
@@ -67,6 +74,30 @@ Result<ContentRow> ContentDecoder::baseRow(ContentType type)
             return all.error();
         m_smallBases[type] = all ? std::move(all).value() : BaseRows();
     }
+    return {};
+}
+
+std::vector<ContentRow> ContentDecoder::smallBasesOf(MessageId message)
+{
+    std::vector<ContentRow> rows;
+    for (const ContentType type : {ContentType::Raw, ContentType::Encoded}) {
+        if (readSmallBases(type) && m_smallBases[type].contains(message))
+            rows.push_back(m_smallBases[type][message]);
+    }
+    return rows;
+}
+
+Result<ContentRow> ContentDecoder::baseRow(ContentType type)
+{
+    if (m_offlineRows) {
+        for (const ContentRow &row : *m_offlineRows) {
+            if (row.connector == sourceMetaDataId && row.type == type)
+                return row;
+        }
+        return Error{ErrorCode::NotFound, u"the content that it is based on was not read"_s};
+    }
+
+    RETURN_IF_ERROR(readSmallBases(type));
     const BaseRows &small = m_smallBases[type];
     if (const auto found = small.find(m_message); found != small.end())
         return found->second;

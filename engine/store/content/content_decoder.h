@@ -4,6 +4,8 @@
 #include "engine/store/message_rows.h"
 
 #include <map>
+#include <optional>
+#include <span>
 
 namespace millrace {
 
@@ -17,20 +19,29 @@ public:
     /// `channel` must outlive this object. `messages` is a condition on `message_id` that covers
     /// the rows to come. If it is given, one query reads all their small bases of a type.
     explicit ContentDecoder(const ChannelRows &channel, QString messages = {});
+    /// Returns a decoder for one message that never uses the connection, and so works on any
+    /// thread. It fails with NotFound for a delta whose base is not among `rows`, which must
+    /// outlive it.
+    static ContentDecoder offline(const ChannelRows &channel, std::span<const ContentRow> rows);
 
     /// Fails with Corrupt, or with Io or Busy while reading a base.
     Result<QByteArray> decode(const ContentRow &row);
+    /// Returns the rows that may be the bases of one of `messages`, as far as they are small and
+    /// can be read.
+    std::vector<ContentRow> smallBasesOf(MessageId message);
 
 private:
     using BaseRows = std::map<MessageId, ContentRow>;
 
     Result<QByteArray> base(ContentType type);
     Result<ContentRow> baseRow(ContentType type);
+    Result<void> readSmallBases(ContentType type);
     Result<BaseRows> selectBases(ContentType type, const QString &condition) const;
 
     const ChannelRows &m_channel;
     const QString m_messages;
     std::map<ContentType, BaseRows> m_smallBases; ///< Of `m_messages`, as they are stored.
+    std::optional<std::span<const ContentRow>> m_offlineRows;
     MessageId m_message = 0; ///< That of the last row.
     std::map<ContentType, QByteArray> m_bases; ///< Of `m_message`, decoded.
 };

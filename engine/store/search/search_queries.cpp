@@ -5,13 +5,13 @@
 #include "engine/base/log.h"
 #include "engine/model/errors/warning_state.h"
 #include "engine/model/matching/base64_runs.h"
-#include "engine/store/content/content_decoder.h"
 #include "engine/store/load_queries.h"
 #include "engine/store/message_removal.h"
 #include "engine/store/message_rows.h"
 #include "engine/store/outcomes/failures.h"
 #include "engine/store/outcomes/message_paths.h"
 #include "engine/store/schema/schema.h"
+#include "engine/store/search/content_scanner.h"
 #include "engine/store/search/message_matcher.h"
 #include "engine/store/search/patient_identity.h"
 #include "engine/store/search/search_index.h"
@@ -19,7 +19,6 @@
 #include "engine/store/search/skipped_messages.h"
 
 #include <QDeadlineTimer>
-#include <QVarLengthArray>
 
 #include <algorithm>
 #include <limits>
@@ -402,110 +401,20 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
     return channel.idList(sql, values);
 }
 
-// Tests the content rows of one message.
-class MessageScan
-{
-public:
-    MessageScan(ContentDecoder &decoder, const MessageMatcher &matcher)
-        : m_decoder(decoder), m_matcher(matcher), m_scan(matcher)
-    {}
-
-    void take(MessageId id, const RawRow &row)
-    {
-        if (!m_state || m_scan.isDecided())
-            return;
-
-        // Most rows lack the literals, and many of them occur at several stages and connectors.
-        const QByteArrayView stored = row.bytes(4);
-        const QByteArrayView value = stored.chopped(
-            std::min<qsizetype>(stored.size(), ContentCodec::checksumBytes));
-        const bool isDecodedByType = row.bytes(3) == QByteArrayView("DICOM");
-        const bool readsPatients = m_matcher.readsPatients() && row.number(1) == sourceMetaDataId
-            && ContentType(row.number(2)) == ContentType::Raw;
-        if (!isDecodedByType && !readsPatients && isKnownToDiffer(value))
-            return;
-
-        const ContentRow parts{id, MetaDataId(row.number(1)), ContentType(row.number(2)),
-                               QString::fromUtf8(row.bytes(3)),
-                               QByteArray::fromRawData(stored.data(), stored.size())};
-        const Result<QByteArray> content = m_decoder.decode(parts);
-        if (!content) {
-            m_state = content.error();
-            return;
-        }
-
-        const QByteArray searchable = searchableContent(*content, parts.dataType);
-        if (readsPatients)
-            m_scan.takeRaw(*content, parts.dataType, searchable);
-        if (holdsWarnings(parts.type) || m_matcher.mayMatch(searchable))
-            m_state = m_scan.take(parts.connector, parts.type, searchable);
-        else if (m_differing.size() < maxRemembered && parts.type != ContentType::Sent)
-            m_differing.append(value.toByteArray());
-    }
-    Result<bool> matches() const { return m_state ? Result(m_scan.matches()) : m_state.error(); }
-
-private:
-    static constexpr qsizetype maxRemembered = 16;
-
-    bool isKnownToDiffer(QByteArrayView value) const
-    {
-        return std::ranges::any_of(m_differing,
-                                   [value](QByteArrayView each) { return each == value; });
-    }
-
-    ContentDecoder &m_decoder;
-    const MessageMatcher &m_matcher;
-    MessageMatcher::ContentScan m_scan;
-    Result<void> m_state;
-    QVarLengthArray<QByteArray, maxRemembered> m_differing; // As stored, without their checksums.
-};
-
-// Scans the content of all `ids` with one query, and keeps those that match.
-Result<void> keepMatchingContents(const ChannelRows &channel, const MessageMatcher &matcher,
+// Keeps those of `ids` whose content matches.
+Result<void> keepMatchingContents(const ChannelRows &channel, ContentScanner &scanner,
                                   std::vector<MessageId> &ids)
 {
-    constexpr int rowsPerFetch = 64;
-    std::map<MessageId, Result<bool>> verdicts;
-    MessageId current = 0;
-    ContentDecoder decoder(channel, u"message_id IN (%1)"_s.arg(sqlList(ids)));
-    std::optional<MessageScan> scan;
-    const auto endMessage = [&] {
-        if (scan)
-            verdicts.emplace(current, scan->matches());
-    };
-
-    const auto take = [&](const RawRow &row) {
-        if (const MessageId id = row.number(0); id != current) {
-            endMessage();
-            current = id;
-            scan.emplace(decoder, matcher);
-        }
-        scan->take(current, row);
-    };
-
-    Result<void> scanned;
-    {
-        SqlTransaction snapshot(channel.connection);
-        RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
-        const QString sql =
-            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)%4 ORDER BY message_id"_s.arg(
-                contentColumns, QString::number(channel.local), sqlList(ids),
-                matcher.contentClause());
-        scanned = channel.connection.scanRaw(sql.toUtf8(), rowsPerFetch, take);
-    }
-
-    endMessage();
+    const Result<ContentScanner::Verdicts> verdicts = scanner.scan(ids);
     return filterIds(channel, ids, [&](MessageId id) -> Result<bool> {
         // A damaged page must affect only the messages that are on it.
-        if (!scanned && scanned.error().code == ErrorCode::Corrupt && ids.size() > 1) {
+        if (!verdicts && verdicts.error().code == ErrorCode::Corrupt && ids.size() > 1) {
             std::vector<MessageId> single{id};
-            RETURN_IF_ERROR(keepMatchingContents(channel, matcher, single));
+            RETURN_IF_ERROR(keepMatchingContents(channel, scanner, single));
             return !single.empty();
         }
-        RETURN_IF_ERROR(scanned);
-        const auto verdict = verdicts.find(id);
-        return verdict == verdicts.end() ? MessageScan(decoder, matcher).matches()
-                                         : verdict->second;
+        RETURN_IF_ERROR(verdicts);
+        return verdicts->at(id);
     });
 }
 
@@ -575,7 +484,7 @@ Result<void> keepReachedOrBlocked(const ChannelRows &channel, const MessageQuery
 }
 
 Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matcher,
-                          std::vector<MessageId> &ids)
+                          ContentScanner &scanner, std::vector<MessageId> &ids)
 {
     if (matcher.readsColumns() && !ids.empty()) {
         QStringList list;
@@ -594,7 +503,7 @@ Result<void> keepMatching(const ChannelRows &channel, const MessageMatcher &matc
         };
         RETURN_IF_ERROR(filterIds(channel, ids, columnsMatch));
     }
-    return matcher.readsContents() && !ids.empty() ? keepMatchingContents(channel, matcher, ids)
+    return matcher.readsContents() && !ids.empty() ? keepMatchingContents(channel, scanner, ids)
                                                    : Result<void>();
 }
 
@@ -677,7 +586,7 @@ struct Matches
 
 // Appends the newest matches of `query` until `found` is at its end.
 Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
-                        const MessageMatcher &matcher, Matches &found)
+                        const MessageMatcher &matcher, ContentScanner &scanner, Matches &found)
 {
     const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty()
         || !query.warningCauses.isEmpty() || !query.withoutWarningCauses.isEmpty();
@@ -707,7 +616,7 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
 
         if (!query.outcomes.empty() && !ids.empty())
             RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
-        RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
+        RETURN_IF_ERROR(keepMatching(channel, matcher, scanner, ids));
         if (includesUnreached(query) && !ids.empty())
             RETURN_IF_ERROR(keepReachedOrBlocked(channel, query, ids));
         if (readsCauses)
@@ -764,6 +673,7 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
         ASSIGN_OR_RETURN(columns, Schema::metaDataColumns(channel.connection, channel.local));
     }
     const WordQuery words(query.ids.empty() ? query : MessageQuery(), columns);
+    ContentScanner scanner(channel, *matcher);
 
     while (!found.isAtEnd() && rest.highest >= rest.lowest) {
         const SearchIndex::Candidates possible = SearchIndex::candidates(channel, words, rest);
@@ -777,7 +687,7 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
                 query.since = lowest > 0 ? std::optional(lowest) : std::nullopt;
                 if (range.highest + 1 < unlimited)
                     query.before = range.highest + 1;
-                RETURN_IF_ERROR(addMatches(channel, query, *matcher, found));
+                RETURN_IF_ERROR(addMatches(channel, query, *matcher, scanner, found));
                 range.highest = lowest - 1;
             }
         }
@@ -875,12 +785,13 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
     if (!bounded || wanted.contents.empty())
         return found;
     ASSIGN_OR_RETURN(const MessageMatcher matcher, matcherFor(channel, query));
+    ContentScanner scanner(channel, matcher);
     // Returns the newest messages that meet the other conditions of the search, and `clause`.
     const auto sample = [&](const QString &clause) -> Result<std::vector<MessageId>> {
         ASSIGN_OR_RETURN(auto ids, candidates(channel, query, matcher, sampleSize, clause));
         if (!query.outcomes.empty() && !ids.empty())
             RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
-        RETURN_IF_ERROR(keepMatching(channel, matcher, ids));
+        RETURN_IF_ERROR(keepMatching(channel, matcher, scanner, ids));
         return ids;
     };
     const auto add = [&](Kind kind, MessageId example) {
