@@ -18,6 +18,8 @@ public:
     /// `channel` gives the names of connectors, for a rule such as `sent[Lab]:PID-3`.
     explicit IgnoreRules(const QStringList &rules, const ChannelConfig &channel = {});
 
+    bool isEmpty() const { return m_rules.isEmpty(); }
+
     /// What the rules need to know of the content that has a difference.
     struct Content
     {

@@ -270,7 +270,8 @@ void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &be
     const auto isOfPairing = [](const TestDifference &each) {
         return each.field.endsWith(u"(order)") || each.field == u"(pairing)";
     };
-    if (std::ranges::none_of(found, isOneSided) && std::ranges::none_of(found, isOfPairing))
+    if (rules.isEmpty()
+        || (std::ranges::none_of(found, isOneSided) && std::ranges::none_of(found, isOfPairing)))
         return;
 
     const std::vector<authoring::ContentField> was = authoring::contentFields(before, format);

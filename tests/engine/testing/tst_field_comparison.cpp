@@ -8,6 +8,8 @@
 
 #include <QDateTime>
 
+#include <random>
+
 namespace tst_field_comparison {
 
 using namespace millrace;
@@ -76,6 +78,45 @@ private Q_SLOTS:
         row("more lines", "RAW", "a", "a\nb", "line 2:>b");
         row("last line end", "RAW", "a\n", "a", ":a\n>a");
         row("binary", "RAW", "\xff", "\xfe", ":\\xFF>\\xFE");
+    }
+
+    // Only the size of one equal segment differs between the two comparisons.
+    void aLargeMessageHasTheSameDifferences()
+    {
+        std::mt19937 random(1);
+        for (int run = 0; run < 60; ++run) {
+            QByteArrayList before{"MSH|^~\\&|A", "ZDO|@"};
+            for (int at = 1; at <= 120; ++at) {
+                const QByteArray number = QByteArray::number(at);
+                before += at % 7 == 0
+                    ? QByteArray("NTE|1||Same")
+                    : QByteArray("OBX|" + number + "|NM|T" + number + "||" + number);
+            }
+            QByteArrayList after = before;
+            for (int edits = 1 + run % 3; edits > 0; --edits) {
+                const auto at = qsizetype(2 + random() % 110);
+                switch (random() % 5) {
+                case 0: after[at] += "|new"; break;
+                case 1: after.removeAt(at); break;
+                case 2: after.insert(at, "OBX|1|ST|Added"); break;
+                case 3: after.insert(at, "PD1||"); break;
+                default: after.move(at, qsizetype(2 + random() % 110));
+                }
+            }
+
+            const auto differences = [&](qsizetype size) {
+                const QByteArray document(size, 'x');
+                TextFormat format;
+                format.dataType.name = u"HL7V2"_s;
+                QStringList found;
+                for (const auto &each :
+                     authoring::compareContents(before.join('\r').replace('@', document),
+                                                after.join('\r').replace('@', document), format))
+                    found += u"%1:%2>%3"_s.arg(each.field, each.before, each.after);
+                return found;
+            };
+            QCOMPARE(differences(1 << 20), differences(1));
+        }
     }
 
     void findsDifferences()
