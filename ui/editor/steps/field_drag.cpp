@@ -99,13 +99,13 @@ QString FieldDrag::scriptExpression() const
 {
     if (side == TemplateSide::Outbound || !isXml)
         return path;
-    const bool mayThrow = hasOptionalItem && withGuardedItems(path) != path;
+    // Without .toString(), this can still be assigned to, unlike expression().
     if (isText)
-        return mayThrow ? expression() : QString(path + u".toString()"_s);
+        return (hasOptionalItem ? withGuardedItems(path) : path) + u".toString()"_s;
 
     // The last index cannot throw, and a script may want to delete or replace that item.
     const qsizetype last = std::max<qsizetype>(path.lastIndexOf(u'['), 0);
-    return mayThrow ? QString(withGuardedItems(path.left(last)) + path.mid(last)) : path;
+    return hasOptionalItem ? QString(withGuardedItems(path.left(last)) + path.mid(last)) : path;
 }
 
 QString FieldDrag::expression() const

@@ -49,6 +49,8 @@ private Q_SLOTS:
         QCOMPARE(dragged(u"['PV1.2.1']"_s), u"msg['PV1']['PV1.2']['PV1.2.1'].toString()"_s);
         QCOMPARE(dragged(u"['PV1.7.1']"_s),
                  u"XMLList(msg['PV1']['PV1.7'][0])['PV1.7.1'].toString()"_s);
+        QCOMPARE(dragged(u"['PV1.7.2']"_s),
+                 u"XMLList(msg['PV1']['PV1.7'][0])['PV1.7.2'].toString()"_s);
         QCOMPARE(dragged(u"['OBX'][1]"_s), u"msg['OBX'][1]"_s);
     }
 

@@ -303,7 +303,11 @@ class TestGeneratedRules : public QObject
         m_editor->dropOnEmptyArea(nodeOf(place));
         m_editor->answer(below(2));
         QString shown = m_editor->current().siblingAtColumn(SourceColumn).data().toString();
-        if (shown.remove(QRegularExpression(uR"(\[\d+\]|^OB[RX](\[\d+\])?/)"_s)) != place.name())
+        shown.remove(QRegularExpression(uR"(\[\d+\]|^OB[RX](\[\d+\])?/)"_s));
+        // The tree has one row for a field without components, and a mapping row names that field.
+        const bool isOneValue =
+            !m_sample[place.row].value(place.field).section(u'~', 0, 0).contains(u'^');
+        if (shown != place.name() && !(isOneValue && shown + u".1"_s == place.name()))
             return u"%1 is shown as %2"_s.arg(place.name(), shown);
 
         m_editor->start({0, StepPart::Transformer}, textOf(m_sample));
