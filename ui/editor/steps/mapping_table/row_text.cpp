@@ -9,6 +9,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/filter_words.h"
 #include "ui/common/document/step_text.h"
 #include "ui/editor/steps/typed_values.h"
 
@@ -315,14 +316,11 @@ QString withoutStage(const QString &text)
 // The guides of X12 call the element TRN-2 "TRN02", and the component CLM-5.1 "CLM05-1".
 QString withoutGuideName(const QString &text, const mapping::Format &format)
 {
-    static const QRegularExpression name(uR"(^([A-Z][A-Z0-9]{1,2})(\d\d)(?:-(\d+))?$)"_s);
-    const QRegularExpressionMatch match = name.match(text);
-    if (format.records != RecordLayout::Segments || format.kind == FormatKind::Hl7
-        || !match.hasMatch())
+    if (format.records != RecordLayout::Segments || format.kind == FormatKind::Hl7)
         return text;
-    return u"%1-%2.%3"_s.arg(match.captured(1))
-        .arg(match.captured(2).toInt())
-        .arg(std::max(1, match.captured(3).toInt()));
+    const QString dotted = QString(text).replace(u'-', u'.');
+    const QString path = withDashedX12Element(dotted);
+    return path == dotted ? text : path;
 }
 
 FoundField findField(const QString &written, const FieldLookup &lookup)
