@@ -59,6 +59,8 @@ millrace_add_module(millrace_authoring
         mapping/inputs.cpp
         mapping/lookup_files.cpp
         mapping/matched_items.cpp
+        mapping/missed_segments.cpp
+        mapping/own_segments.cpp
         mapping/plain_steps.cpp
         mapping/row_reader.cpp
         mapping/row_text.cpp

@@ -517,7 +517,7 @@ private Q_SLOTS:
             }
         }
         QVERIFY(
-            m_user->answer(m_user->question().filter(u"for each"_s, Qt::CaseInsensitive).value(0)));
+            m_user->answer(m_user->question().filter(u"every"_s, Qt::CaseInsensitive).value(0)));
         QCOMPARE(output(twoOrders).count("|X\r"), 3);
     }
 
@@ -531,6 +531,70 @@ private Q_SLOTS:
         QTest::keyClicks(QApplication::activePopupWidget(), u"PID-8\tU\r"_s);
         QVERIFY(m_user->answer(m_user->question().value(0)));
         QVERIFY(output(twoOrders).contains("|U|X"));
+    }
+
+    void changesEverySegmentAndInventsNone()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|1\rOBR|1|a\rOBX|1\rNTE|1||x\r");
+        QVERIFY(typeTarget(u"NTE-3"_s) && m_user->enter(u"\"-\"\n"_s));
+        QCOMPARE(m_user->question().mid(0, 2),
+                 (QStringList{u"Every NTE-3 ← \"-\""_s, u"NTE[1]-3 ← \"-\""_s}));
+        QVERIFY(m_user->answer(m_user->question().value(0)));
+        QVERIFY(typeTarget(u"MRG-1.1"_s) && m_user->enter(u"\"GH\" + MRG-1.1\n"_s));
+        QVERIFY(m_user->answer(m_user->question().value(0)));
+        QVERIFY(typeTarget(u"every OBX-2"_s) && m_user->enter(u"OBR-2.1 only if OBX-1 = 1\n"_s));
+        QVERIFY(typeTarget(u"every NTE-1"_s) && m_user->enter(u"#\n"_s));
+        m_user->keepScreen("table-every-segment");
+        QCOMPARE(m_user->tableRows().size(), 4);
+        QVERIFY(m_user->tableRows().value(0).startsWith(u"every NTE-3|\"-\"||-"));
+        VERIFY_CONTAINS(m_user->tableRows().value(1), u"||0 segments"_s);
+        QVERIFY(m_user->tableRows().value(2).endsWith(u"|a (tested: 1)"));
+        QCOMPARE(
+            output(
+                admitHeader
+                + "PID|1\rNTE|7||p\rOBR|1|a\rNTE|7||o\rNTE|7||o\rOBX|1\rOBX|2\rOBR|2|b\rOBX|1\r"),
+            "PID|1\rNTE|1||-\rOBR|1|a\rNTE|1||-\rNTE|2||-\rOBX|1|a\rOBX|2\rOBR|2|b\rOBX|1|b\r");
+        QCOMPARE(output(admitHeader + "PID|1\rMRG|7~8\r"), "PID|1\rMRG|GH7~GH8\r");
+        QCOMPARE(problems(), QStringList());
+    }
+
+    void aTypedLoopReachesEverySegment()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|1\rOBR|1|a\rOBX|1|||s\rNTE|1||x\r");
+        QVERIFY(typeTarget(u"for each OBX"_s));
+        QVERIFY(typeTarget(u"OBX-2"_s) && m_user->enter(u"OBR-2.1\n"_s));
+        QVERIFY(m_user->map(u"OBX.1"_s, u"OBX.4"_s, m_user->inbound()));
+        QCOMPARE(m_user->question(), QStringList());
+        QCOMPARE(m_user->tableRows().size(), 3);
+        QCOMPARE(output(admitHeader + "PID|1\rOBX|1|x\rOBR|1|a\rOBX|2\rOBR|2|b\rOBX|3\r"),
+                 "PID|1\rOBX|1|x||1\rOBR|1|a\rOBX|2|a||2\rOBR|2|b\rOBX|3|b||3\r");
+    }
+
+    void aClaimReadsItsOwnPatient()
+    {
+        const QByteArray claims =
+            "ST*835*1~CLP*a~NM1*82*1*Doc~NM1*QC*1*Doe~CLP*b~NM1*QC*1*Roe~SE*4*1~";
+        start(u"EDI/X12"_s, claims);
+        QVERIFY(m_user->chooseFromMenu("outboundType", {u"XML"_s}));
+        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
+            setMessageTemplate(tree, {}, TemplateSide::Outbound,
+                               "<a><claim><id/><name/></claim></a>");
+        }));
+        QVERIFY(m_user->map(u"['CLP.01.1']"_s, u"id"_s)
+                && m_user->answer(u"One /*/claim for each CLP"_s));
+        QVERIFY(typeTarget(u"/*/claim[1]/name"_s) && m_user->enter(u"NM1-3 where NM1-1 is QC\n"_s));
+        QCOMPARE(m_user->question(), QStringList());
+        VERIFY_CONTAINS(m_user->tableRows().value(2), u"|Doe · Roe"_s);
+    }
+
+    void aSwapGetsAHint()
+    {
+        start(u"HL7V2"_s, admitHeader + "PID|1\r");
+        QVERIFY(typeTarget(u"MSH-3"_s) && m_user->enter(u"MSH-5\n"_s));
+        QVERIFY(typeTarget(u"MSH-5"_s) && m_user->enter(u"MSH-3\n"_s));
+        m_user->keepScreen("table-swap");
+        QVERIFY(!m_user->tableRows().value(0).contains(u"To swap"));
+        VERIFY_CONTAINS(m_user->tableRows().value(1), u"To swap two fields"_s);
     }
 
     void aMapperTakesFieldsAndQuotesText()

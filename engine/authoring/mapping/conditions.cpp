@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/several_values.h"
@@ -55,9 +56,9 @@ Path inItemsOf(Path field, const Path &anchor, Format::Kind kind)
 }
 
 // Returns the outermost HL7 list in which both paths stand for all items, or an empty path.
-Path sharedOpenList(const Path &one, const Path &other)
+Path sharedOpenList(const Path &one, const Path &other, size_t from = 0)
 {
-    for (size_t at = 0; at < sharedLength(one, other); ++at) {
+    for (size_t at = from; at < sharedLength(one, other); ++at) {
         if (one[at].index == PathPart::single && mayRepeatInHl7(one[at]))
             return firstParts(one, at + 1);
     }
@@ -92,9 +93,10 @@ Result<void> selectTestedItem(Source &source, const Assignment &assignment, cons
 {
     const Path &tested = assignment.condition->subject.field;
     const bool isHl7 = table.inbound.kind == Format::Kind::Hl7;
-    const Path list = isHl7 ? sharedOpenList(source.field, tested) : Path();
-    const bool sharesItem = isHl7 ? !list.empty()
-                                  : sharedLength(source.field, tested) > boundLength(tested);
+    const size_t own = std::max(boundLength(tested), ownPartsOfCondition(assignment));
+    const Path list = isHl7 ? sharedOpenList(source.field, tested, ownPartsOfCondition(assignment))
+                            : Path();
+    const bool sharesItem = isHl7 ? !list.empty() : sharedLength(source.field, tested) > own;
     const bool onlySkipsEmpty = startsWith(source.field, tested)
         && assignment.condition->values == QStringList(QString());
     if (!sharesItem || source.pick != Source::Pick::Unchosen || onlySkipsEmpty
@@ -142,6 +144,14 @@ Path testedList(const Assignment &removal, const Table &table)
     return length > boundLength(target) ? firstParts(target, length) : Path();
 }
 
+size_t ownPartsOfCondition(const Assignment &assignment)
+{
+    const bool testsOwnSegment = assignment.isForEverySegment && assignment.condition
+        && segmentCount(assignment.condition->subject.field) == 1
+        && assignment.condition->subject.field.front() == assignment.target.front();
+    return testsOwnSegment ? 1 : 0;
+}
+
 Assignment withOwnItemTested(Assignment assignment, const Table &table)
 {
     if (!assignment.condition || assignment.condition->subject.field.empty())
@@ -176,7 +186,7 @@ Result<Assignment> withCondition(Assignment assignment, const std::optional<Cond
     assignment.condition = condition;
     if (!condition || condition->subject.field.empty())
         return assignment;
-    assignment = withOwnItemTested(std::move(assignment), table);
+    assignment = withOwnItemTested(withOwnSegments(std::move(assignment), table), table);
 
     // One matching inbound item would otherwise remove all outbound ones.
     const Path &tested = assignment.condition->subject.field;
@@ -196,7 +206,7 @@ Result<Assignment> withCondition(Assignment assignment, const std::optional<Cond
 
     for (Source &source : assignment.sources)
         RETURN_IF_ERROR(selectTestedItem(source, assignment, table));
-    return assignment;
+    return withOwnSegments(std::move(assignment), table);
 }
 
 } // namespace millrace::authoring::mapping

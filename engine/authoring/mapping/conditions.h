@@ -19,6 +19,9 @@ bool mayRepeatInHl7(const PathPart &part);
 /// Returns the list whose items a removal tests one by one, or an empty path if it decides once.
 Path testedList(const Assignment &removal, const Table &table);
 
+/// Returns 1 if a row for every segment tests that segment, which is then only one, and else 0.
+size_t ownPartsOfCondition(const Assignment &assignment);
+
 /// Makes a condition on the item that contains the target, or else a source, test that item.
 Assignment withOwnItemTested(Assignment assignment, const Table &table);
 

@@ -2,6 +2,7 @@
 #include "engine/authoring/mapping/drop_planner.h"
 
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/steps.h"
@@ -68,6 +69,18 @@ bool mixes(const Assignment &one, const Assignment &other)
         && first->name == second->name && first->index >= 0 && second->index >= 0;
 }
 
+// Returns whether the target is a field of one of several segments, which no loop goes through.
+bool isInOneOfSeveralSegments(const Assignment &assignment, const Table &table)
+{
+    if (!changesSegmentInPlace(assignment, table))
+        return false;
+    // Only the sample tells that a segment of X12 repeats, and it may have just one claim.
+    if (isX12(table.inbound))
+        return boundLength(assignment.target) == 0 && assignment.target.front().name != u"ISA";
+    const Levels levels = unboundLevels(assignment.target);
+    return !levels.empty() && levels.front() < segmentCount(assignment.target);
+}
+
 // The lists that new loops read, and those that the innermost of these loops fill.
 struct LoopLevels
 {
@@ -80,7 +93,7 @@ class DropPlanner
 {
 public:
     // For Goal::Loop, the source and the target of `dropped` are the first items of two lists.
-    enum class Goal { Drop, Row, Loop };
+    enum class Goal { Drop, TypedRow, Row, Loop };
 
     DropPlanner(const Table &table, const Assignment &dropped, Goal goal, DropContext context = {})
         : m_table(table), m_dropped(dropped), m_goal(goal), m_context(std::move(context))
@@ -101,6 +114,7 @@ private:
     LoopLevels levelsForTree(const Assignment &bound, Levels source, Levels target) const;
     LoopLevels loopLevels(const RowPath &loop, const Assignment &bound) const;
     void addAnswers(const RowPath &loop);
+    void addSegmentAnswers();
     void addFreeItem(const RowPath &loop, Assignment assignment);
     void addLoops(const RowPath &parent, const Path &source, const LoopLevels &levels);
     Assignment readingAll(const std::vector<Row> &siblings, Assignment assignment,
@@ -123,7 +137,8 @@ private:
 Result<std::vector<DropChoice>> DropPlanner::plan()
 {
     constexpr size_t maxAnswers = 2;
-    findLoops(m_table.rows, {});
+    if (!m_dropped.isForEverySegment)
+        findLoops(m_table.rows, {});
     if (m_loops.empty())
         m_loops.emplace_back();
     // If several loops fill the list, the question is which of them is meant.
@@ -144,6 +159,13 @@ Result<std::vector<DropChoice>> DropPlanner::plan()
 Assignment DropPlanner::boundIn(const RowPath &loop) const
 {
     Row row{m_dropped};
+    // The sample numbers the segments of X12 through the whole file, and a loop within its item.
+    if (isX12(m_table.inbound) && !loop.empty() && (m_goal == Goal::Drop || m_goal == Goal::Loop)) {
+        for (Source &source : std::get<Assignment>(row.content).sources) {
+            if (!source.field.empty())
+                source.field.front().index = std::min(source.field.front().index, 0);
+        }
+    }
     bindToLoops(row, scopeInside(m_table, loop), 0);
     return std::get<Assignment>(row.content);
 }
@@ -160,7 +182,14 @@ void DropPlanner::findLoops(const std::vector<Row> &rows, RowPath path)
                                                                        : loop->target;
         const Assignment bound = boundIn(path);
         const std::pair fit(filled.size(), boundLength(sourceField(bound)));
-        if (!filled.empty() && startsWith(bound.target, filled) && fit >= m_fit) {
+        // A further loop would miss the segments outside these groups, unless it is meant to.
+        const bool missesSegments = m_goal != Goal::Loop && loop->target.empty()
+            && isInOneOfSeveralSegments(bound, m_table)
+            && std::ranges::none_of(scopeInside(m_table, path).levels, [](const auto &level) {
+                                        return level.loop.condition.has_value();
+                                    });
+        if (!filled.empty() && startsWith(bound.target, filled) && fit >= m_fit
+            && !missesSegments) {
             if (std::exchange(m_fit, fit) != fit)
                 m_loops.clear();
             m_loops.push_back(path);
@@ -346,7 +375,10 @@ void DropPlanner::addAnswers(const RowPath &loop)
     const Path &from = sourceField(bound);
     const Levels source = unboundLevels(from);
     const Levels target = unboundLevels(bound.target);
-    if (m_goal == Goal::Row)
+    const bool asksForItem = m_goal == Goal::Drop || m_goal == Goal::TypedRow;
+    if (asksForItem && loop.empty() && isInOneOfSeveralSegments(bound, m_table))
+        return addSegmentAnswers();
+    if (m_goal == Goal::Row || m_goal == Goal::TypedRow)
         return addRow(loop, bound);
     if (m_goal == Goal::Loop) {
         const bool isFlat = target.empty() && m_fit.second > 0 && !bound.target.empty();
@@ -395,6 +427,60 @@ void DropPlanner::addAnswers(const RowPath &loop)
     // In place, one value can go into every segment or repetition.
     if (m_table.isInPlace && source.empty() && !every.empty())
         addLoops(loop, bound.target, {every, every});
+}
+
+// Adds the rows for every segment and for the one that was dropped on. The former comes first if
+// the source is in the same segment or group.
+void DropPlanner::addSegmentAnswers()
+{
+    Assignment one = m_dropped;
+    if (PathPart &front = one.target.front(); isX12(m_table.inbound) && front.index < 0) {
+        for (Source &source : one.sources) {
+            if (m_goal == Goal::Drop && startsWith(source.field, {front}))
+                source.field.front().index = 0;
+        }
+        front.index = 0;
+    }
+
+    const Path target = one.target;
+    const Path segment = firstParts(target, segmentCount(target));
+    const Path group = firstParts(target, unboundLevels(target).front() + 1);
+    Assignment every = one;
+    bool isRelated = false;
+    for (size_t at = 0; at < every.sources.size(); ++at) {
+        Path &field = every.sources[at].field;
+        const size_t count = segmentCount(field);
+        const bool isOwn = count > 0 && field[count - 1].name == segment.back().name;
+        if (m_goal == Goal::Drop) {
+            // Any item of the target's lists stands for the current one.
+            const bool isInGroup = startsWith(field, group);
+            for (size_t part = 0; part < count && (isOwn || isInGroup); ++part)
+                field[part].index = PathPart::single;
+            isRelated |= isInGroup;
+        } else if (isOwn && count == 1 && field.front().index == PathPart::single) {
+            one.sources[at].field.erase(one.sources[at].field.begin());
+            one.sources[at].field.insert(one.sources[at].field.begin(), segment.begin(),
+                                         segment.end());
+            isRelated = true;
+        }
+    }
+
+    every = forEverySegment(every, m_table);
+    if (m_goal == Goal::Drop) {
+        every = readingAll(m_table.rows, every, 0);
+        every = forEverySegment(every, m_table);
+        const auto shared = size_t(std::ranges::mismatch(sourceField(one), segment).in1
+                                   - sourceField(one).begin());
+        one = readingAll(m_table.rows, one, isRelated ? shared : 0);
+    }
+
+    const DropChoice::Kind kind = isRelated ? DropChoice::Kind::OneItem : DropChoice::Kind::Row;
+    const size_t first = m_choices.size();
+    addRow({}, one, kind);
+    if (every.isForEverySegment)
+        addRow({}, every);
+    if (isRelated)
+        std::reverse(m_choices.begin() + qsizetype(first), m_choices.end());
 }
 
 // Adds the answer that takes the next item which no row fills, if the target is next to its list.
@@ -506,6 +592,8 @@ void DropPlanner::addLoops(const RowPath &parent, const Path &source, const Loop
 void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
                       Assignment assignment)
 {
+    if (m_goal != Goal::Loop)
+        assignment = withOwnSegments(assignment, m_table);
     const Path &source = sourceField(assignment);
     if (m_goal == Goal::Loop) {
         if (choice.newLoops.empty() || choice.newLoops.back().source != source)
@@ -587,6 +675,11 @@ Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &d
                                          const DropContext &context)
 {
     return DropPlanner(table, dropped, DropPlanner::Goal::Drop, context).plan();
+}
+
+Result<std::vector<DropChoice>> planTypedRow(const Table &table, const Assignment &assignment)
+{
+    return DropPlanner(table, assignment, DropPlanner::Goal::TypedRow).plan();
 }
 
 Result<std::vector<DropChoice>> planRow(const Table &table, const Assignment &assignment)

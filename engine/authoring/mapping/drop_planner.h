@@ -53,6 +53,9 @@ Result<std::vector<DropChoice>> planDrop(const Table &table, const Assignment &d
 /// Like planDrop(), but for paths that are meant as they are. It adds no loop.
 Result<std::vector<DropChoice>> planRow(const Table &table, const Assignment &assignment);
 
+/// Like planRow(), but in place, a target in one of several segments may also stand for every one.
+Result<std::vector<DropChoice>> planTypedRow(const Table &table, const Assignment &assignment);
+
 /// Returns the answers to "one `target` for each `source`", with DropChoice::row as the innermost
 /// new loop. The paths are as for planDrop(), and `target` may be empty. Fails like planDrop().
 Result<std::vector<DropChoice>> planLoop(const Table &table, const Path &source,

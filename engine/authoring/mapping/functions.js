@@ -84,6 +84,27 @@ Mapping.join = function(left, separator, right) {
     }));
 };
 
+// Joins constants and objects that have the value of a field. A repetition is empty if all those
+// fields are, and HL7's null if none of them has anything else.
+Mapping.joinFields = function(separator, parts) {
+    var lists = parts.map(function(part) { return part.field === undefined ? [part] : part.field.split('\ufdd0'); });
+    var hasComponents = parts.some(function(part) { return part.field === undefined && part.indexOf('\ufdd1') >= 0; });
+    var count = Math.max.apply(null, lists.map(function(list) { return list.length; })), texts = [];
+    for (var n = 0; n < count; n++) {
+        var joined = [], hasValue = false, hasNull = false;
+        for (var at = 0; at < parts.length; at++) {
+            var text = lists[at][lists[at].length === 1 ? 0 : n] || '', isField = parts[at].field !== undefined;
+            var isNull = isField && text === '""' && Mapping.inbound.bySegment !== undefined;
+            hasNull = hasNull || isNull;
+            hasValue = hasValue || (isField && !isNull && text !== '');
+            if (text !== '' && (!isNull || hasComponents)) // A component can be null by itself.
+                joined.push(text);
+        }
+        texts.push(hasValue ? joined.join(separator) : hasNull ? '""' : '');
+    }
+    return Mapping.repetitions(texts);
+};
+
 // Removes the white space around each part of a value.
 Mapping.trim = function(text) {
     return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
@@ -1341,7 +1362,7 @@ Mapping.segments = function(structure) {
         var specimen = names.indexOf('SPM'), obr = names.indexOf('OBR'), orc = names.indexOf('ORC');
         var text = structure;
         if (specimen >= 0 && specimen < obr && (orc < 0 || specimen < orc)) {
-            text = text.replace(/\(ORC OBR( .* RXR \(OBX NTE\*\)) \(SPM OBX\*\)\)/,
+            text = text.replace(/\(ORC OBR( .* RXR\*? \(OBX NTE\*\)) \(SPM OBX\*\)\)/,
                                 '(SPM OBX* SAC* (' + (obr < orc ? 'OBR ORC' : 'ORC OBR') + '$1))');
         }
         var words = text.split('(').join('( ').split(')').join(' )').split(' '), members = [], outer = [];
@@ -1537,6 +1558,12 @@ Mapping.segments = function(structure) {
             listed[name] = {from: scope.from, to: scope.to, found: found};
             return found;
         },
+    //if ownSegments
+        placesIn: function(root) {
+            refresh(root, true);
+            return names.map(function(_, n) { return placeOf(n); });
+        },
+    //end
     //if removals
         // Returns the indexes of a segment, and of those that are removed together with it.
         removedWith: function(segment, withNotes) {
@@ -1947,6 +1974,9 @@ Mapping.hl7 = function(structure) {
         Mapping.row = '';
     };
     //end
+    //if ownSegments
+    format.forgetFields = function() { end = {}; }; // Steps without these functions may have added some.
+    //end
     //if matchedItems
     format.filledItems = function(node, path) {
         end = {}; // Steps without these functions may have added fields.
@@ -2048,6 +2078,219 @@ Mapping.hl7 = function(structure) {
     };
     //end
     return format;
+};
+
+// Describes the HL7 segments with these `names`. `find` returns the indexes of those called `name`
+// that belong to segment `n`, or undefined if its group lacks them. `numbers` has the set IDs.
+// The structure is the same for all types, so that the result never depends on a sample.
+Mapping.hl7Groups = function(names, root) {
+    var places = Mapping.segments('MSH SFT* MSA ERR* EVN SCH (PID PD1* NTE* (MRG PV1 PV2) NK1* PV1* PV2* AL1* DG1* '
+        + '(PR1 ROL*) GT1* (IN1 IN2 IN3*) (FT1 (PR1 ROL*)) (ORC OBR NTE* (TQ1 TQ2*) RXO RXE RXD RXC* '
+        + '(RXA RXR* (OBX NTE*)) RXR* (OBX NTE*) (SPM OBX*))) (RGS AIS* AIG* AIL* AIP*)').placesIn(root);
+    var all = {}, counts = {}, numbers = [], owners = [], notes = [];
+    function add(holder, key, name, n) {
+        var lists = holder[key] = holder[key] || {};
+        (lists[name] = lists[name] || []).push(n);
+    }
+    names.forEach(function(name, n) {
+        (all[name] = all[name] || []).push(n);
+        add(places[n].group, 'own', name, n);
+        for (var place = places[n]; place; place = place.group.parent)
+            add(place.group, 'inside', name, n);
+        owners.push(n > 0 && /^(NTE|PD1|PRT|ARV|TCD|SID|Z..)$/.test(name) ? owners[n - 1] : n);
+        if (name === 'NTE')
+            (notes[owners[n]] = notes[owners[n]] || []).push(n);
+        if (name === 'PID')
+            counts = {PID: counts.PID};
+        if (name === 'OBR')
+            counts.OBX = 0;
+        numbers.push(name === 'NTE' ? notes[owners[n]].length : counts[name] = (counts[name] || 0) + 1);
+    });
+
+    var hasPatients = (all.PID || []).length > 1;
+    function find(n, name) {
+        if (name === 'NTE')
+            return notes[owners[n]];
+        if (names[owners[n]] === name)
+            return [owners[n]];
+        // A message without a segment that does not repeat only lacks its values.
+        if (/^(MSH|MSA|EVN|SCH|TXA|QRD|QRF|QAK|QPD)$/.test(name) || (/^(PID|PD1|PV1|PV2)$/.test(name) && !(hasPatients && all[name])))
+            return all[name] || [];
+
+        var place, group;
+        for (place = places[n]; place; place = group.parent) {
+            group = place.group;
+            if (group.members.join().indexOf(name) >= 0)
+                return (hasPatients && !group.parent ? group.own || {} : group.inside)[name];
+        }
+        // A segment without a place in the structure belongs to the group that it follows.
+        for (place = places[n]; place; place = group.parent) {
+            group = place.group;
+            var found = (place === places[n] && (group.parent || !hasPatients) ? group.inside : group.own || {})[name];
+            if (found)
+                return found;
+        }
+        return undefined;
+    }
+    return {find: find, numbers: numbers};
+};
+
+// Likewise for X12. The groups are the envelopes, the transaction, HL, claims and service lines.
+// With `isInside`, `find` returns only the segments of the item that begins at `n`.
+Mapping.x12Groups = function(names) {
+    var starts = {ISA: 1, GS: 2, ST: 3, HL: 4, LX: 5, CLP: 6, CLM: 6, SVC: 7};
+    var ends = {IEA: 2, GE: 3, SE: 4, PLB: 4};
+    var group = {rank: 0, own: {}}, groups = [], numbers = [], counts = {}, claimCounts = {};
+    function isIn(leader) {
+        for (var outer = group; outer && names[outer.from] !== leader;)
+            outer = outer.parent;
+        return outer !== undefined;
+    }
+    names.forEach(function(name, n) {
+        var rank = starts[name];
+        if (name === 'LX' && isIn('CLM')) // In an 837, it begins a service line.
+            rank = 7;
+        else if (name === 'TRN' && isIn('HL')) // In a 277, it begins a claim.
+            rank = 6;
+        else if ((name === 'INS' || name === 'ENT') && !isIn('HL')) // A member in an 834 or 820.
+            rank = 4;
+        for (; group.rank >= (rank || ends[name] || 8); group = group.parent)
+            group.to = n;
+        if (rank)
+            group = {rank: rank, from: n, parent: group, own: {}};
+        (group.own[name] = group.own[name] || []).push(n);
+        groups.push(group);
+
+        counts = name === 'ST' ? {ST: counts.ST} : counts;
+        claimCounts = rank === 6 ? {} : claimCounts;
+        var counted = group.rank >= 6 && rank !== 6 ? claimCounts : counts;
+        numbers.push(counted[name] = (counted[name] || 0) + 1);
+    });
+
+    var party = /^(NM1|N1)$/, address = /^(N[234]|PER|DMG)$/;
+    function inside(n, name) {
+        var own = groups[n], end = own.to || names.length, found = [];
+        // In the header, a party ends with that, and anything else at the first HL.
+        var limit = own.rank > 3 || own.from === n ? 0 : party.test(names[n]) ? 7 : 4;
+        for (var at = n + 1; at < end && names[at] !== names[n]; at++) {
+            if (groups[at].from === at && groups[at].rank <= limit)
+                break;
+            if (names[at] === name)
+                found.push(at);
+        }
+        return found.length > 0 ? found : undefined;
+    }
+    function find(n, name, isInside) {
+        if (!isInside && address.test(names[n]) && (party.test(name) || address.test(name))) {
+            for (var at = n; at > 0 && groups[at - 1] === groups[n] && !party.test(names[at]);)
+                at--;
+            if (party.test(names[at]))
+                return names[at] === name ? [at] : inside(at, name);
+        }
+        var found = inside(n, name);
+        // The address or identifier that a party lacks would be that of another.
+        if (isInside || (party.test(names[n]) && (address.test(name) || name === 'REF' || name === 'PRV')))
+            return found;
+        for (var outer = groups[n]; !found && outer; outer = outer.parent)
+            found = outer.own[name];
+        return found;
+    }
+    return {find: find, numbers: numbers};
+};
+
+// Lets the inbound format find the segments that belong to another, by one of those two functions.
+Mapping.useGroups = function(describe) {
+    var format = Mapping.inbound, e4x = Mapping.e4x, segments = [], groups;
+    function indexOf(segment) {
+        var root = segment.parent(), n = segment.childIndex();
+        if (segments[n] !== segment || root.child(segments.length - 1).length() === 0 || root.child(segments.length).length() > 0) {
+            segments = e4x.array(root.children());
+            groups = describe(segments.map(e4x.nameOf), root);
+        }
+        return n;
+    }
+    format.forgetGroups = function() { segments = []; }; // A script may have reordered them.
+    format.numberOf = function(segment) {
+        var n = indexOf(segment);
+        return groups.numbers[n];
+    };
+    format.ownSegments = function(segment, name, isInside) {
+        var n = indexOf(segment), found = groups.find(n, name, isInside);
+        return found && found.map(function(at) { return segments[at]; });
+    };
+};
+
+// Makes a path that leads from one X12 segment to another stay within the item of the first.
+Mapping.readWithinItems = function() {
+    var format = Mapping.inbound, list = format.list, isListing = false, warned = {};
+    format.list = function(node, name, creates) {
+        if (name.length > 3 || name.charAt(0) === '@' || Mapping.e4x.isRoot(node))
+            return list(node, name, creates);
+        var found = format.ownSegments(node, name, isListing);
+        if (!found && !isListing && warned[name] !== Mapping.row) {
+            warned[name] = Mapping.row;
+            Mapping.warn('missing-value', 'A ' + Mapping.e4x.nameOf(node) + ' segment has no ' + name + ' of its own.');
+        }
+        return found || [];
+    };
+    //if loops
+    // A claim without service lines is not unusual, and must not get those of the header.
+    var all = format.all;
+    format.all = function(node, path) {
+        if (Mapping.e4x.isRoot(node))
+            format.forgetGroups();
+        isListing = true;
+        var items = all(node, path);
+        isListing = false;
+        return items;
+    };
+    //end
+};
+
+// Calls `change` with each segment at `path` and its set ID. A path from that to another segment
+// stays within its group. If the group lacks the other, the segment is not changed. Returns how
+// many segments there are.
+Mapping.eachSegment = function(node, path, change) {
+    var format = Mapping.inbound, row = Mapping.row, list = format.list, paste = format.paste;
+    var items = path.length === 1 ? Mapping.e4x.array(list(node, path[0])) : [format.find(node, path, false)];
+    var current, lacking, store = format.write, writes = [];
+    if (path.length === 1)
+        format.forgetGroups();
+    format.list = function(from, name, creates) {
+        if (from !== current || name.length > 3)
+            return list(from, name, creates);
+        var found = format.ownSegments(from, name);
+        lacking = found ? lacking : name;
+        return found || [];
+    };
+    format.paste = function(to, keys, copy) {
+        store = paste;
+        Mapping.writeLater(to, keys, copy);
+    };
+
+    items.forEach(function(item) {
+        current = item;
+        lacking = undefined;
+        Mapping.row = row;
+        Mapping.pendingWrites = [];
+        change(item, format.numberOf(item));
+        Mapping.row = row;
+        if (lacking)
+            Mapping.warn('missing-value', 'A segment has no ' + lacking + ' in its group, and was not changed.');
+        else if (Mapping.pendingWrites.length > 0)
+            writes.push(Mapping.pendingWrites[0]);
+    });
+
+    format.list = list;
+    format.paste = paste;
+    if (format.forgetFields)
+        format.forgetFields();
+    writes.forEach(function(pending) {
+        Mapping.row = row;
+        store(pending.node, pending.path, pending.value);
+    });
+    Mapping.row = '';
+    return items.length;
 };
 
 // Returns an item that was taken out of the template, or undefined if it had none there.

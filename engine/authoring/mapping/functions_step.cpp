@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/functions_text.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
@@ -115,6 +116,23 @@ QStringList setupStatements(const Table &table)
     return statements;
 }
 
+// Returns the statements for the rows that read the segments which belong to another.
+QStringList groupStatements(const std::vector<PropertyTree> &steps, const Table &table)
+{
+    static const QRegularExpression fromSegment(
+        uR"((inItem\d+, \[|'[A-Z]\w\w?', (\w+, )?)'[A-Z]\w\w?')"_s);
+    const QString code = textOf(steps, StepFilter::All);
+    const bool readsItems = isX12(table.inbound) && code.contains(fromSegment);
+    QStringList statements;
+    if (readsItems || code.contains(u"Mapping.eachSegment(")) {
+        statements << u"Mapping.useGroups(Mapping.%1);"_s.arg(
+            isX12(table.inbound) ? u"x12Groups"_s : u"hl7Groups"_s);
+    }
+    if (readsItems)
+        statements << u"Mapping.readWithinItems();"_s;
+    return statements;
+}
+
 // Adds a check for each field that a row reads from outside the items which it fills. In HL7, the
 // loops over a group also miss a segment that is in none, such as an OBX before the first OBR.
 void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList &statements)
@@ -188,6 +206,7 @@ QStringList conditionsFor(const QString &code, const Table &table)
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
           std::pair(u"matches"_s, u"{take: 'match"_s),
           std::pair(u"matchedItems"_s, u"Mapping.eachMatch("_s),
+          std::pair(u"ownSegments"_s, u"Mapping.eachSegment("_s),
           std::pair(u"unescapes"_s, u"Mapping.unescape("_s),
           std::pair(u"removals"_s, u"Mapping.remove("_s),
           std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
@@ -321,7 +340,8 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
     QStringList last;
     if (!table.isInPlace)
         addReadChecks(table.rows, {table}, last);
-    QStringList setup = setupStatements(table) + takeStatements(steps);
+    QStringList setup = setupStatements(table) + groupStatements(steps, table)
+        + takeStatements(steps);
     if (!last.isEmpty())
         setup << u"Mapping.noteValues();"_s;
     if (table.targetFormat().kind == Format::Kind::Json

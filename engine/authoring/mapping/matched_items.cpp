@@ -93,7 +93,7 @@ struct SharedList
 
 std::optional<SharedList> sharedListOf(const Assignment &assignment, const Table &table)
 {
-    if (!table.isInPlace)
+    if (!table.isInPlace || assignment.isForEverySegment)
         return std::nullopt;
 
     std::optional<SharedList> found;
@@ -182,7 +182,8 @@ Path explicitTarget(const Assignment &assignment, const Table &table)
         const bool isInOneRepetition = target.size() > segments + 1
             && !fillsRepetitions(assignment);
         const size_t end = segments + (isInOneRepetition ? 1 : 0);
-        for (size_t at = matched ? matched->list.size() : 0; at < end; ++at) {
+        const size_t first = assignment.isForEverySegment ? segments : 0;
+        for (size_t at = matched ? matched->list.size() : first; at < end; ++at) {
             if (standsForSeveralHl7Items(target[at]))
                 target[at].index = 0;
         }

@@ -2,6 +2,7 @@
 #include "engine/authoring/mapping/row_reader.h"
 
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
@@ -60,6 +61,12 @@ Path readReference(TextCursor &text, Side side, const Scope &scope)
     }
     text.skip(u", [");
     appendKeys(path, text, side, scope);
+
+    // A row for every segment reads the others from that one.
+    const size_t own = scope.matchedList.size();
+    if (scope.isForEverySegment && startsWith(path, scope.matchedList) && segmentCount(path) > own
+        && path[own].index == PathPart::single)
+        path.erase(path.begin(), path.begin() + qsizetype(own));
     return path;
 }
 
@@ -96,6 +103,18 @@ Source readSource(TextCursor text, const Scope &scope)
     if (text.skip(u"String("))
         return {Source::Kind::Counter};
     return {Source::Kind::Constant, {}, text.strings().join(componentMark)};
+}
+
+// Reads the arguments of Mapping.joinFields(), which has a line for each source.
+void readJoinedFields(TextCursor text, const Scope &scope, Assignment &assignment)
+{
+    assignment.separator = text.string().value_or(QString());
+    const QStringList lines = text.rest().split(u'\n');
+    for (qsizetype at = 1; at + 1 < lines.size(); ++at) {
+        TextCursor source(lines[at].trimmed());
+        source.skip(u"{field: ");
+        assignment.sources.push_back(readSource(source, scope));
+    }
 }
 
 // `reading` is what is assigned to testedValues, and `test` has the call of Mapping.holds().
@@ -186,8 +205,10 @@ Assignment readAssignment(const QString &script, Scope scope)
             statesItem = text.rest() != u"}";
             continue;
         }
-        if (text.skip(u"Mapping.eachMatch(")) {
+        if (const bool isForEvery = text.skip(u"var segmentCount = Mapping.eachSegment(");
+            isForEvery || text.skip(u"Mapping.eachMatch(")) {
             scope.matchedList = readReference(text, Side::Source, scope);
+            assignment.isForEverySegment = scope.isForEverySegment = isForEvery;
             text = TextCursor(statement.section(u'\n', 1).trimmed());
         }
         if (text.skip(u"if (")) {
@@ -197,6 +218,8 @@ Assignment readAssignment(const QString &script, Scope scope)
 
         if (text.skip(u"var testedValues = ")) {
             tested = text.rest();
+        } else if (text.skip(u"var mappedValue = Mapping.joinFields(")) {
+            readJoinedFields(text, scope, assignment);
         } else if (text.skip(u"var mappedValue = ")) {
             assignment.sources = {readSource(text, scope)};
         } else if (text.skip(u"mappedValue = Mapping.join(mappedValue, ")) {
@@ -204,6 +227,7 @@ Assignment readAssignment(const QString &script, Scope scope)
             text.skip(u", ");
             text.skipLast(u")");
             assignment.sources.push_back(readSource(text, scope));
+            assignment.joinsEmptyFields = assignment.isJoinOfFields();
         } else if (text.skip(u"mappedValue = ")) {
             assignment.conversions.push_back(readConversion(text));
         } else if (text.skip(u"Mapping.outbound.write(") || text.skip(u"Mapping.outbound.set(")
@@ -225,6 +249,7 @@ Assignment readAssignment(const QString &script, Scope scope)
         if (!takesPick(source, assignment, scope.table))
             source.pick = Source::Pick::Unchosen;
     }
+    assignment.isForEverySegment &= !assignment.target.empty();
     assignment.hasUnconfirmedTarget = !statesItem && mayMeanMatchedItem(assignment, scope.table);
     return assignment;
 }

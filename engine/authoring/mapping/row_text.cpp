@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_text.h"
 
+#include "engine/authoring/mapping/own_segments.h"
+#include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
@@ -118,7 +120,7 @@ QString fieldText(const Path &path, const Format &format, FirstItem first, PathR
     }
 
     // In a search, NM1-3 means a value, and not the element NM1.03 around it.
-    const bool isSegmentOrValue = path.size() != 2;
+    const bool isSegmentOrValue = path.size() != segmentCount(path) + 1;
     if (format.records == RecordLayout::Segments && root == PathRoot::Shown && isSegmentOrValue
         && !path.back().name.startsWith(u'@'))
         return hl7FieldText(path, first).replace(u"-0"_s, u"-"_s);
@@ -152,13 +154,19 @@ Table withFormerIndexes(Table table)
     return table;
 }
 
+bool namesEverySegment(const Assignment &assignment)
+{
+    return assignment.isForEverySegment && boundLength(assignment.target) == 0;
+}
+
 QString targetText(const Assignment &assignment, const Table &table)
 {
     if (!assignment.variable.isEmpty())
         return u"${%1}"_s.arg(assignment.variable);
     // In place, it matters that the other items keep their values.
-    return fieldText(assignment.target, table.targetFormat(),
-                     table.isInPlace ? FirstItem::Named : FirstItem::Implied);
+    const QString field = fieldText(assignment.target, table.targetFormat(),
+                                    table.isInPlace ? FirstItem::Named : FirstItem::Implied);
+    return namesEverySegment(assignment) ? QString(u"every "_s + field) : field;
 }
 
 QString quotedConstant(QString text)

@@ -23,6 +23,9 @@ QString fieldText(const Path &path, const Format &format, FirstItem first,
 /// Returns the settings of `table`, without its rows, for texts as versions up to 1.3 wrote them.
 Table withFormerIndexes(Table table);
 
+/// Returns whether the text of the target begins with "every". Inside a loop, it does not.
+bool namesEverySegment(const Assignment &assignment);
+
 /// Returns how the table shows `target`, or "${name}" for a variable.
 QString targetText(const Assignment &assignment, const Table &table);
 

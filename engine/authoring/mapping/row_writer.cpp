@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
@@ -153,6 +154,8 @@ Result<QString> reference(const Path &path, PathUse use, Side side, const Scope 
         && boundLength(path) <= list.size() && !start.startsWith(u"outItem");
     if (isInMatch)
         return u"matchedItem, [%1]"_s.arg(pathKeys({path.begin() + std::ssize(list), path.end()}));
+    if (scope.isForEverySegment && path.front().index == PathPart::single)
+        start = u"matchedItem"_s;
     return u"%1, [%2]"_s.arg(start, keys.join(u", "_s));
 }
 
@@ -176,6 +179,8 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     case Source::Kind::Removal:
     case Source::Kind::RemovalWithNotes: return invalid(u"Remove cannot be used as a value"_s);
     case Source::Kind::Counter: {
+        if (scope.levels.empty() && scope.isForEverySegment)
+            return u"String(itemNumber)"_s;
         if (scope.levels.empty())
             return invalid(u"a counter needs a loop"_s);
         const QString &index = scope.levels.back().indexVariable;
@@ -448,6 +453,31 @@ Result<QString> removalScript(const Assignment &removal, const Scope &scope)
     return u"var removedCount = Mapping.remove(%1);"_s.arg(arguments);
 }
 
+// Returns the statements that put the sources into mappedValue.
+Result<QString> sourcesScript(const Assignment &assignment, const Scope &scope)
+{
+    QStringList values;
+    for (const Source &source : assignment.sources) {
+        ASSIGN_OR_RETURN(const QString value, valueScript(source, assignment, scope));
+        values << value;
+    }
+
+    const QString separator = literal(assignment.separator);
+    if (assignment.isJoinOfFields() && !assignment.joinsEmptyFields) {
+        for (size_t at = 0; at < assignment.sources.size(); ++at) {
+            if (assignment.sources[at].kind == Source::Kind::Field)
+                values[qsizetype(at)] = u"{field: %1}"_s.arg(values[qsizetype(at)]);
+        }
+        return u"var mappedValue = Mapping.joinFields(%1, [\n    %2\n]);\n"_s.arg(
+            separator, values.join(u",\n    "_s));
+    }
+
+    QString script = u"var mappedValue = %1;\n"_s.arg(values.takeFirst());
+    for (const QString &value : std::as_const(values))
+        script += u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(separator, value);
+    return script;
+}
+
 Result<QString> unconditionalScript(const Assignment &assignment, const Scope &scope)
 {
     if (assignment.sources.empty())
@@ -462,14 +492,8 @@ Result<QString> unconditionalScript(const Assignment &assignment, const Scope &s
 
     if (assignment.copy == Assignment::Copy::Whole)
         return wholeCopyScript(assignment, scope);
-    QString script;
-    for (const Source &source : assignment.sources) {
-        ASSIGN_OR_RETURN(const QString value, valueScript(source, assignment, scope));
-        script += script.isEmpty() ? u"var mappedValue = %1;\n"_s.arg(value)
-                                   : u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(
-                                         literal(assignment.separator), value);
-    }
 
+    ASSIGN_OR_RETURN(QString script, sourcesScript(assignment, scope));
     for (const Conversion &conversion : assignment.conversions) {
         const bool givesText = conversion.kind != Conversion::Kind::Number
             && conversion.kind != Conversion::Kind::Boolean;
@@ -519,8 +543,27 @@ Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems
         body.replace(u'\n', u"\n    "_s));
 }
 
+Result<QString> eachSegmentScript(const Assignment &assignment, const Scope &scope)
+{
+    if (!changesSegmentInPlace(assignment, scope.table))
+        return invalid(u"\"every\" needs a field of HL7 v2 or X12, and no outbound template"_s);
+
+    Scope inner = scope;
+    inner.isForEverySegment = true;
+    inner.matchedList = firstParts(assignment.target, segmentCount(assignment.target));
+    if (!scope.levels.empty() && inner.matchedList.back().index != PathPart::current)
+        return invalid(u"the row would run again in each pass of the loop"_s);
+    ASSIGN_OR_RETURN(QString body, assignmentScript(assignment, inner));
+    ASSIGN_OR_RETURN(const QString list,
+                     reference(inner.matchedList, PathUse::Whole, Side::Source, scope));
+    return u"var segmentCount = Mapping.eachSegment(%1, function (matchedItem, itemNumber) {\n"
+           "    %2\n});"_s.arg(list, body.replace(u'\n', u"\n    "_s));
+}
+
 Result<QString> scriptForItems(const Assignment &assignment, const Scope &scope)
 {
+    if (assignment.isForEverySegment)
+        return eachSegmentScript(assignment, scope);
     if (assignment.isRemoval())
         return removalScript(assignment, scope);
     if (const std::optional<MatchedItems> matched = matchedItems(assignment, scope.table))
@@ -690,8 +733,8 @@ Result<QString> elementScript(const Path &path, Side side, const Scope &scope)
     const Format::Kind kind = scope.format(side).kind;
     // Only the functions know the groups of HL7 and the titles of CSV.
     size_t found = kind == Format::Kind::Csv ? path.size() : boundLength(path);
-    while (kind == Format::Kind::Hl7 && found < path.size() && !path[found].name.contains(u'.'))
-        ++found;
+    if (kind == Format::Kind::Hl7 || isX12(scope.format(side)))
+        found = std::max(found, segmentCount(path));
     const PathUse use = path.size() == 1 && kind == Format::Kind::Csv ? PathUse::List
                                                                       : PathUse::Whole;
     Path start = firstParts(path, found);

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/base/literals.h"
 
@@ -81,6 +82,52 @@ struct Binder
         return level ? earlier->levels[*level].loop.templateItem.value_or(0) : 0;
     }
 
+    // A loop and a path may name the same segments with and without their groups.
+    void bindSegments(Path &path, Side side, const Scope &scope) const
+    {
+        const Table &table = scope.table;
+        std::vector<Path> lists;
+        if (isX12(table.inbound) && (side == Side::Source || table.isInPlace)) {
+            for (const Scope::Level &level : scope.levels)
+                lists.push_back(level.loop.source);
+            const bool isInItem = segmentCount(path) > 1
+                || (path.size() > 1 && path.front().index == PathPart::current);
+            if (side == Side::Target && (isInItem || firstEntered < firstMoved))
+                path = inLoopOverSegment(withoutGroups(path), lists).value_or(withoutGroups(path));
+            else if (isInItem || firstEntered < firstMoved)
+                path = inOwnItem(path, lists);
+        } else if (table.isInPlace && table.inbound.kind == Format::Kind::Hl7
+                   && boundLength(path) == 0) {
+            for (size_t level = firstEntered; level < firstMoved; ++level) {
+                const Path &list = scope.levels[level].loop.source;
+                if (list.size() == 1 || (segmentCount(path) == 1 && list.back().name != u"NTE"))
+                    lists.push_back(list);
+            }
+            path = inLoopOverSegment(path, lists).value_or(path);
+        }
+    }
+
+    void bindSegments(Row &row, const Scope &scope) const
+    {
+        if (!row.isGenerated && !row.step.name.isEmpty())
+            return; // In a step from OIE, a path means what it does in a script.
+
+        if (auto *assignment = std::get_if<Assignment>(&row.content)) {
+            bindSegments(assignment->target, Side::Target, scope);
+            // A row for every segment finds the others by itself.
+            const Side side = assignment->isForEverySegment ? Side::Target : Side::Source;
+            for (Source &source : assignment->sources)
+                bindSegments(source.field, side, scope);
+            if (assignment->condition)
+                bindSegments(assignment->condition->subject.field, side, scope);
+        } else if (auto *loop = std::get_if<Loop>(&row.content);
+                   loop && isX12(scope.table.inbound)) {
+            bindSegments(loop->source, Side::Source, scope);
+            if (loop->condition)
+                bindSegments(loop->condition->subject.field, Side::Source, scope.inside(*loop));
+        }
+    }
+
     void bind(Path &path, size_t count, Side side, const Scope &scope) const
     {
         const Path unbound = path;
@@ -99,6 +146,7 @@ struct Binder
 
     void bind(Row &row, const Scope &scope) const
     {
+        bindSegments(row, scope);
         if (auto *assignment = std::get_if<Assignment>(&row.content)) {
             const bool changesMatches = matchedItems(*assignment, scope.table).has_value();
             // Like a source, the target of a removal stands for all items outside their loop.
@@ -119,6 +167,8 @@ struct Binder
                 if (boundLength(field) < before)
                     *assignment = withOwnItemTested(*assignment, scope.table);
             }
+            if (assignment->isForEverySegment)
+                *assignment = withOwnSegments(*assignment, scope.table);
         } else if (auto *loop = std::get_if<Loop>(&row.content)) {
             bind(loop->source, std::max<size_t>(loop->source.size(), 1) - 1, Side::Source, scope);
             bind(loop->target, std::max<size_t>(loop->target.size(), 1) - 1, Side::Target, scope);

@@ -31,6 +31,7 @@ struct Scope
     std::vector<Level> levels = {}; ///< Outermost first.
     Style style = Style::Functions;
     Path matchedList = {}; ///< Set inside a row that runs for each matching item of this list.
+    bool isForEverySegment = false; ///< Set inside such a row. `matchedList` has its segments.
 
     /// Returns the scope of the rows in `loop`.
     Scope inside(const Loop &loop, const QString &indexVariable = {}) const;

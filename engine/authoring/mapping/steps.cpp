@@ -244,6 +244,8 @@ void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const T
             text += "\nAs version 1.2 wrote it";
         else if (assignment && assignment->hasUnconfirmedTarget)
             text += "\nAs version 1.3 wrote it";
+        else if (assignment && assignment->joinsEmptyFields)
+            text += "\nAlso if its fields are empty";
         if (PropertyTree *inner = step.find("properties/children")) {
             inner->children.erase(inner->children.begin()
                                   + qsizetype(scriptElementOrder(*inner).front()));

@@ -35,6 +35,13 @@ bool Assignment::isRemoval() const
     });
 }
 
+bool Assignment::isJoinOfFields() const
+{
+    const auto fields = std::ranges::count(sources, Source::Kind::Field, &Source::kind);
+    const auto constants = std::ranges::count(sources, Source::Kind::Constant, &Source::kind);
+    return sources.size() > 1 && fields > 0 && fields + constants == std::ssize(sources);
+}
+
 bool Row::operator==(const Row &other) const
 {
     return content == other.content && rows == other.rows && name == other.name
@@ -163,6 +170,31 @@ std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind)
         }
     }
     return paths;
+}
+
+Path overwrittenSource(const Table &table, const RowPath &path)
+{
+    const auto copyIn = [](const Row &row) -> const Assignment * {
+        const auto *assignment = std::get_if<Assignment>(&row.content);
+        const bool isCopy = assignment && row.isEnabled && assignment->sources.size() == 1;
+        return isCopy ? assignment : nullptr;
+    };
+    const Assignment *second = copyIn(*rowAt(table, path));
+    if (!second || !table.isInPlace)
+        return {};
+
+    const Format::Kind kind = table.inbound.kind;
+    const Path &read = second->sources.front().field;
+    const std::vector<Row> &rows = rowsIn(table, {path.begin(), path.end() - 1});
+    const auto isOtherHalf = [&](const Row &row) {
+        const Assignment *first = copyIn(row);
+        return first && (!first->condition || first->condition == second->condition)
+            && touches(first->target, read, kind)
+            && touches(first->sources.front().field, second->target, kind);
+    };
+    const bool isSwap = !touches(second->target, read, kind)
+        && std::any_of(rows.begin(), rows.begin() + path.back(), isOtherHalf);
+    return isSwap ? read : Path();
 }
 
 bool hasGeneratedRows(const std::vector<Row> &rows)

@@ -161,7 +161,16 @@ struct Assignment
     /// Version 1.3 wrote the row, which runs once although it may be meant for each matching item.
     bool hasUnconfirmedTarget = false;
     std::optional<Condition> condition = {}; ///< Unless it holds, the target stays as it is.
+    /// In place, the row runs for each segment that the target names, and reads others from the
+    /// group of that. In a loop, this is the current segment. See own_segments.h.
+    bool isForEverySegment = false;
+    /// Version 1.5 or an earlier one wrote the row, although isJoinOfFields(). It writes its
+    /// constants even if its fields are empty, and takes HL7's null as a text.
+    bool joinsEmptyFields = false;
 
+    /// Returns whether the row joins only fields and constants, with at least one field. The result
+    /// is then empty or null where all those fields are.
+    bool isJoinOfFields() const;
     /// Returns whether the row removes its target instead of setting it.
     bool isRemoval() const;
 
@@ -296,6 +305,10 @@ bool touches(const Path &path, Path field, Format::Kind kind);
 /// Returns the paths with which touches() finds the fields that an assignment reads: those of its
 /// sources, and then that of its condition.
 std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind);
+
+/// Returns the field that the row at `path` reads in place after an earlier row has given it the
+/// value of this row's target, so that the two are not swapped. Otherwise returns an empty path.
+Path overwrittenSource(const Table &table, const RowPath &path);
 
 /// Returns whether any of `rows`, at any depth, is generated or has no step yet.
 bool hasGeneratedRows(const std::vector<Row> &rows);

@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/functions_step.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/missed_segments.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/scope.h"
@@ -245,6 +246,11 @@ public:
 
         checkOutdatedRows(table);
         checkCaseRows(table, *steps);
+
+        const ShapeProblems shape = shapeProblemsOf(table);
+        reportRows("outdated-table/missed-segments"_code, shape.missedSegments);
+        reportRows("outdated-table/other-items"_code, shape.otherItems);
+        reportRows("outdated-table/added-segments"_code, shape.addedSegments);
     }
 
 private:
@@ -445,7 +451,16 @@ Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connecto
         std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
     });
     updateRows(table.rows, table, read);
-    return writeTable(transformer, table);
+    updateShapeProblems(table);
+
+    const PropertyTree before = transformer;
+    RETURN_IF_ERROR(writeTable(transformer, table));
+    const QStringList missed = shapeProblemsOf(table).missedSegments;
+    if (missed.isEmpty() || transformer != before)
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"The loop over %1 has steps that depend on its groups. Replace it with rows "
+                 "whose targets begin with \"every %1\"."_s.arg(missed.last())};
 }
 
 Result<void> confirmTarget(PropertyTree &transformer, const Diagnostic &problem, MeantItem meant)

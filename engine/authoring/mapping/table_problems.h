@@ -15,7 +15,8 @@ std::vector<ChannelProblem> checkTables(const PropertyTree &channel);
 
 /// Writes the steps of a table again, in the present form. Version 1.1 gave a dragged field the
 /// index of its first item without asking, so a source loses that index, unless the table shows
-/// that it was meant. `connector` contains `transformer`. Fails like writeTable().
+/// that it was meant. `connector` contains `transformer`. Fails like writeTable(), and if only a
+/// loop that misses segments is left, which the user has to replace.
 Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector);
 
 /// The answers to the problem `ambiguous-target`.

@@ -760,7 +760,10 @@ std::vector<DiagnosticType> scriptWarningRows()
          .meaning = "The steps of a mapping table were written by an earlier version, or "
                     "for other settings.",
          .remedy = "Choose **Update the table** in Problems.",
-         .texts = {{"columns",
+         .texts = {{"added-segments",
+                    "joins from an earlier version add their segment to messages that lack it: "
+                    "%1. Update the table."},
+                   {"columns",
                     "the header or the Column names have changed since the steps of the "
                     "table were written. Update the table."},
                    {"joined-values",
@@ -776,7 +779,13 @@ std::vector<DiagnosticType> scriptWarningRows()
                     "rows from version 1.1 can drop repetitions, components, rows or "
                     "digits, or fail to convert a value, without a warning: %1. Update the "
                     "table."},
-                   {"order", "the steps after \"%1\" may have no effect. Update the table."}}},
+                   {"missed-segments",
+                    "a loop changes these segments only inside one kind of group, and leaves the "
+                    "others unchanged, without a warning: %1. Update the table."},
+                   {"order", "the steps after \"%1\" may have no effect. Update the table."},
+                   {"other-items",
+                    "a loop reads these segments from the whole file, and so can give a claim "
+                    "the values of another: %1. Update the table."}}},
         {.code = "overwritten-variable",
          .meaning = "A Mapper replaces the value of an earlier one before anything has read it.",
          .remedy = "Give one of the variables another name.",

@@ -278,6 +278,25 @@ private:
         }
     }
 
+    void clearWhereFieldsAreEmpty(QStringList &texts, const Assignment &assignment) const
+    {
+        QList<QStringList> fields;
+        for (const Source &source : assignment.sources) {
+            if (source.kind == Source::Kind::Field)
+                fields << valuesFor(source, assignment.target);
+            else if (source.kind != Source::Kind::Constant)
+                return;
+        }
+        for (qsizetype at = 0; at < texts.size() && !fields.isEmpty(); ++at) {
+            if (std::ranges::all_of(fields, [at](const QStringList &values) {
+                    return values.value(values.size() == 1 ? 0 : at).isEmpty();
+                }))
+                texts[at].clear();
+        }
+        if (assignment.sources.size() > 1)
+            texts = orEmpty(texts);
+    }
+
     void assignText(const Assignment &assignment)
     {
         QStringList texts{QString()};
@@ -291,6 +310,7 @@ private:
                 texts << pair.join(assignment.separator);
             }
         }
+        clearWhereFieldsAreEmpty(texts, assignment);
         for (const Conversion &conversion : assignment.conversions) {
             for (QString &text : texts) {
                 QStringList lines = text.split(QChar::LineSeparator);

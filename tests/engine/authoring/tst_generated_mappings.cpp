@@ -2,7 +2,8 @@
 // Makes tables from random drags, edits, moves and deletions, and compares what the engine makes of
 // their steps with an independent evaluation. Every value is unique, so one that lands in the wrong
 // place cannot go unnoticed. The oracles in dragged_mapping.h look for lost and combined values,
-// and the one in in_place_mapping.h for changes outside the targets.
+// and the one in in_place_mapping.h for changes outside the targets. The one in reshaped_mapping.h
+// runs messages of other shapes than the sample.
 //
 // MILLRACE_MAPPINGS sets the number of tables, and MILLRACE_MAPPINGS_SEED the first seed. With
 // MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
@@ -10,9 +11,11 @@
 #include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "tests/engine/authoring/dragged_mapping.h"
 #include "tests/engine/authoring/in_place_mapping.h"
+#include "tests/engine/authoring/reshaped_mapping.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -64,7 +67,7 @@ public:
                 && dropped.sources[0].kind != Source::Kind::Counter)
                 qFatal("An ordinary drop is refused: %s", qPrintable(choices.error().message));
             if (choices)
-                edited = (oneIn(2) ? choices->front() : any(*choices)).table;
+                edited = inLoopsInstead(oneIn(2) ? choices->front() : any(*choices), dropped);
         } else if (action < 12) {
             change(*rowAt(edited, any(paths)));
         } else if (action < 14) {
@@ -115,6 +118,17 @@ public:
 
 private:
     enum class Wanted { Leaf, Composite };
+
+    // A row for every segment has an oracle of its own. The evaluator gets the loops instead.
+    Table inLoopsInstead(const DropChoice &choice, const Assignment &dropped) const
+    {
+        if (!std::get<Assignment>(rowAt(choice.table, choice.row)->content).isForEverySegment)
+            return choice.table;
+        const auto loops = planLoop(table, firstParts(dropped.target, segmentCount(dropped.target)),
+                                    {});
+        const auto rows = loops ? planRow(loops->front().table, dropped) : loops;
+        return rows ? rows->front().table : table;
+    }
 
     int below(int limit) { return m_random.bounded(limit); }
     bool oneIn(int count) { return below(count) == 0; }
@@ -517,6 +531,27 @@ QString damageOf(int seed, InPlaceMapping::Version version)
     return (problems + complaints).join(u'\n');
 }
 
+// Likewise, by the oracle that knows which group each segment was generated for.
+QString wrongSegmentOf(int seed, const Fault &fault = {})
+{
+    reshaped::ReshapedMapping mapping(seed);
+    if (readTable(mapping.transformer) != mapping.table)
+        return u"The steps are not read back"_s;
+    if (!fault.right.isEmpty())
+        fault.plantIn(mapping.transformer);
+
+    QStringList problems = TransformerRunner::portabilityWarnings(mapping.transformer);
+    QStringList outputs;
+    for (const auto &outcome : TransformerRunner().outcomes(mapping.transformer, mapping.inputs)) {
+        problems << mapping.problemOf(outputs.size(), outcome);
+        outputs << outcome.encoded;
+    }
+    if (fault.right.isEmpty())
+        writeChannel(u"reshaped"_s, seed, mapping.transformer, mapping.inputs, outputs);
+    problems.removeAll(QString());
+    return problems.value(0);
+}
+
 // Gives each row that can take them a choice and an Expression.
 void makeChoices(std::vector<Row> &rows, const Table &table, const QStringList &values,
                  QRandomGenerator &random)
@@ -587,6 +622,44 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(failures, 0);
+    }
+
+    void followsLabelsInOtherShapes()
+    {
+        const int first = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS_SEED");
+        const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
+        int failures = 0;
+        for (int seed = first; seed < first + (asked > 0 ? asked : 40); ++seed) {
+            if (const QString problem = wrongSegmentOf(seed); !problem.isEmpty()) {
+                qWarning("Seed %d: %s", seed, qPrintable(problem));
+                ++failures;
+            }
+        }
+        QCOMPARE(failures, 0);
+    }
+
+    void catchesValuesOfOtherGroups_data()
+    {
+        QTest::addColumn<QByteArray>("right");
+        QTest::addColumn<QByteArray>("wrong");
+        const auto row = [](const char *name, const char *right, const char *wrong) {
+            QTest::newRow(name) << QByteArray(right) << QByteArray(wrong);
+        };
+        row("a row reads the first patient", "(all.PID || []).length > 1", "false");
+        row("a claim does not end", "CLP: 6, CLM: 6, ", "");
+        row("a missing group clears the target", "if (lacking)", "if (false)");
+        row("a join keeps its constant", "hasValue ? joined", "true ? joined");
+    }
+
+    void catchesValuesOfOtherGroups()
+    {
+        QFETCH(QByteArray, right);
+        QFETCH(QByteArray, wrong);
+        int seed = 0;
+        while (seed < 60 && wrongSegmentOf(seed, {right, wrong}).isEmpty())
+            ++seed;
+        QVERIFY(seed < 60);
+        QCOMPARE(wrongSegmentOf(seed), QString());
     }
 
     void catchesRowsOfVersion3()

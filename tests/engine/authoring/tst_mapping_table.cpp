@@ -9,6 +9,7 @@
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/table_problems.h"
@@ -560,8 +561,9 @@ private Q_SLOTS:
                  u"PID-4.1 ← PID-3.1"_s);
         start("HL7V2", "HL7V2");
         QCOMPARE(answers(copy("OBR[0]/OBR.7", "OBR[0]/OBX[0]/OBX.14")),
-                 u"For each OBR, For each OBX, OBX-14 ← OBR-7 | OBR[1]/OBX[1]-14 ← OBR[1]-7"_s);
-        QCOMPARE(answers(copy("NK1[0]/NK1.2", "GT1[0]/GT1.3")), u"GT1[1]-3 ← NK1-2"_s);
+                 u"every OBX-14 ← OBR-7 | OBR[1]/OBX[1]-14 ← OBR[1]-7"_s);
+        QCOMPARE(answers(copy("NK1[0]/NK1.2", "GT1[0]/GT1.3")),
+                 u"GT1[1]-3 ← NK1-2 | every GT1-3 ← NK1-2"_s);
     }
 
     void warnsOfValuesThatALoopLeavesOut()
@@ -817,6 +819,185 @@ private Q_SLOTS:
         table = need(planDrop(table, constant(u"F"_s, "OBX[1]/OBX.2"))).back().table;
         QCOMPARE(run(header + u"PID|||a^b&c~\\H\\d\rZPI|z\rOBX|1\rOBX|2\rAL1|1\r"_s),
                  header + u"PID||||a^b&c~\\H\\d\rPV1||I\rZPI|z\rOBX|1|F\rOBX|2|F\rAL1|1\r"_s);
+    }
+
+    void readsTheGroupOfEverySegment_data()
+    {
+        QTest::addColumn<QByteArray>("source");
+        QTest::addColumn<QByteArray>("target");
+        QTest::addColumn<QString>("input");
+        QTest::addColumn<QString>("output");
+        const auto row = [](const char *name, const char *source, const char *target,
+                            const char *input, const char *output) {
+            QTest::newRow(name) << QByteArray(source) << QByteArray(target)
+                                << QString::fromUtf8(input) << QString::fromUtf8(output);
+        };
+        row("a note's own result", "OBX/OBX.1", "NTE/NTE.1", "SPM|s OBR|o OBX|a NTE| OBX|b NTE|",
+            "SPM|s OBR|o OBX|a NTE|a OBX|b NTE|b");
+        row("a result's own notes", "NTE/NTE.1", "OBX/OBX.1", "OBR|o NTE|x OBX|a NTE|y OBX|b",
+            "OBR|o NTE|x OBX|y NTE|y OBX|b ! every OBX-1: A segment has no NTE in its group, and "
+            "was not changed.");
+        row("a specimen before its orders", "SPM/SPM.1", "OBX/OBX.1",
+            "SPM|s OBR|o OBX|a SPM|t OBR|p OBX|b", "SPM|s OBR|o OBX|s SPM|t OBR|p OBX|t");
+        row("the patient's Z segment", "ZPI/ZPI.1", "OBX/OBX.1",
+            "PID|1 ZPI|y OBX|a PID|2 ZPI|z OBX|b", "PID|1 ZPI|y OBX|y PID|2 ZPI|z OBX|z");
+        row("another result's Z segment", "ZOB/ZOB.1", "OBX/OBX.1", "OBX|a ZOB|z OBX|b",
+            "OBX|z ZOB|z OBX|b ! every OBX-1: A segment has no ZOB in its group, and was not "
+            "changed.");
+        row("a resource of several patients", "PID/PID.1", "AIS/AIS.1", "PID|1 PID|2 RGS|1 AIS|a",
+            "PID|1 PID|2 RGS|1 AIS|a ! every AIS-1: A segment has no PID in its group, and was not "
+            "changed.");
+        row("a pharmacy order", "RXE/RXE.1", "RXR/RXR.1",
+            "ORC|1 RXE|e RXR|a RXR|b ORC|2 RXE|f RXR|c",
+            "ORC|1 RXE|e RXR|e RXR|e ORC|2 RXE|f RXR|f");
+    }
+
+    void readsTheGroupOfEverySegment()
+    {
+        QFETCH(QByteArray, source);
+        QFETCH(QByteArray, target);
+        QFETCH(QString, input);
+        QFETCH(QString, output);
+        start("HL7V2", "HL7V2");
+        for (const Assignment::Copy kind : {Assignment::Copy::Text, Assignment::Copy::Whole}) {
+            Assignment row = copy(source.constData(), target.constData());
+            row.copy = kind;
+            table.rows = {{forEverySegment(row, table)}};
+            QCOMPARE(outcome(header + input.replace(u' ', u'\r'))
+                         .mid(header.size())
+                         .replace(u'\r', u' '),
+                     output);
+        }
+    }
+
+    void movesARowForEverySegment()
+    {
+        start("HL7V2", "HL7V2");
+        const Row every{forEverySegment(copy("OBR/OBR.1", "OBX/OBX.1"), table)};
+        table.rows = {every, {Loop{path("OBX[*]")}}, {Loop{path("NK1[*]")}}};
+        QVERIFY(!moveRow(table, {0}, {2, 0}));
+        const RowPath inside = need(moveRow(table, {0}, {1, 0}));
+        QCOMPARE(outcome(header + u"OBR|o\rOBX|a\rOBR|p\rOBX|b"_s),
+                 header + u"OBR|o\rOBX|o\rOBR|p\rOBX|p"_s);
+        need(moveRow(table, inside, {0}));
+        QVERIFY(table.rows.front() == every);
+    }
+
+    void keepsTheItemsOfX12Apart()
+    {
+        start("EDI/X12", "JSON", u"{}"_s);
+        const auto read = [this](const char *item, const char *source, const char *input) {
+            table = readFormats(transformer, Arrival::Whole);
+            table = need(planLoop(table, path(item), path("a[0]"))).front().table;
+            drop(copy(source, "a[0]/v"));
+            return outcome(QString::fromUtf8(input)).section(u" ! "_s, 0, 0).remove(u'"');
+        };
+        QCOMPARE(read("N1", "N3/N3.01/N3.01.1", "ST*835~N1*PR~N3*a~N1*PE~CLP*1~N3*b~SE*1~"),
+                 u"{a:[{v:a},null]}"_s);
+        QCOMPARE(read("N4", "NM1/NM1.01/NM1.01.1", "ST*837~HL*1~NM1*IL~N4*a~NM1*PR~N4*b~SE*1~"),
+                 u"{a:[{v:IL},{v:PR}]}"_s);
+        QCOMPARE(read("CLM", "NM1/NM1.01/NM1.01.1", "ST*837~NM1*41~HL*1~NM1*IL~CLM*1~SE*1~"),
+                 u"{a:[{v:IL}]}"_s);
+        QCOMPARE(read("HD", "NM1/NM1.01/NM1.01.1", "ST*834~INS*Y~NM1*a~HD*1~INS*N~HD*2~SE*1~"),
+                 u"{a:[{v:a},null]}"_s);
+
+        read("CLP", "CLP/CLP.01/CLP.01.1", "ST*835~");
+        QVERIFY(drop(copy("SVC[2]/SVC.01/SVC.01.1", "a[0]/lines[0]")));
+        QCOMPARE(run(u"ST*835~CLP*1~SVC*a~SVC*b~CLP*2~CLP*3~SVC*c~SE*1~"_s).remove(u'"'),
+                 u"{a:[{v:1,lines:[a,b]},{v:2},{v:3,lines:[c]}]}"_s);
+    }
+
+    void joinsNoConstantToAnEmptyField()
+    {
+        start("HL7V2", "HL7V2");
+        Assignment row = constant(u"GH"_s, "MRG[0]/MRG.1/MRG.1.1");
+        row.sources.push_back({Source::Kind::Field, row.target});
+        table.rows = {{row}};
+        QCOMPARE(outcome(header + u"PID|1"_s), header + u"PID|1"_s);
+        QCOMPARE(outcome(header + u"MRG|1^a~^b~\"\"~2"_s), header + u"MRG|GH1^a~^b~\"\"~GH2"_s);
+
+        row = copy("PID/PID.1", "PID/PID.4");
+        row.sources.push_back({Source::Kind::Field, path("PID/PID.2")});
+        row.separator = u"-"_s;
+        table.rows = {{row}};
+        QCOMPARE(outcome(header + u"PID|\"\"|b"_s), header + u"PID|\"\"|b||b"_s);
+        QCOMPARE(outcome(header + u"PID|\"\"|\"\""_s), header + u"PID|\"\"|\"\"||\"\""_s);
+    }
+
+    void updatesRowsThatFollowTheSampleOnlyOnRequest()
+    {
+        const auto update = [this](const DiagnosticCode &problem) {
+            const auto problems = checkTables(inChannel());
+            const bool isUpdated = problems.size() == 1 && problems.front().diagnostic.is(problem)
+                && updateTable(transformer, {}) && checkTables(inChannel()).empty();
+            table = readTable(transformer);
+            return isUpdated;
+        };
+        const auto inLoops = [](std::vector<Row> rows, std::initializer_list<const char *> lists) {
+            for (const char *list : lists)
+                rows = {Row{Loop{path(list)}, rows}};
+            return rows;
+        };
+
+        start("HL7V2", "HL7V2");
+        steps() = {
+            functionsOfVersion1("var Mapping = {};"),
+            script(
+                "Mapping.row = 'MRG[1]-2';\nvar mappedValue = 'GH';\n"
+                "mappedValue = Mapping.join(mappedValue, '', Mapping.pick(msg, ['MRG', 'MRG.2'], "
+                "{name: 'MRG-2', type: 'value', repeats: true, levels: 2}));\n"
+                "Mapping.outbound.write(msg, ['MRG', 0, 'MRG.2'], mappedValue);")};
+        table = readTable(transformer);
+        drop(constant(u"1"_s, "PID/PID.1"));
+        QCOMPARE(outcome(header + u"PID|"_s), header + u"PID|1\rMRG||GH"_s);
+        QVERIFY(update("outdated-table/added-segments"_code));
+        QCOMPARE(outcome(header + u"PID|"_s), header + u"PID|1"_s);
+
+        const QString notes = header + u"PID|1\rNTE|a|L\rOBR|1\rOBX|1\rNTE|b|L"_s;
+        for (const bool hasCondition : {false, true}) {
+            start("HL7V2", "HL7V2");
+            table.rows = inLoops({{constant({}, "OBR[*]/OBX[*]/NTE[*]/NTE.1")}},
+                                 {"OBR[*]/OBX[*]/NTE[*]", "OBR[*]/OBX[*]", "OBR[*]"});
+            if (hasCondition) {
+                std::get<Loop>(rowAt(table, {0, 0, 0})->content).condition = Condition{
+                    {Source::Kind::Field, path("OBR[*]/OBX[*]/NTE[*]/NTE.2")},
+                    Condition::Test::OneOf,
+                    {u"L"_s},
+                    Quantifier::Any};
+            }
+            QCOMPARE(outcome(notes), QString(notes).remove(u'b'));
+            QVERIFY(update("outdated-table/missed-segments"_code));
+            QCOMPARE(outcome(notes), QString(notes).remove(u'a').remove(u'b'));
+        }
+
+        table.rows = inLoops({{constant(u"x"_s, "ORC[*]/RXA/RXA.1")}}, {"ORC[*]"});
+        QCOMPARE(outcome(header + u"RXA|a"_s), header + u"RXA|a"_s);
+        QVERIFY(update("outdated-table/missed-segments"_code));
+        QCOMPARE(outcome(header + u"RXA|a"_s), header + u"RXA|x"_s);
+
+        table.rows = inLoops(
+            {{.content = Script(), .step = script("inItem2['OBX.1'] = itemIndex1;")}},
+            {"OBR[*]/OBX[*]", "OBR[*]"});
+        need(writeTable(transformer, table));
+        QVERIFY(updateTable(transformer, {}).error().message.contains(u"every OBX"));
+
+        start("EDI/X12", "JSON", u"{}"_s);
+        table.rows = {{Loop{path("CLP[*]"), path("a[*]")},
+                       {{picking(Source::Pick::First, copy("NM1/NM1.01/NM1.01.1", "a[*]"))}}}};
+        const QString claims = u"ST*835~CLP*1~NM1*x~CLP*2~NM1*y~SE*1~"_s;
+        QCOMPARE(run(claims), uR"({"a":["x","x"]})"_s);
+        QVERIFY(update("outdated-table/other-items"_code));
+        QCOMPARE(run(claims), uR"({"a":["x","y"]})"_s);
+
+        table.rows = {{constant(u"1"_s, "n")},
+                      {Loop{path("CLP[*]"), path("a[*]")},
+                       {{Loop{path("NM1[*]"), path("a[*]/b[*]")},
+                         {{copy("NM1[*]/NM1.01/NM1.01.1", "a[*]/b[*]")}}}}}};
+        need(moveRow(table, {1}, {0}));
+        QCOMPARE(run(claims).remove(u'"'), u"{a:[{b:[x,y]},{b:[x,y]}],n:1}"_s);
+        table = readTable(transformer);
+        QVERIFY(update("outdated-table/other-items"_code));
+        QCOMPARE(run(claims).remove(u'"'), u"{a:[{b:[x]},{b:[y]}],n:1}"_s);
     }
 
     void asksBeforeOverwritingOrMixing()

@@ -425,8 +425,8 @@ private Q_SLOTS:
     void aLoopHasTheSameEditor()
     {
         m_editor->start(transformer, sample);
+        m_editor->typeRow(u"for each OBR/OBX"_s, {});
         m_editor->typeRow(u"OBX-4"_s, u"x"_s);
-        m_editor->answer(0);
         StepPath loop = m_editor->steps().current();
         loop.pop_back();
         m_editor->steps().setCurrent(loop);

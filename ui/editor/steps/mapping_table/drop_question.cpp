@@ -128,7 +128,9 @@ QString choiceText(const mapping::DropChoice &choice)
         if (assignment.copy == mapping::Assignment::Copy::Whole)
             text = DropQuestion::tr("%1, whole").arg(text);
         const auto isLaterItem = [](const mapping::PathPart &part) { return part.index > 0; };
-        if (choice.kind == Kind::OneItem) {
+        if (namesEverySegment(assignment)) {
+            text.front() = text.front().toUpper();
+        } else if (choice.kind == Kind::OneItem) {
             text = (std::ranges::any_of(assignment.sources.front().field, isLaterItem)
                         ? DropQuestion::tr("Only this one: %1")
                         : DropQuestion::tr("Only the first: %1"))

@@ -235,9 +235,15 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
         text = addsSegments ? RowResults::tr("%n segments", nullptr, count)
                             : RowResults::tr("%n items", nullptr, count);
     } else if (const auto *assignment = std::get_if<mapping::Assignment>(&row.content)) {
+        const LineValues *segments = lastValues(values, row.position, u"segmentCount"_s);
+        const bool countsSegments = segments && namesEverySegment(*assignment);
+        if (countsSegments)
+            passes = segments->values.value(0).toInt();
         const LineValues *kept = lastValues(values, row.position, u"keptValue"_s);
         text = writtenValuesText(row, std::max(0, passes - (kept ? kept->count : 0)),
                                  earlier != outcomes.end(), table, values, mask);
+        if (countsSegments && passes == 0)
+            text = RowResults::tr("%n segments", nullptr, 0);
         if (kept) {
             const QString skipped = assignment->target.empty()
                 ? RowResults::tr("Skipped")
@@ -278,6 +284,25 @@ void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table 
                 outcome->second.text += u"  ! "_s + warning.arguments.value(1);
             }
         }
+    }
+}
+
+void addSwapHints(const mapping::Table &table, mapping::RowPath path,
+                  std::map<StepPath, OutcomeText> &outcomes)
+{
+    path.push_back(0);
+    for (const mapping::Row *row; (row = rowAt(table, path)); ++path.back()) {
+        addSwapHints(table, path, outcomes);
+        const mapping::Path field = overwrittenSource(table, path);
+        const auto outcome = outcomes.find(row->position);
+        if (field.empty() || (outcome != outcomes.end() && outcome->second.color == Token::Error))
+            continue;
+        const QString hint =
+            RowResults::tr("An earlier row has overwritten %1. To swap two fields, first put one "
+                           "into a variable.")
+                .arg(fieldText(field, table.inbound, mapping::FirstItem::Named,
+                               mapping::PathRoot::Shown));
+        outcomes[row->position] = {u"check"_s, Token::Warning, u"! "_s + hint};
     }
 }
 
@@ -337,6 +362,8 @@ void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Tab
         }
         addResultsOf(row, 1, table, values, mask, outcomes);
     }
+
+    addSwapHints(table, {}, outcomes);
 
     const mapping::Table written = withNumbering(table, mapping::Numbering::Steps);
     for (const Message &message : run.messages()) {

@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
@@ -226,6 +227,20 @@ struct FoundField
     bool isKnown = false; // Whether the tree or the standard has it.
 };
 
+// Returns the path of an HL7 segment whose name was typed without a group.
+Path outsideGroupsOfSample(const Path &found, const FieldLookup &lookup)
+{
+    const QString &name = found.back().name;
+    const bool mayRepeat = mapping::hl7SegmentMayRepeat(name);
+    if (lookup.lists.empty())
+        return {{name, mayRepeat || found.front().index >= 0 ? 0 : PathPart::single}};
+
+    const Path &list = lookup.lists.back();
+    const bool isInOwnGroup = lookup.isSource && mapping::isListAcrossOrders(list) && mayRepeat
+        && name != list.front().name && !name.startsWith(u'Z');
+    return isInOwnGroup ? Path{list.front(), {name, 0}} : found;
+}
+
 FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
 {
     const Path segments = firstParts(typed, size_t(std::ranges::count_if(typed, isHl7Segment)));
@@ -253,6 +268,8 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
     const auto found = std::ranges::find_if(candidates, endsAlike);
     if (found != candidates.end())
         path = *found;
+    if (lookup.isInPlace && segments.size() == 1)
+        path = outsideGroupsOfSample(path, lookup);
     path.insert(path.end(), typed.begin() + std::ssize(segments), typed.end());
     const QString &segment = segments.back().name;
     const Hl7Names names;
@@ -323,7 +340,7 @@ QString withoutGuideName(const QString &text, const mapping::Format &format)
     return path == dotted ? text : path;
 }
 
-FoundField findField(const QString &written, const FieldLookup &lookup)
+FoundField findTypedField(const QString &written, const FieldLookup &lookup)
 {
     const QString text = withoutGuideName(withoutStage(written), lookup.format);
     const bool hasNames = lookup.format.kind != FormatKind::Hl7
@@ -344,6 +361,18 @@ FoundField findField(const QString &written, const FieldLookup &lookup)
     case FormatKind::Other: break;
     }
     return typed.empty() ? FoundField() : findNamedField(typed, lookup, TypedFrom::Loop);
+}
+
+FoundField findField(const QString &written, const FieldLookup &lookup)
+{
+    FoundField found = findTypedField(written, lookup);
+    if (!mapping::isX12(lookup.format))
+        return found;
+    if (lookup.isSource)
+        found.path = mapping::inOwnItem(found.path, lookup.lists);
+    else if (lookup.isInPlace && !written.contains(u'['))
+        found.path = mapping::inLoopOverSegment(found.path, lookup.lists).value_or(found.path);
+    return found;
 }
 
 // Matches a call such as f(), f('a') or f(msg…), but not a text such as "Glucose (fasting)".
@@ -627,9 +656,11 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     for (const mapping::Conversion &conversion : assignment->conversions)
         conversions << conversionText(conversion);
     if (assignment->condition) {
-        conversions.prepend(RowText::tr("Only if %1")
-                                .arg(conditionCellText(*assignment->condition, table.inbound,
-                                                       testedList(*assignment, table).size())));
+        conversions.prepend(
+            RowText::tr("Only if %1")
+                .arg(conditionCellText(*assignment->condition, table.inbound,
+                                       std::max(testedList(*assignment, table).size(),
+                                                ownPartsOfCondition(*assignment)))));
     }
 
     // In a step from OIE, a path without an index means what it does in a script.
@@ -639,6 +670,8 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
                               assignment->isRemoval() ? FirstItem::Named : first),
                    sourcesText(*assignment, table.inbound), conversions.join(u", "_s)};
     cells.takesConversions = !assignment->isRemoval();
+    if (namesEverySegment(*assignment))
+        cells.target = RowText::tr("every %1").arg(cells.target);
     if (assignment->target.empty()) {
         cells.target = u"${%1}"_s.arg(assignment->variable);
         cells.label = assignment->map == u"channelMap" ? QString() : assignment->map;
@@ -696,9 +729,36 @@ Result<Path> readList(const QString &text, const FieldLookup &lookup)
     return list;
 }
 
+std::optional<QString> withoutEvery(const QString &text)
+{
+    for (const QString &word : {RowText::tr("every %1").arg(QString()), u"every "_s}) {
+        if (text.trimmed().startsWith(word, Qt::CaseInsensitive))
+            return text.trimmed().mid(word.size());
+    }
+    return std::nullopt;
+}
+
 Result<void> readTarget(const QString &text, const FieldLookup &lookup,
                         mapping::Assignment &assignment)
 {
+    const bool hasSegments = lookup.format.kind == FormatKind::Hl7 || mapping::isX12(lookup.format);
+    if (const std::optional<QString> field = withoutEvery(text); field && hasSegments) {
+        RETURN_IF_ERROR(readTarget(*field, lookup, assignment));
+        const mapping::Path &target = assignment.target;
+        if (!lookup.isInPlace || target.empty()) {
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("\"every\" changes the segments of the inbound message. With "
+                                     "a template, add a loop, as in \"OBX for each OBX\".")};
+        }
+        if (field->contains(u'/') || field->section(u'-', 0, 0).contains(u'[')) {
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("After \"every\", name a segment without a group or an "
+                                     "index, as in \"every NTE-3\".")};
+        }
+        assignment.isForEverySegment = true;
+        return {};
+    }
+
     const std::optional<QString> variable = variableIn(text.trimmed());
     assignment.variable = variable.value_or(QString());
     assignment.map = !variable     ? QString()
@@ -782,9 +842,10 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
             ? sources[at].kind != SourceKind::Constant
             : sources[at].kind == SourceKind::Constant && sources[at] == sources[1];
     assignment.separator = isSeparated ? sources[1].text : QString();
-    assignment.sources.clear();
+    const std::vector<mapping::Source> earlier = std::exchange(assignment.sources, {});
     for (size_t at = 0; at < sources.size(); at += isSeparated ? 2 : 1)
         assignment.sources.push_back(sources[at]);
+    assignment.joinsEmptyFields &= assignment.sources == earlier;
     return {};
 }
 

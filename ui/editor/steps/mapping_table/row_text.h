@@ -46,6 +46,9 @@ struct FieldLookup
     std::vector<mapping::Path> fields = {}; ///< Those of the tree.
     std::vector<mapping::Path> lists = {}; ///< Those of the enclosing loops, outermost first.
     int untypedIndex = 0; ///< For other lists, unless the text has one.
+    /// The message is changed in place, so a segment is not meant to be in the sample's groups.
+    bool isInPlace = false;
+    bool isSource = false; ///< In a loop over segments, others are those of the current one.
 };
 
 /// Reads the reverse of shownField(). The field need not be in the tree. Fails with Invalid if the
@@ -60,7 +63,11 @@ mapping::Path allItemsLike(mapping::Path field, mapping::Format::Kind kind);
 /// Returns `path` with the current item in place of any item of one of the `lists`.
 mapping::Path withCurrentItems(mapping::Path path, const std::vector<mapping::Path> &lists);
 
-/// Sets the target or variable of `assignment`. Fails like readField().
+/// Returns the rest of a target such as "every NTE-3", or nothing if it begins otherwise.
+std::optional<QString> withoutEvery(const QString &text);
+
+/// Sets the target or variable of `assignment`, and makes it a row for every segment if the text
+/// says so. Fails like readField().
 Result<void> readTarget(const QString &text, const FieldLookup &lookup,
                         mapping::Assignment &assignment);
 /// Sets the sources and the separator. A field without an index stands for all items. Other text is

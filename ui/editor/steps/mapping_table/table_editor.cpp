@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
+#include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/editor/preview/preview_pane.h"
@@ -178,9 +179,24 @@ void keepRepetitions(Assignment &assignment, const mapping::Table &table,
                                         rowsIn(table, {path.begin(), path.end() - 1}));
 }
 
-// Returns whether `choice` adds a loop over a list of which the `typed` target names one item.
+bool isForEverySegment(const mapping::DropChoice &choice)
+{
+    const auto *assignment = std::get_if<Assignment>(&rowAt(choice.table, choice.row)->content);
+    return assignment && namesEverySegment(*assignment);
+}
+
+// Returns whether a target such as "OBX[2]-5" or "OBX/NTE-3" says which of the segments it means.
+bool namesOneSegment(const QString &typed)
+{
+    const QString segments = typed.section(u'-', 0, 0).section(u'.', 0, 0);
+    return segments.contains(u'[') || segments.contains(u'/');
+}
+
+// Returns whether `choice` goes through a list of which the `typed` target names one item.
 bool loopsOverTypedItem(const mapping::DropChoice &choice, const QString &typed)
 {
+    if (isForEverySegment(choice))
+        return namesOneSegment(typed);
     return std::ranges::any_of(choice.newLoops, [&](const mapping::Loop &loop) {
         const mapping::Path &list = loop.target.empty() ? loop.source : loop.target;
         // In a template, the index of a segment or entry may say which one is to be repeated.
@@ -407,6 +423,8 @@ SamplePane &TableEditor::targets() const
 FieldLookup TableEditor::sourceLookup(const std::vector<mapping::Loop> &loops) const
 {
     FieldLookup lookup{m_steps.table().inbound, m_trees.inbound()->fields()};
+    lookup.isInPlace = m_steps.table().isInPlace;
+    lookup.isSource = true;
     for (const mapping::Loop &loop : loops)
         lookup.lists.push_back(loop.source);
     return lookup;
@@ -416,6 +434,7 @@ FieldLookup TableEditor::targetLookup(const std::vector<mapping::Loop> &loops) c
 {
     const mapping::Table &table = m_steps.table();
     FieldLookup lookup{table.targetFormat(), targets().fields()};
+    lookup.isInPlace = table.isInPlace;
     for (const mapping::Loop &loop : loops) {
         if (!loop.target.empty() || table.isInPlace)
             lookup.lists.push_back(loop.target.empty() ? loop.source : loop.target);
@@ -455,6 +474,8 @@ void TableEditor::markOutput()
             if (target[at].index == mapping::PathPart::single)
                 target[at].index = mapping::PathPart::current;
         }
+        if (namesEverySegment(*assignment))
+            target.front().index = mapping::PathPart::current;
         if (matched || (assignment->condition && table.isInPlace))
             marked = MarkedValues::Changed;
     }
@@ -537,11 +558,22 @@ Result<TableEditor::Choices> TableEditor::planDrag(const Assignment &dropped) co
         Choices choices,
         planDrop(m_steps.table(), dropped,
                  {inbound.repeatedLevels(onlyField(dropped)), inbound.maySplitRows() && !isSplit}));
+    return withLikelyAnswerFirst(std::move(choices), dropped);
+}
 
-    // Like a field, any other value is meant for each segment. But a loop would not create a
-    // segment that the sample lacks.
-    if (m_steps.table().isInPlace && choices.size() == 2 && choices.front().newLoops.empty()
-        && !choices.front().overwrites && !choices.back().newLoops.empty()) {
+// Like a field, any other value is meant for each segment. But such a row or loop would not create
+// a segment that the sample lacks.
+TableEditor::Choices TableEditor::withLikelyAnswerFirst(Choices choices,
+                                                        const Assignment &dropped) const
+{
+    const SamplePane &inbound = *m_trees.inbound();
+    if (choices.size() == 2 && isForEverySegment(choices.back())) {
+        const mapping::Path segment = firstParts(dropped.target, segmentCount(dropped.target));
+        const mapping::Path found = inbound.fieldAt(segment).field;
+        if (!found.empty() && found.back().name == segment.back().name && segment.back().index <= 0)
+            std::swap(choices.front(), choices.back());
+    } else if (m_steps.table().isInPlace && choices.size() == 2 && choices.front().newLoops.empty()
+               && !choices.front().overwrites && !choices.back().newLoops.empty()) {
         const mapping::Path &list = choices.back().newLoops.back().source;
         const mapping::Path item = firstParts(dropped.target,
                                               std::min(list.size(), dropped.target.size()));
@@ -586,8 +618,16 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
         return;
 
     mapping::Source source = sourceFor(*text);
-    source.field = mapping::withAllItems(
-        withCurrentItems(source.field, sourceLookup(loopsAround(table, row)).lists), 0);
+    const std::vector<mapping::Path> lists = sourceLookup(loopsAround(table, row)).lists;
+    // The sample's indexes say nothing about the segments that belong to another.
+    const bool isInX12Loop = isX12(table.inbound) && !lists.empty();
+    const bool isInGroup = present->isForEverySegment
+        || withOwnSegments({present->target, {source}}, table).isForEverySegment;
+    for (size_t at = 0; at < segmentCount(source.field) && (isInX12Loop || isInGroup); ++at)
+        source.field[at].index = mapping::PathPart::single;
+    if (isInX12Loop)
+        source.field = inOwnItem(source.field, lists);
+    source.field = mapping::withAllItems(withCurrentItems(source.field, lists), 0);
     std::vector<Assignment> readings(2, *present);
     readings[0].sources = {source};
     readings[0].separator.clear();
@@ -596,8 +636,10 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
         readings[1].separator = u" "_s;
     for (Assignment &reading : readings) {
         reading.copy = Assignment::Copy::Text;
+        reading.joinsEmptyFields = false;
         keepRepetitions(reading, table, row);
         followCondition(reading, *present, table, targetLookup(loopsAround(table, row)));
+        reading = withOwnSegments(reading, table);
     }
 
     ask(tr("This row has a source. Replace it, or join the two?"),
@@ -722,7 +764,7 @@ Result<mapping::Path> TableEditor::readRemovedField(const QString &text,
         return mapping::Path{{u"row"_s}};
     if (lookup.format.kind == mapping::Format::Kind::Hl7 && loops.empty())
         lookup.fields.clear();
-    return readField(text, lookup);
+    return readField(withoutEvery(text).value_or(text), lookup);
 }
 
 // Reads the sources, and the condition if one follows them.
@@ -733,6 +775,7 @@ Result<void> TableEditor::readRowSource(const QString &text,
     const auto [sources, condition] = splitOnlyIf(text);
     RETURN_IF_ERROR(readSources(sources, sourceLookup(loops), assignment));
     if (assignment.isRemoval()) {
+        assignment.isForEverySegment = false;
         assignment.conversions.clear();
         assignment.copy = Assignment::Copy::Text;
     }
@@ -755,7 +798,8 @@ void TableEditor::adaptToFields(Assignment &assignment) const
         assignment = {.target = whole->target,
                       .sources = whole->sources,
                       .copy = whole->copy,
-                      .condition = assignment.condition};
+                      .condition = assignment.condition,
+                      .isForEverySegment = assignment.isForEverySegment};
     else
         assignment.conversions = proposeConversions(source, targets().fieldAt(assignment.target));
 }
@@ -764,6 +808,9 @@ void TableEditor::adaptToFields(Assignment &assignment) const
 Result<TableEditor::Choices> TableEditor::planTyped(Assignment assignment,
                                                     const QString &text) const
 {
+    if (assignment.isForEverySegment)
+        return planRow(m_steps.table(), forEverySegment(assignment, m_steps.table()));
+
     const auto isField = [](const mapping::Source &source) { return !source.field.empty(); };
     const mapping::Path typed = onlyField(assignment);
     const Result<mapping::Path> dragged = readField(splitOnlyIf(text).first, sourceLookup({}));
@@ -771,9 +818,10 @@ Result<TableEditor::Choices> TableEditor::planTyped(Assignment assignment,
         && mapping::withAllItems(*dragged, 0) == typed;
     if (isDragged)
         assignment.sources.front().field = *dragged;
-    return isDragged || std::ranges::none_of(assignment.sources, isField)
-        ? planDrag(assignment)
-        : planRow(m_steps.table(), assignment);
+    if (isDragged || std::ranges::none_of(assignment.sources, isField))
+        return planDrag(assignment);
+    ASSIGN_OR_RETURN(Choices choices, planTypedRow(m_steps.table(), assignment));
+    return withLikelyAnswerFirst(std::move(choices), assignment);
 }
 
 Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
@@ -841,7 +889,7 @@ Result<void> TableEditor::addTarget(const QString &text)
 
     Assignment assignment{{}, std::vector<mapping::Source>(1)};
     RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
-    const Result<Choices> choices = planRow(table, assignment);
+    const Result<Choices> choices = planRow(table, withOwnSegments(assignment, table));
     if (!choices) {
         // A segment takes no value, but it can be removed.
         if (!planRow(table, {assignment.target, {{mapping::Source::Kind::Removal}}}))
@@ -879,7 +927,7 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     }
 
     adaptToFields(assignment);
-    if (assignment.sources.size() > 1 && !target.contains(u'['))
+    if ((assignment.sources.size() > 1 || assignment.isForEverySegment) && !target.contains(u'['))
         keepRepetitions(assignment, m_steps.table(), {0});
     followTypedTarget(assignment, target, m_steps.table());
     ASSIGN_OR_RETURN(Choices choices, planTyped(assignment, source));
@@ -913,9 +961,16 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
         && assignment->sources == std::vector<mapping::Source>(1);
     if (column == SourceColumn) {
         RETURN_IF_ERROR(readRowSource(text, loops, *assignment));
+        // The target of a removal stands for all segments, also once it gets a value.
+        if (before.isRemoval() && loops.empty() && segmentCount(before.target) == 1
+            && before.target.front().index == mapping::PathPart::single
+            && mayRepeatInHl7(before.target.front()))
+            *assignment = forEverySegment(*assignment, table);
     } else if (assignment->isRemoval()) {
         ASSIGN_OR_RETURN(assignment->target, readRemovedField(text, loops));
     } else {
+        // Only an index makes a row for every segment one for a single segment.
+        assignment->isForEverySegment &= !namesOneSegment(text);
         RETURN_IF_ERROR(readTarget(text, targetLookup(loops), *assignment));
     }
     if (!mayCopyWhole(table, onlyField(*assignment), assignment->target))
@@ -932,6 +987,7 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
     } else {
         followTypedTarget(*assignment, text, table);
     }
+    *assignment = withOwnSegments(*assignment, table);
     if (assignment->condition) {
         const mapping::Condition condition = *assignment->condition;
         assignment->condition = before.condition;
@@ -1005,7 +1061,7 @@ void TableEditor::editConversions(const QPoint &position)
         if (mapping::Row *edited = rowAt(now, row);
             edited && edited->content == mapping::Row::Content(before)) {
             followCondition(changed, before, now, targetLookup(loopsAround(now, row)));
-            edited->content = changed;
+            edited->content = changed.isForEverySegment ? withOwnSegments(changed, now) : changed;
             if (const Choices choices = targetChoices(now, row, before); !choices.empty())
                 return report(offer(choices, Origin::Typing));
             m_steps.setTable(tr("Change a conversion"), now, row);

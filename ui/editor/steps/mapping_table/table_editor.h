@@ -57,6 +57,7 @@ private:
     Result<void> mapToVariable(const FieldDrag &field, const StepPath &to);
     Result<Choices> planDrag(const mapping::Assignment &dropped) const;
     Result<Choices> planTyped(mapping::Assignment assignment, const QString &text) const;
+    Choices withLikelyAnswerFirst(Choices choices, const mapping::Assignment &dropped) const;
     Result<Choices> planBranches(const FieldDrag &source, const FieldDrag &target);
     using ApplySource = std::function<Result<void>(const QString &text)>;
     void submitSource(const QString &text, const mapping::Path &target, const ApplySource &apply);
