@@ -332,6 +332,7 @@ private:
         Row row{Script(), {}, u"script%1"_s.arg(++m_count)};
         row.step.name = "com.mirth.connect.plugins.javascriptstep.JavaScriptStep";
         row.step.attributes = {{"version", "4.5.2"}}; // OIE would migrate it otherwise.
+        row.step.set("enabled", "true"); // OIE would skip it otherwise.
         row.step.set("script", u"channelMap.put('v', '%1');"_s.arg(row.name).toUtf8());
         return row;
     }
