@@ -374,6 +374,25 @@ private Q_SLOTS:
         };
         QVERIFY(upperPercent() >= 70);
 
+        const auto showDocument = [&](const QString &type, const QByteArray &text) {
+            show(type, [&](ConnectorMessage &source, ConnectorMessage &destination) {
+                source.raw = source.transformed = destination.encoded = Content{text, type};
+                destination.sent = destination.encoded;
+            });
+            return upperPercent();
+        };
+        const QByteArray observation =
+            "<entry><observation><code code='2823-3'/></observation></entry>";
+        QVERIFY(showDocument(u"HL7V3"_s,
+                             "<ClinicalDocument xmlns='urn:hl7-org:v3'>" + observation.repeated(40)
+                                 + "</ClinicalDocument>")
+                >= 70);
+        const QByteArray entry = R"({"resource":{"resourceType":"Observation","status":"final"}})";
+        QVERIFY(showDocument(u"JSON"_s,
+                             R"({"resourceType":"Bundle","type":"collection","entry":[)"
+                                 + QByteArrayList(40, entry).join(',') + "]}")
+                >= 70);
+
         show(u"response"_s, [](ConnectorMessage &, ConnectorMessage &destination) {
             destination.response->message = QByteArray("A line of the response\n").repeated(200);
         });
