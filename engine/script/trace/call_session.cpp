@@ -87,7 +87,10 @@ void collectSettingLines(const PropertyTree &element, const QByteArray &name, QS
 {
     if (element.name == "entry" && element.children.size() == 2)
         return collectSettingLines(element.children[1], element.children[0].text, lines);
-    if (!element.text.isEmpty())
+    // One of the settings is the whole message, which would be copied several times.
+    const bool isContent = element.text.size() > (1 << 20) && !isCredentialName(name)
+        && !QByteArrayView(element.text).trimmed().startsWith("http");
+    if (!element.text.isEmpty() && !isContent)
         lines += QString::fromUtf8(name) + u": "_s + QString::fromUtf8(element.text);
     for (const PropertyTree &child : element.children)
         collectSettingLines(child, child.name == "string" ? name : child.name, lines);
