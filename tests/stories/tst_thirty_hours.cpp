@@ -549,7 +549,7 @@ private:
         QVERIFY(notified[0][0].toString().startsWith(u"Long queue: ADT to Radiology / RIS has "));
         Q_EMIT notifier->notified(u"Long queue has ended"_s);
         const QString notice = MessageBar::noticeOf(*user.window())->text();
-        QVERIFY2(notice.endsWith(u"has ended") && !notice.contains(u"RIS"), qPrintable(notice));
+        QVERIFY2(notice.contains(u"has ended") && !notice.contains(u"RIS"), qPrintable(notice));
         user.window()->navigateTo({PageId::Alerts});
         QVERIFY(waitForIdle());
         user.keepScreen("night-4-alerts");

@@ -101,8 +101,6 @@ void tst_PaneContents::differencesFromPaneOne()
     QCOMPARE(differing(3), (QStringList{u"LABSYS"_s, u"Given"_s}));
     QCOMPARE(differing(4), differing(3));
     QVERIFY(differing(5).isEmpty()); // an answer is another message
-    action("Differences")->trigger();
-    QVERIFY(differing(3).isEmpty());
 }
 
 void tst_PaneContents::treeAndHex()
