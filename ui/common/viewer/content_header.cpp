@@ -98,7 +98,7 @@ void ContentHeader::showTitle()
         m_owner->setText(time);
     else
         m_owner->setText(time.isEmpty() ? connector : u"%1, %2"_s.arg(time, connector));
-    m_owner->setVisible(isStage);
+    m_owner->setVisible(isStage && width() >= scaled(240, this));
     m_menu->setToolTip(tr("%1: views and other content").arg(fullTitle()));
     m_menu->setAccessibleName(m_menu->toolTip());
 }

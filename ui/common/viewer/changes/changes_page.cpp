@@ -309,7 +309,7 @@ void ChangesPage::fill()
 // rest.
 void ChangesPage::fitColumns()
 {
-    constexpr int shares[] = {34, 18, 18, 30}; // In percent, by column.
+    constexpr int shares[] = {44, 22, 22, 12}; // In percent, by column.
     QHeaderView *header = m_table->header();
     const auto widthOf = [&](const QString &text) {
         return header->fontMetrics().horizontalAdvance(text) + scaled(18, this);
