@@ -7,11 +7,11 @@ millrace_add_module(millrace_authoring
     DEPENDS
         millrace_base
         millrace_model
+        millrace_matching
         millrace_settings
         millrace_fhir
     PRIVATE_DEPENDS
         millrace_text
-        millrace_matching
         millrace_channel_files
         millrace_channel_xml
         millrace_datatype
@@ -50,10 +50,13 @@ millrace_add_module(millrace_authoring
         hl7_names.cpp
         import_conflicts.cpp
         line_diff.cpp
+        mapping/condition_code.cpp
         mapping/conditions.cpp
         mapping/csv_rows.cpp
         mapping/drop_planner.cpp
         mapping/edits.cpp
+        mapping/field_rule.cpp
+        mapping/former_rule_code.cpp
         mapping/functions_step.cpp
         mapping/hl7_messages.cpp
         mapping/inputs.cpp
@@ -74,6 +77,7 @@ millrace_add_module(millrace_authoring
         mapping/template_items.cpp
         message_file.cpp
         patient_fields.cpp
+        rule_label.cpp
         samples/hl7_problems.cpp
         samples/hl7_variations.cpp
         samples/sample_format.cpp

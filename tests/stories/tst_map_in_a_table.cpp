@@ -2,6 +2,7 @@
 // Builds mappings with the mouse and keyboard in a window of 1280 by 720, and runs messages through
 // them that differ from the sample. The count of actions starts on the Transformer page.
 #include "engine/authoring/connector_types.h"
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/authoring/mapping/table_problems.h"
 #include "tests/stories/mapping_user.h"
 #include "tests/support/test_main.h"
@@ -9,7 +10,6 @@
 #include "ui/common/document/channel_documents.h"
 #include "ui/common/document/channel_edits.h"
 #include "ui/common/document/data_type_edits.h"
-#include "ui/common/document/field_rule.h"
 #include "ui/common/document/step_text.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/replace/searched_fields.h"
@@ -335,7 +335,8 @@ private Q_SLOTS:
         QVERIFY(typeTarget(u"PID-3.1"_s) && user->enter(u"\"0\" + PID-3.1\n"_s));
         QVERIFY(user->open(u"PID-3.1"_s, ConversionColumn) && user->answer(u"Take the one where…"_s)
                 && user->confirm("qualifierDialog", u"MR"_s));
-        QCOMPARE(user->tableRows().value(0), u"PID-3.1|\"0\" + PID-3.1 where PID-3.5 is MR||01"_s);
+        QCOMPARE(user->tableRows().value(0),
+                 u"PID-3.1|\"0\" + PID-3.1 where PID-3.5 is \"MR\"||01"_s);
         QVERIFY(typeTarget(u"PID-3.1"_s)
                 && user->enter(u"\"P\" + PID-3.1 where PID-3.5 is PI, if any\n"_s));
         VERIFY_CONTAINS(user->tableRows().value(1), u"|No match"_s);
@@ -372,8 +373,8 @@ private Q_SLOTS:
 
         QVERIFY(user->open(u"$.id[0].v"_s, SourceColumn)
                 && user->enter(u"id.v where id.k is B\n"_s));
-        QCOMPARE(user->question().value(0), u"$.id.v ← $.id.v where $.id.k is B"_s);
-        QVERIFY(user->answer(u"$.id[0].v ← $.id.v where $.id.k is B"_s));
+        QCOMPARE(user->question().value(0), u"$.id.v ← $.id.v where $.id.k is \"B\""_s);
+        QVERIFY(user->answer(u"$.id[0].v ← $.id.v where $.id.k is \"B\""_s));
         QCOMPARE(output(input), "{'id':[{'k':'A','v':'2'},{'k':'B','v':'2'}]}");
     }
 
@@ -391,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(user->answer(u"Take the one where…"_s));
         user->keepScreen("table-9-where");
         QVERIFY(user->confirm("qualifierDialog", u"MR"_s));
-        QCOMPARE(row(), u"PID-19|PID-3.1 where PID-3.5 is MR||1001"_s);
+        QCOMPARE(row(), u"PID-19|PID-3.1 where PID-3.5 is \"MR\"||1001"_s);
 
         QVERIFY(user->open(u"PID-19"_s, SourceColumn)
                 && user->enter(u"\"P/\" + PID-3.1 where PID-3.5 is MR, if any\n"_s));
@@ -400,7 +401,7 @@ private Q_SLOTS:
         QVERIFY(user->write("conversionExpression", u"value.slice(1)\n"_s) && user->activate()
                 && waitForIdle());
         QCOMPARE(row(),
-                 u"PID-19|\"P/\" + PID-3.1 where PID-3.5 is MR, if any|value.slice(1)|/1001"_s);
+                 u"PID-19|\"P/\" + PID-3.1 where PID-3.5 is \"MR\", if any|value.slice(1)|/1001"_s);
 
         // A rule takes the same notation.
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
@@ -433,7 +434,7 @@ private Q_SLOTS:
 
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
             PropertyTree &rule = *stepElement(tree, {0, StepPart::Filter}, {0});
-            FieldRule compared = fieldRuleOf(rule).value();
+            mapping::FieldRule compared = mapping::fieldRuleOf(rule).value();
             compared.test.condition = "EQUALS";
             compared.test.values = {u"'7^^^H'"_s};
             setFieldRule(rule, compared);

@@ -83,10 +83,11 @@ Path throughOwnOrder(const Path &field, const Path &target)
 std::optional<Qualifier> qualifierLike(const Condition &condition, const Path &field)
 {
     const bool isOneCode = condition.test == Condition::Test::OneOf && condition.values.size() == 1
-        && condition.quantifier == Quantifier::Any;
+        && condition.quantifier == Quantifier::Any && condition.where.empty();
     if (!isOneCode)
         return std::nullopt;
-    return qualifierFor(field, condition.subject.field, condition.values.front());
+    return qualifierFor(field, condition.subject.field,
+                        Qualifier{.values = condition.values, .meaning = condition.meaning});
 }
 
 Result<void> selectTestedItem(Source &source, const Assignment &assignment, const Table &table)
@@ -118,11 +119,32 @@ Result<void> selectTestedItem(Source &source, const Assignment &assignment, cons
 
 Quantifier usualQuantifier(Condition::Test test, const QStringList &values)
 {
-    using enum Condition::Test;
-    const bool isNegated = test == NoneOf || test == ContainsNone;
-    const bool testsEmptiness = (test == OneOf || test == NoneOf)
-        && values == QStringList(QString());
-    return isNegated == testsEmptiness ? Quantifier::Any : Quantifier::Every;
+    WrittenComparison comparison{{}, test};
+    comparison.setTexts(values);
+    return comparison.usualQuantifier();
+}
+
+Path firstTextOf(Path field, Format::Kind kind)
+{
+    if (kind != Format::Kind::Hl7 || field.empty())
+        return field;
+
+    // The delimiters have no parts.
+    const QString name = field.back().name;
+    const bool hasParts = name.contains(u'.') && name != u"MSH.1" && name != u"MSH.2";
+    while (hasParts && field.back().name.count(u'.') < 3)
+        field.push_back({field.back().name + u".1"_s});
+    return field;
+}
+
+size_t selectedLength(const Path &field, const Path &key, const Format &format)
+{
+    size_t length = field.size() - qualifierFor(field, key, Qualifier()).up;
+    const bool hasComponents = format.kind == Format::Kind::Hl7
+        || format.records == RecordLayout::Segments;
+    while (hasComponents && length > 0 && field[length - 1].name.count(u'.') > 1)
+        --length;
+    return length;
 }
 
 bool mayRepeatInHl7(const PathPart &part)

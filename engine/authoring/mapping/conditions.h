@@ -9,9 +9,16 @@
 
 namespace millrace::authoring::mapping {
 
-/// Returns Any for a positive test, and Every for a negative one, so that the two are opposites.
-/// "Not empty" is positive.
+/// Returns WrittenComparison::usualQuantifier() for such a test.
 Quantifier usualQuantifier(Condition::Test test, const QStringList &values);
+
+/// Returns the path of the first subcomponent of an HL7 field or component, and any other as it is.
+/// That is what a condition of the Former meaning compares.
+Path firstTextOf(Path field, Format::Kind kind);
+
+/// Returns the number of parts of `field` that lead to the items which a `where` on `key` selects.
+/// In HL7 and X12, those are segments or repetitions, and never components.
+size_t selectedLength(const Path &field, const Path &key, const Format &format);
 
 /// Returns whether `part` of an HL7 path is a segment or field that a message may have several of.
 bool mayRepeatInHl7(const PathPart &part);

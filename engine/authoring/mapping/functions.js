@@ -353,6 +353,12 @@ Mapping.candidates = function(node, path) {
     return lists;
 };
 
+// Tests conditions in the same way as the rules of a filter.
+Mapping.conditions = (function() {
+    //insert conditions
+    return {valuesOf: valuesOf, holds: holds};
+})();
+
 // The condition in a rule of choose(), below.
 Mapping.condition = {
     // Returns how many keys of a source's path lead to the item that is tested.
@@ -363,7 +369,12 @@ Mapping.condition = {
     },
     holds: function(item, rule) {
         var format = Mapping.inbound;
-        return format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0;
+    //if tests
+        if (rule.test)
+            return Mapping.conditions.holds(Mapping.conditions.valuesOf(item, rule.key), rule.test);
+    //end
+        return item === undefined ? rule.is === ''
+            : format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0;
     }
 };
 
@@ -374,7 +385,8 @@ Mapping.condition = {
 //   repeats  Whether the target keeps repetitions apart.
 //   levels   2 if it keeps components and subcomponents apart, and 1 if only the latter.
 //   take     The user's choice: 'first', 'all', 'match' or 'match or none'.
-//   up, key, is   For a match: `up` names above the source, the path `key` has the text `is`.
+//   up, key, test   For a match: `up` names above the source, the path `key` passes the test.
+//            Older rows have a text `is` instead of the test.
 Mapping.choose = function(node, path, rule) {
     var format = Mapping.inbound, lists = Mapping.candidates(node, path), name = rule.name;
     function hasText(value) { return value.text !== ''; }
@@ -511,7 +523,7 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     var tested = path.slice(0, Mapping.condition.itemLength(path, rule));
     var items = (format.filledItems || format.findAll)(node, list).filter(function(item) {
         return item !== undefined && format.findAll(item, tested).some(function(part) {
-            return part === undefined ? rule.is === '' : Mapping.condition.holds(part, rule);
+            return Mapping.condition.holds(part, rule);
         });
     });
 
@@ -532,7 +544,8 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     Mapping.row = '';
 };
 
-// Returns the first text of each value of a field. No items count as one empty value.
+// Returns the first text of each value of a field. No items count as one empty value. Only the
+// conditions of versions up to 1.5 call this and the next two.
 Mapping.codesOf = function(node, path) {
     return Mapping.inbound.findAll(node, path).map(function(found) {
         return found === undefined ? '' : Mapping.inbound.get(found, []);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/functions_step.h"
 
+#include "engine/authoring/mapping/condition_code.h"
 #include "engine/authoring/mapping/functions_text.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/own_segments.h"
@@ -204,7 +205,7 @@ QStringList conditionsFor(const QString &code, const Table &table)
     QStringList conditions;
     for (const auto &[condition, call] :
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
-          std::pair(u"matches"_s, u"{take: 'match"_s),
+          std::pair(u"matches"_s, u"{take: 'match"_s), std::pair(u"tests"_s, u"], test: {"_s),
           std::pair(u"matchedItems"_s, u"Mapping.eachMatch("_s),
           std::pair(u"ownSegments"_s, u"Mapping.eachSegment("_s),
           std::pair(u"unescapes"_s, u"Mapping.unescape("_s),
@@ -270,7 +271,11 @@ std::vector<Definition> definitionsFor(QString code, const Table &table)
 {
     static const QRegularExpression boundary(uR"(\n\n(?=\S))"_s);
     static const QRegularExpression name(uR"(\n(Mapping\.\w+) = )"_s);
-    const QStringList paragraphs = QString::fromUtf8(mappingFunctions).trimmed().split(boundary);
+    const QStringList paragraphs = QString::fromUtf8(mappingFunctions)
+                                       .replace(u"    //insert conditions\n"_s,
+                                                conditionFunctions(table.inbound, CodeHost::Table))
+                                       .trimmed()
+                                       .split(boundary);
     const QStringList conditions = conditionsFor(code, table);
     std::vector<Definition> used;
     for (qsizetype at = paragraphs.size() - 1; at > 0; --at) {

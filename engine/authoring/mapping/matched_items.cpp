@@ -133,7 +133,7 @@ bool fillsRepetitions(const Assignment &assignment)
 bool MatchedItems::hasConditionOf(const Source &other) const
 {
     return isQualified(other) && qualifierField(other) == qualifierField(source)
-        && other.qualifier.value == source.qualifier.value;
+        && qualifierFor({}, {}, other.qualifier) == qualifierFor({}, {}, source.qualifier);
 }
 
 bool isQualified(const Source &source)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_reader.h"
 
+#include "engine/authoring/mapping/condition_code.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/plain_steps.h"
@@ -81,11 +82,16 @@ Source readPickedField(TextCursor &text, const Scope &scope)
             source.pick = pick;
     }
     if (text.skip(u", up: ")) {
-        source.qualifier.up = text.word().toUInt();
+        Qualifier &qualifier = source.qualifier;
+        const size_t up = text.word().toUInt();
         text.skip(u", key: [");
-        appendKeys(source.qualifier.key, text, Side::Source, scope);
-        text.skip(u", is: ");
-        source.qualifier.value = text.string().value_or(QString());
+        const Path key = readPathKeys(text);
+        if (text.skip(u", is: "))
+            qualifier = {.values = {text.string().value_or(QString())}, .meaning = Meaning::Former};
+        else if (text.skip(u", test: "))
+            qualifier = qualifierOf(readTestCode(text));
+        qualifier.up = up;
+        qualifier.key = key;
     }
     return source;
 }
@@ -117,22 +123,31 @@ void readJoinedFields(TextCursor text, const Scope &scope, Assignment &assignmen
     }
 }
 
-// `reading` is what is assigned to testedValues, and `test` has the call of Mapping.holds().
+// `reading` is what is assigned to testedValues, and `test` has the call that is given those.
 Condition readTestedValues(TextCursor reading, const QString &test, const Scope &scope)
 {
     Condition condition;
-    if (reading.skip(u"Mapping.codesOf(") || reading.skip(u"Mapping.textsOf("))
+    if (reading.skip(u"Mapping.conditions.valuesOf(") || reading.skip(u"Mapping.codesOf(")
+        || reading.skip(u"Mapping.textsOf(")) {
         condition.subject = {Source::Kind::Field, readReference(reading, Side::Source, scope)};
-    else if (reading.skip(u"[") && reading.skipLast(u"]"))
+        for (const TestCode &selection : readSelectionsCode(reading, condition.subject.field))
+            condition.where.push_back(qualifierOf(selection));
+    } else if (reading.skip(u"[") && reading.skipLast(u"]")) {
         condition.subject = readSource(reading, scope);
+    }
 
-    const QStringList words =
-        TextCursor(test.section(u"Mapping.holds(testedValues"_s, 1)).strings();
+    TextCursor arguments(test.section(u".holds(testedValues, "_s, 1));
+    if (arguments.rest().startsWith(u'{')) {
+        const Qualifier read = qualifierOf(readTestCode(arguments));
+        return {condition.subject, read.test, read.values, read.quantifier, condition.where};
+    }
+
+    const QStringList words = arguments.strings();
+    condition.meaning = Meaning::Former;
     condition.quantifier = words.value(0) == u"any" ? Quantifier::Any : Quantifier::Every;
-    using enum Condition::Test;
-    for (const Condition::Test known : {OneOf, NoneOf, Contains, ContainsNone}) {
-        if (testText(known) == words.value(1))
-            condition.test = known;
+    for (int known = 0; known < std::ssize(formerTestNames); ++known) {
+        if (words.value(1) == QLatin1String(formerTestNames[known]))
+            condition.test = ConditionTest(known);
     }
     condition.values = words.mid(2);
     return condition;
@@ -260,7 +275,7 @@ Loop readLoop(const QString &items, const QString &fetch, const Scope &scope)
     Loop loop{asList(readReference(text, Side::Source, scope))};
     const bool hasCondition = text.skip(u").filter(function (") && !text.word().isEmpty();
     if (hasCondition && text.skip(u") { var testedValues = ")) {
-        const QString reading = text.rest().section(u"; return Mapping.holds("_s, 0, 0);
+        const QString reading = text.rest().section(u"; return Mapping."_s, 0, 0);
         loop.condition = readTestedValues(TextCursor(reading), text.rest().mid(reading.size()),
                                           scope.inside({loop.source}));
     } else if (hasCondition && text.skip(u") { return ")) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_text.h"
 
+#include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/several_values.h"
@@ -72,22 +73,19 @@ QString pickedFieldText(const Source &source, const Format &inbound, PathRoot ro
     case Source::Pick::MatchOrNone: break;
     }
 
-    const QString key = fieldText(qualifierField(source), inbound, FirstItem::Named, root);
-    return qualifiedPath(field, key, source.qualifier.value)
+    return field + u" where "_s
+        + selectionsLabel({writtenQualifier(source.qualifier, source.field, inbound)})
         + (source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
 }
 
-QString conditionLine(const std::optional<Condition> &condition, const Table &table)
+// Returns whether a test of the Former meaning would give another result if it read all of its
+// field, and not only the first text.
+bool dependsOnFirstText(ConditionTest test, const QStringList &values)
 {
-    static const QStringList quantifiers{QString(), u"any "_s, u"every "_s};
-    if (!condition)
-        return {};
-    QStringList values;
-    for (const QString &value : condition->values)
-        values << quotedConstant(value);
-    return u"\nIf %1%2 %3 %4"_s.arg(quantifiers[int(condition->quantifier)],
-                                    sourceText(condition->subject, table.inbound),
-                                    testText(condition->test), values.join(u", "_s));
+    const bool comparesCodes = test <= ConditionTest::NoneOf && values != QStringList(QString());
+    return comparesCodes && std::ranges::any_of(values, [](const QString &value) {
+               return value.isEmpty() || value.contains(u'^') || value.contains(u'&');
+           });
 }
 
 QString loopLines(const Loop &loop, const Table &table)
@@ -101,7 +99,8 @@ QString loopLines(const Loop &loop, const Table &table)
         text += u"\nStarts as a copy of %1 in the template"_s.arg(
             fieldText(item, table.targetFormat(), FirstItem::Named));
     }
-    return text + conditionLine(loop.condition, table);
+    return loop.condition ? u"%1\nOnly if %2"_s.arg(text, conditionText(*loop.condition, table))
+                          : text;
 }
 
 } // namespace
@@ -169,11 +168,6 @@ QString targetText(const Assignment &assignment, const Table &table)
     return namesEverySegment(assignment) ? QString(u"every "_s + field) : field;
 }
 
-QString quotedConstant(QString text)
-{
-    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
-}
-
 QString sourceText(const Source &source, const Format &inbound, PathRoot root)
 {
     switch (source.kind) {
@@ -190,10 +184,83 @@ QString sourceText(const Source &source, const Format &inbound, PathRoot root)
     return quotedConstant(source.text);
 }
 
-QString testText(Condition::Test test)
+QString testedFieldText(const Path &field, const Format &format)
 {
-    static const QStringList texts{u"="_s, u"!="_s, u"contains"_s, u"does not contain"_s};
-    return texts[int(test)];
+    // In a condition, NM1-3 is the whole element, and NM1-3.1 its first component.
+    const bool isX12Element = format.records == RecordLayout::Segments && !field.empty()
+        && field.back().name.count(u'.') == 1;
+    if (!isX12Element)
+        return fieldText(field, format, FirstItem::Named, PathRoot::Shown);
+    Path component = field;
+    component.push_back({field.back().name + u".1"_s});
+    return fieldText(component, format, FirstItem::Named, PathRoot::Shown).chopped(2);
+}
+
+WrittenCondition writtenCondition(const Condition &condition, const Format &inbound,
+                                  size_t ownParts)
+{
+    const bool readsFirst = condition.quantifier == Quantifier::First;
+    Path field = condition.subject.field;
+    bool hasSeveral = false;
+    for (size_t at = field.size(); at-- > ownParts && field[at].index != PathPart::current;) {
+        if (inbound.kind != Format::Kind::Hl7 || field[at].index >= 0 || !mayRepeatInHl7(field[at]))
+            continue;
+        hasSeveral = true;
+        // An older loop reads the first text, unless it tests for an empty field.
+        if (readsFirst && condition.values != QStringList(QString()))
+            field[at].index = 0;
+    }
+    if ((readsFirst || condition.meaning == Meaning::Former)
+        && dependsOnFirstText(condition.test, condition.values))
+        field = firstTextOf(field, inbound.kind);
+
+    WrittenCondition written{
+        {field.empty() ? sourceText(condition.subject, inbound) : testedFieldText(field, inbound),
+         condition.test}};
+    WrittenComparison &comparison = written.comparison;
+    comparison.setTexts(condition.values);
+    if (!readsFirst && (hasSeveral || condition.quantifier != comparison.usualQuantifier()))
+        comparison.quantifier = condition.quantifier;
+    for (const Qualifier &qualifier : condition.where)
+        written.where.push_back(writtenQualifier(qualifier, condition.subject.field, inbound));
+    return written;
+}
+
+WrittenComparison writtenQualifier(const Qualifier &qualifier, const Path &field,
+                                   const Format &inbound)
+{
+    Path key = qualifierField(field, qualifier);
+    const bool isFormer = qualifier.meaning == Meaning::Former;
+    if (isFormer
+        && (qualifier.values.contains(QString())
+            || dependsOnFirstText(qualifier.test, qualifier.values)))
+        key = firstTextOf(key, inbound.kind);
+
+    WrittenComparison comparison{testedFieldText(key, inbound), qualifier.test};
+    comparison.setTexts(qualifier.values);
+    if (qualifier.quantifier != comparison.usualQuantifier())
+        comparison.quantifier = qualifier.quantifier;
+    return comparison;
+}
+
+QString conditionText(const Condition &condition, const Table &table, size_t ownParts)
+{
+    const QString label = conditionLabel(writtenCondition(condition, table.inbound, ownParts));
+    const bool readsNullAsEmpty = condition.meaning == Meaning::Former
+        && table.inbound.kind == Format::Kind::Hl7
+        && table.targetFormat().kind != Format::Kind::Hl7;
+    const bool dependsOnNull = condition.values.contains(QString())
+        || condition.values.contains(u"\"\""_s);
+    return readsNullAsEmpty && dependsOnNull && !condition.subject.field.empty()
+        ? QString(label + u" (a null counts as empty)"_s)
+        : label;
+}
+
+QString conditionText(const Assignment &assignment, const Table &table)
+{
+    return conditionText(
+        *assignment.condition, table,
+        std::max(testedList(assignment, table).size(), ownPartsOfCondition(assignment)));
 }
 
 QString rowText(const Row::Content &content, const Table &table)
@@ -214,7 +281,8 @@ QString rowText(const Row::Content &content, const Table &table)
         text += u", in %1"_s.arg(assignment.map);
     for (const Conversion &conversion : assignment.conversions)
         text += u'\n' + conversionLines(conversion);
-    return text + conditionLine(assignment.condition, table);
+    return assignment.condition ? u"%1\nOnly if %2"_s.arg(text, conditionText(assignment, table))
+                                : text;
 }
 
 } // namespace millrace::authoring::mapping

@@ -29,14 +29,25 @@ bool namesEverySegment(const Assignment &assignment);
 /// Returns how the table shows `target`, or "${name}" for a variable.
 QString targetText(const Assignment &assignment, const Table &table);
 
-/// Returns `text` in quotation marks, with those in it doubled.
-QString quotedConstant(QString text);
+using millrace::quotedConstant;
 
 /// Returns a text such as `PID-5.1`, `"F"`, `ORU^R01`, `${site}`, `#` or `=1 + 2`.
 QString sourceText(const Source &source, const Format &inbound, PathRoot root = PathRoot::Omitted);
 
-/// Returns "=", "!=", "contains" or "does not contain".
-QString testText(Condition::Test test);
+/// Returns the name of a field in a condition, which is also its name in a search.
+QString testedFieldText(const Path &field, const Format &format);
+
+/// Returns `condition` in the words of its label. One of the Former meaning names the part that it
+/// compares. The first `ownParts` of its field lead to one item.
+WrittenCondition writtenCondition(const Condition &condition, const Format &inbound,
+                                  size_t ownParts = 0);
+/// Likewise, for what follows `where` in a source or a condition on `field`.
+WrittenComparison writtenQualifier(const Qualifier &qualifier, const Path &field,
+                                   const Format &inbound);
+/// Returns the label of the condition of a row or loop in `table`.
+QString conditionText(const Condition &condition, const Table &table, size_t ownParts = 0);
+/// Likewise, for an `assignment` that has a condition.
+QString conditionText(const Assignment &assignment, const Table &table);
 
 /// Returns all that an assignment or a loop means: its target and sources, and then a line for each
 /// conversion and code.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/mapping/row_writer.h"
 
+#include "engine/authoring/mapping/condition_code.h"
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
@@ -194,13 +195,25 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     return u"Mapping.text((%1))"_s.arg(source.text);
 }
 
+Result<void> checkQualifier(const Qualifier &qualifier, const Path &field, const Scope &scope)
+{
+    RETURN_IF_ERROR(
+        checkPath(qualifierField(field, qualifier), PathUse::Field, scope.table.inbound));
+    if (qualifier.up + boundLength(field) > field.size() || boundLength(qualifier.key) > 0)
+        return invalid(u"the field after \"where\" must be in the same item as the source"_s);
+    return {};
+}
+
 Result<QString> qualifierScript(const Source &source, const Scope &scope)
 {
-    const auto &[up, key, value] = source.qualifier;
-    RETURN_IF_ERROR(checkPath(qualifierField(source), PathUse::Field, scope.table.inbound));
-    if (up + boundLength(source.field) > source.field.size() || boundLength(key) > 0)
-        return invalid(u"the field after \"where\" must be in the same item as the source"_s);
-    return u"up: %1, key: [%2], is: %3"_s.arg(QString::number(up), pathKeys(key), literal(value));
+    const Qualifier &qualifier = source.qualifier;
+    RETURN_IF_ERROR(checkQualifier(qualifier, source.field, scope));
+    const QString place = u"up: %1, key: [%2]"_s.arg(QString::number(qualifier.up),
+                                                     pathKeys(qualifier.key));
+    if (qualifier.meaning == Meaning::Former)
+        return u"%1, is: %2"_s.arg(place, literal(qualifier.values.value(0)));
+    return u"%1, test: %2"_s.arg(
+        place, testCode(constantTest(qualifier.quantifier, qualifier.test, qualifier.values)));
 }
 
 bool needsRule(const Source &source, const Assignment &assignment, const Scope &scope)
@@ -382,26 +395,59 @@ struct ConditionScript
     }
 };
 
+// Returns the expression for the texts that a condition on a field tests.
+Result<QString> testedFieldScript(const Condition &condition, const Scope &scope)
+{
+    const Path &path = condition.subject.field;
+    const bool isFormer = condition.meaning == Meaning::Former;
+    const bool takesSegment = !isFormer && scope.table.inbound.kind == Format::Kind::Hl7;
+    ASSIGN_OR_RETURN(
+        const QString field,
+        reference(path, takesSegment ? PathUse::Whole : PathUse::Field, Side::Source, scope));
+    if (isFormer) {
+        const bool comparesCodes = condition.test <= Condition::Test::NoneOf
+            && condition.values != QStringList(QString());
+        return u"Mapping.%1(%2)"_s.arg(comparesCodes ? u"codesOf"_s : u"textsOf"_s, field);
+    }
+
+    std::vector<TestCode> selections;
+    for (const Qualifier &qualifier : condition.where) {
+        RETURN_IF_ERROR(checkQualifier(qualifier, path, scope));
+        if (field.startsWith(u"matchedItem")
+            && qualifier.up + scope.matchedList.size() > path.size())
+            return invalid(u"the field after \"where\" must be in the item that is tested"_s);
+        TestCode &test = selections.emplace_back(
+            constantTest(qualifier.quantifier, qualifier.test, qualifier.values));
+        test.up = qualifier.up;
+        test.key = qualifier.key;
+    }
+    return u"Mapping.conditions.valuesOf(%1%2)"_s.arg(field, selectionsCode(path, selections));
+}
+
 Result<ConditionScript> conditionScript(const Condition &condition, const Scope &scope)
 {
     QString values;
     if (condition.subject.kind == Source::Kind::Field) {
-        ASSIGN_OR_RETURN(const QString field,
-                         reference(condition.subject.field, PathUse::Field, Side::Source, scope));
-        // A code is the first text of its field, but a field is empty only if all of it is.
-        const bool comparesCodes = condition.test <= Condition::Test::NoneOf
-            && condition.values != QStringList(QString());
-        values = u"Mapping.%1(%2)"_s.arg(comparesCodes ? u"codesOf"_s : u"textsOf"_s, field);
+        ASSIGN_OR_RETURN(values, testedFieldScript(condition, scope));
     } else {
         ASSIGN_OR_RETURN(const QString value, sourceScript(condition.subject, scope, Reading::All));
         values = u"[%1]"_s.arg(value);
     }
     if (condition.quantifier == Quantifier::First)
         return invalid(u"the condition must test any or every value"_s);
-    return ConditionScript{u"var testedValues = %1;"_s.arg(values),
-                           u"Mapping.holds(testedValues, '%1', '%2', [%3])"_s.arg(
-                               condition.quantifier == Quantifier::Any ? u"any"_s : u"every"_s,
-                               testText(condition.test), literals(condition.values))};
+
+    const QString reading = u"var testedValues = %1;"_s.arg(values);
+    if (condition.meaning == Meaning::Former) {
+        return ConditionScript{reading,
+                               u"Mapping.holds(testedValues, '%1', '%2', [%3])"_s.arg(
+                                   condition.quantifier == Quantifier::Any ? u"any"_s : u"every"_s,
+                                   QLatin1String(formerTestNames[int(condition.test)]),
+                                   literals(condition.values))};
+    }
+    return ConditionScript{
+        reading,
+        u"Mapping.conditions.holds(testedValues, %1)"_s.arg(
+            testCode(constantTest(condition.quantifier, condition.test, condition.values)))};
 }
 
 // The later rows of a loop must still have their items.

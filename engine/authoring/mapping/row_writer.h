@@ -28,6 +28,9 @@ inline constexpr std::pair<Source::Pick, const char *> pickWords[] = {
     {Source::Pick::Match, "match"},
     {Source::Pick::MatchOrNone, "match or none"}};
 
+/// The name of each ConditionTest in the script of a condition of the Former meaning.
+inline constexpr const char *formerTestNames[] = {"=", "!=", "contains", "does not contain"};
+
 /// Returns a text such as `'OBX', 0, 'OBX.5'`. Current items have no index in it.
 QString pathKeys(const Path &path);
 

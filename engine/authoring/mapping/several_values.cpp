@@ -183,21 +183,32 @@ bool mayJoinSilently(const Assignment &assignment, const Table &table)
     });
 }
 
-Path qualifierField(const Source &source)
+Path qualifierField(const Path &field, const Qualifier &qualifier)
 {
-    const auto &[up, key, value] = source.qualifier;
-    Path path = firstParts(source.field, source.field.size() - std::min(up, source.field.size()));
-    path.insert(path.end(), key.begin(), key.end());
+    Path path = firstParts(field, field.size() - std::min(qualifier.up, field.size()));
+    path.insert(path.end(), qualifier.key.begin(), qualifier.key.end());
     return path;
 }
 
+Path qualifierField(const Source &source)
+{
+    return qualifierField(source.field, source.qualifier);
+}
+
 Qualifier qualifierFor(const Path &field, const Path &key, const QString &value)
+{
+    return qualifierFor(field, key, Qualifier{.values = {value}});
+}
+
+Qualifier qualifierFor(const Path &field, const Path &key, Qualifier like)
 {
     const auto [own, others] = std::ranges::mismatch(
         field, key, [](const PathPart &one, const PathPart &other) {
             return one.name == other.name && (other.index < 0 || other.index == one.index);
         });
-    return {size_t(field.end() - own), {others, key.end()}, value};
+    like.up = size_t(field.end() - own);
+    like.key = {others, key.end()};
+    return like;
 }
 
 } // namespace millrace::authoring::mapping

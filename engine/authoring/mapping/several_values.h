@@ -37,9 +37,13 @@ int keptPartLevels(const Assignment &assignment, const Table &table);
 /// message that its format allows.
 bool mayJoinSilently(const Assignment &assignment, const Table &table);
 
-/// Returns the whole path of the field that the qualifier of `source` compares.
+/// Returns the whole path of the field that `qualifier` compares to select the items of `field`.
+Path qualifierField(const Path &field, const Qualifier &qualifier);
+/// Likewise, for the qualifier of `source`.
 Path qualifierField(const Source &source);
 /// Returns the qualifier that selects the items of `field` in which `key` is `value`.
 Qualifier qualifierFor(const Path &field, const Path &key, const QString &value);
+/// Returns a qualifier with the test of `like` that selects the items of `field` by `key`.
+Qualifier qualifierFor(const Path &field, const Path &key, Qualifier like);
 
 } // namespace millrace::authoring::mapping

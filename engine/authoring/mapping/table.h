@@ -6,6 +6,7 @@
 /// values. See docs/internals/mapping_table.md.
 
 #include "engine/model/config/property_tree.h"
+#include "engine/model/matching/condition_text.h"
 #include "engine/model/message/data_format.h"
 
 #include <QStringList>
@@ -37,13 +38,25 @@ struct PathPart
 /// - JSON: keys. A part with an index is an array.
 using Path = std::vector<PathPart>;
 
+using millrace::Quantifier;
+
+/// How a condition reads a field. A saved condition keeps its meaning until it is edited.
+enum class Meaning {
+    Current, ///< As docs/reference/conditions.md describes it.
+    /// As up to version 1.5, which compared a value only with the first text of the field.
+    Former,
+};
+
 /// Selects items by another of their fields, as in "PID-3.1 where PID-3.5 is MR". It is relative to
 /// the source, and so follows that into and out of loops.
 struct Qualifier
 {
     size_t up = 0; ///< The number of parts at the end of the source that are inside the item.
     Path key = {}; ///< From the item to the field that is compared.
-    QString value = {};
+    QStringList values = {};
+    ConditionTest test = ConditionTest::OneOf;
+    Quantifier quantifier = Quantifier::Any; ///< Among the values of `key` in one item.
+    Meaning meaning = Meaning::Current; ///< A Former one is always OneOf, with one value.
 
     bool operator==(const Qualifier &) const = default;
 };
@@ -120,23 +133,18 @@ struct Conversion
     bool operator==(const Conversion &) const = default;
 };
 
-/// Which values of a field must pass a test. No items count as one empty value.
-enum class Quantifier {
-    First, ///< In a table, only the loops of versions up to 1.4 have this.
-    Any,
-    Every,
-};
-
-/// Decides whether a row runs, or selects the items of a loop. A code is the first text of its
-/// field. To test for an empty field, compare it with an empty text. See conditions.h.
+/// Decides whether a row runs, or selects the items of a loop. To test for an empty field, compare
+/// it with an empty text. See conditions.h.
 struct Condition
 {
-    enum class Test { OneOf, NoneOf, Contains, ContainsNone };
+    using Test = ConditionTest;
 
     Source subject;
     Test test = Test::OneOf;
     QStringList values = {};
-    Quantifier quantifier = Quantifier::First;
+    Quantifier quantifier = Quantifier::First; ///< First is always of the Former meaning.
+    std::vector<Qualifier> where = {}; ///< Relative to the subject, the outermost first.
+    Meaning meaning = Meaning::Current;
 
     bool operator==(const Condition &) const = default;
 };

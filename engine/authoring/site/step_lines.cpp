@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/site/step_lines.h"
 
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/authoring/mapping/row_text.h"
+#include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/steps.h"
+#include "engine/authoring/rule_label.h"
 #include "engine/model/config/script_elements.h"
 #include "engine/model/secrets/credentials.h"
 
@@ -48,23 +51,41 @@ QString operandText(const QString &expression, RuleValues values)
     return isShownValue(text, values) ? text : omittedValue;
 }
 
-QString conditionText(const PropertyTree &element, RuleValues values)
+// Returns the Values of a rule without code, and without constants unless they are wanted.
+QStringList censoredOperands(QStringList operands, RuleValues values)
 {
-    static const QMap<QString, QString> tests{
-        {u"EXISTS"_s, u"exists"_s},     {u"NOT_EXIST"_s, u"does not exist"_s},
-        {u"EQUALS"_s, u"equals"_s},     {u"NOT_EQUAL"_s, u"does not equal"_s},
-        {u"CONTAINS"_s, u"contains"_s}, {u"NOT_CONTAIN"_s, u"does not contain"_s}};
-    const QString test = element.trimmed("condition", u"EXISTS"_s);
-    values = valuesBeside(element.string("field"), values);
-    QStringList operands;
-    if (const PropertyTree *list = element.child("values"); list && !test.contains(u"EXIST")) {
-        for (const PropertyTree &value : list->children)
-            operands << operandText(QString::fromUtf8(value.text), values);
+    for (QString &operand : operands) {
+        const QString text = operandText(operand, values);
+        const bool isText = mapping::comparedValueIn(operand).kind == ComparedValue::Kind::Text;
+        if (isText && !isShownValue(operand, values))
+            operand = mapping::literal(omittedValue);
+        else if (!isText)
+            operand = text;
     }
-    return u"%1 %2 %3"_s
-        .arg(operandText(element.string("field"), values), tests.value(test, u"?"_s),
-             operands.join(u", "_s))
-        .trimmed();
+    return operands;
+}
+
+QString censoredCondition(PropertyTree element, RuleValues values)
+{
+    if (std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(element)) {
+        *rule = rule->updated();
+        const auto censor = [&](mapping::FieldTest &test) {
+            test.values = censoredOperands(test.values,
+                                           valuesBeside(mapping::pathText(test.field), values));
+        };
+        censor(rule->test);
+        std::ranges::for_each(rule->where, censor);
+        return rule->label().replace(u'=' + omittedCode, omittedCode);
+    }
+
+    const QString field = element.string("field");
+    mapping::setComparedValues(
+        element, censoredOperands(mapping::comparedValuesOf(element), valuesBeside(field, values)));
+    if (operandText(mapping::withoutGuards(field), values) == omittedCode)
+        element.set("field", omittedCode.toUtf8());
+    else if (operandText(field, RuleValues::Omitted) == omittedValue)
+        element.set("field", operandText(field, values).toUtf8());
+    return authoring::conditionLabelOf(element).replace(u'=' + omittedCode, omittedCode);
 }
 
 QString destinationSetText(const PropertyTree &step)
@@ -86,9 +107,9 @@ QString elementText(const PropertyTree &element, RuleValues values)
 {
     const QString kind = QString::fromUtf8(element.name).section(u'.', -1);
     if (kind == u"RuleBuilderRule")
-        return conditionText(element, values);
+        return censoredCondition(element, values);
     if (kind == u"DestinationSetFilterStep")
-        return destinationSetText(element) + u" if "_s + conditionText(element, values);
+        return destinationSetText(element) + u" if "_s + censoredCondition(element, values);
     if (kind.startsWith(u"Iterator"))
         return u"For each "_s + operandText(element.string("properties/target"), values);
     if (kind == u"MessageBuilderStep")
@@ -148,13 +169,19 @@ private:
             value = omittedValue;
     }
 
+    void censor(QStringList &values) const
+    {
+        for (QString &value : values)
+            censor(value);
+    }
+
     void censor(mapping::Source &source) const
     {
         if (source.kind == mapping::Source::Kind::Expression)
             source.text = omittedCode;
         if (source.kind == mapping::Source::Kind::Constant)
             censor(source.text);
-        censor(source.qualifier.value);
+        censor(source.qualifier.values);
     }
 
     void censor(mapping::Conversion &conversion) const
@@ -175,8 +202,9 @@ private:
         if (!condition)
             return;
         censor(condition->subject);
-        for (QString &value : condition->values)
-            censor(value);
+        censor(condition->values);
+        for (mapping::Qualifier &qualifier : condition->where)
+            censor(qualifier.values);
     }
 
     const RuleValues m_values;

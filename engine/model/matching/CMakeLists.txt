@@ -4,6 +4,7 @@ millrace_add_module(millrace_matching
         millrace_model
     SOURCES
         base64_runs.cpp
+        condition_text.cpp
         field_change_terms.cpp
         field_search.cpp
         field_stage.cpp

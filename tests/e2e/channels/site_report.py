@@ -254,7 +254,7 @@ def secrets_and_code_are_left_out(box):
     page = report(box)
     expect(page.count("<h2 id="), len(files) + 1)
     expect(re.findall(".{0,80}(?:SECRET|VALUE).{0,20}", page), [])
-    for text in "HTTPS shown.test/path</td><td>Yes", "HTTPS ${base}/path<", "msg['PID'] equals …":
+    for text in "HTTPS shown.test/path</td><td>Yes", "HTTPS ${base}/path<", "PID is &quot;…&quot;":
         assert text in page, text
 
     page = report(box, "--include-values")

@@ -436,7 +436,7 @@ private:
 
     static bool holdsAt(const Condition &condition, const std::vector<Place> &places)
     {
-        using enum Condition::Test;
+        using enum ConditionTest;
         const auto passes = [&](const Place &place) {
             const QString text = place.second ? place.second->text : QString();
             const bool hasPart = std::ranges::any_of(
@@ -505,7 +505,7 @@ private:
                 return false;
             const Loop reading{loop.source};
             m_passes.push_back({&reading, item, nullptr, 0});
-            const auto &[subject, test, values, quantifier] = *loop.condition;
+            const auto &[subject, test, values, quantifier, where, meaning] = *loop.condition;
             if (quantifier != Quantifier::First) {
                 const bool isChosen = holds(loop.condition);
                 m_passes.pop_back();

@@ -13,7 +13,6 @@ millrace_add_module(millrace_ui_document AUTOMOC COLD
         channel_documents.cpp
         channel_edits.cpp
         data_type_edits.cpp
-        field_rule.cpp
         follow_ups.cpp
         iterator_indexes.cpp
         step_edits.cpp

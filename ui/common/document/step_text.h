@@ -5,19 +5,17 @@
 /// Short descriptions of rules and steps for lists and tables. The functions are thread-safe and
 /// accept incomplete and unknown steps.
 
+#include "engine/authoring/rule_label.h"
 #include "engine/model/config/channel_config.h"
 #include "ui/common/document/step_edits.h"
 
 namespace millrace::ui {
 
-/// Abbreviates a field access, such as msg['PID']['PID.3']['PID.3.1'].toString() to "PID-3.1". For
-/// any other expression, returns its first line.
-QString expressionText(const QString &expression);
-/// Like expressionText(), but counts HL7 repetitions from 1, as the Message Browser does.
-QString fieldLabel(const QString &expression);
-/// Like fieldLabel(), but names the first item only of a segment or field that may repeat.
-QString positionLabel(const QString &expression);
-/// Returns what the step does, such as "MSH-9.1 is ORU", "mrn ← PID-3.1" or "JavaScript, 18 lines".
+using authoring::expressionText;
+using authoring::fieldLabel;
+using authoring::positionLabel;
+
+/// Returns what the step does, such as `MSH-9 is "ORU"`, "mrn ← PID-3.1" or "JavaScript, 18 lines".
 /// `channel` supplies destination names.
 QString stepSummary(const PropertyTree &step, const ChannelConfig &channel);
 /// Returns the name that the user gave the step. Without one, returns the first line of a script,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/viewer/pane_links.h"
 
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/base/literals.h"
 #include "ui/common/core/inline_or_async.h"
 #include "ui/common/core/message_text.h"
@@ -21,6 +22,25 @@
 namespace millrace::ui {
 
 namespace {
+
+// Returns the JavaScript of a rule. Generated code has no plain path to its field, so this makes
+// one.
+QString codeThatNamesFields(const PropertyTree &rule)
+{
+    const std::optional<authoring::mapping::FieldRule> generated = authoring::mapping::fieldRuleOf(
+        rule);
+    if (!generated)
+        return rule.string("field") + rule.string("script") + rule.string("properties/target");
+    if (generated->expectsSeveral) // No single value has decided.
+        return {};
+
+    QString code = u"msg"_s;
+    for (const authoring::mapping::PathPart &part : generated->test.field) {
+        code += part.name.isEmpty() ? QString() : u"['%1']"_s.arg(part.name);
+        code += part.index < 0 ? QString() : u"[%1]"_s.arg(part.index);
+    }
+    return code;
+}
 
 enum PaneIndex : size_t {
     RawPane,
@@ -222,9 +242,8 @@ PanePart PaneLinks::noteFilter()
             if (!rules || size_t(location.index) >= rules->size())
                 continue;
             const ScriptElement &rule = (*rules)[size_t(location.index)];
-            const QString code = rule.properties.string("field") + rule.properties.string("script")
-                + rule.properties.string("properties/target");
-            const int part = testedPlace(code, m_compared->fields(index));
+            const int part = testedPlace(codeThatNamesFields(rule.properties),
+                                         m_compared->fields(index));
             if (part < 0 || !rule.name.startsWith(location.name))
                 continue;
 

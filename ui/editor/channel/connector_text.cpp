@@ -6,6 +6,7 @@
 #include "ui/common/document/step_text.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
@@ -55,12 +56,13 @@ QString filterText(const ConnectorConfig &connector, const ChannelConfig &channe
                                      : stepSummary(rule.properties, channel);
     }
 
+    static const QRegularExpression hasParts(uR"(, | or | where |\|\|)"_s);
     const QString orWord = ConnectorTextTr::tr(" or ");
     QStringList alternatives;
     for (QStringList &group : groups) {
         const bool hasAnd = group.size() > 1;
         for (QString &condition : group) {
-            if (hasAnd && (condition.contains(orWord) || condition.contains("||"_L1)))
+            if (hasAnd && condition.contains(hasParts))
                 condition = u'(' + condition + u')';
         }
         const QString all = group.join(ConnectorTextTr::tr(" and "));

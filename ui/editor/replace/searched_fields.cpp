@@ -88,9 +88,21 @@ private:
 
     void visitCondition(mapping::Condition &condition)
     {
+        const mapping::Path before = condition.subject.field;
         visitSource(condition.subject);
         for (QString &value : condition.values)
             visitText(value);
+
+        const mapping::Path &field = condition.subject.field;
+        for (mapping::Qualifier &qualifier : condition.where) {
+            const mapping::Path known = qualifierField(before, qualifier);
+            mapping::Path key = known;
+            visitPath(key, Use::Source);
+            for (QString &value : qualifier.values)
+                visitText(value);
+            if (key != known || field != before)
+                qualifier = qualifierFor(field, key, qualifier);
+        }
     }
 
     void visitAssignment(mapping::Assignment &assignment)
@@ -128,8 +140,9 @@ private:
             return;
 
         visitPath(key, Use::Source);
-        visitText(source.qualifier.value);
-        source.qualifier = qualifierFor(source.field, key, source.qualifier.value);
+        for (QString &value : source.qualifier.values)
+            visitText(value);
+        source.qualifier = qualifierFor(source.field, key, source.qualifier);
     }
 
     void visitPath(mapping::Path &path, Use use)
@@ -255,8 +268,8 @@ QString withOtherField(QString expression, const QString &notation)
 {
     static const QRegularExpression indexVariable(uR"(\[[A-Za-z_]\w*\])"_s);
     static const QRegularExpression name(uR"((?<=\[['"])[\w.]+(?=['"]\]))"_s);
-    if (const std::optional<FieldRule> rule = readFieldRule(expression))
-        return withRuleField(*rule, notation);
+    if (const std::optional<mapping::FieldRule> rule = mapping::readFieldRule(expression))
+        return withRuleLabel(*rule, notation);
     const std::optional<FieldDrag> field = hl7RuleField(QString(notation).remove(indexVariable));
     if (!field)
         return {};
@@ -319,7 +332,8 @@ std::vector<DocumentField> searchedFields(const PropertyTree &document)
             || generated.contains(stepAround(field, document)))
             continue;
         field.secret.clear();
-        fields.push_back(field);
+        if (!mapping::readFieldRule(field.text)) // Such a rule is found by its label.
+            fields.push_back(field);
 
         field.text = field.kind == DocumentField::Kind::Expression ? hl7RuleNotation(field.text)
                                                                    : QString();

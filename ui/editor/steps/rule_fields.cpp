@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/field_search.h"
 #include "ui/common/document/step_text.h"
 #include "ui/editor/steps/mapping_table/row_text.h"
 #include "ui/editor/steps/typed_values.h"
@@ -17,7 +18,10 @@ namespace millrace::ui {
 
 namespace {
 
-using mapping::Quantifier;
+using mapping::FieldRule;
+using mapping::fieldRuleOf;
+using mapping::FieldTest;
+using mapping::Meaning;
 
 bool isHl7Rule(const FieldRule &rule)
 {
@@ -28,26 +32,24 @@ bool isHl7Rule(const FieldRule &rule)
 mapping::Path hl7RulePath(const QString &notation)
 {
     // A script knows no groups, and a name in lower case is a variable.
-    Result<mapping::Path> path = readField(
+    const Result<mapping::Path> path = readField(
         notation, {{mapping::Format::Kind::Hl7}, {}, {}, mapping::PathPart::single});
     if (!path || notation.contains(u'/') || notation != notation.toUpper())
         return {};
     const QString segment = path->front().name;
     if (!segment.startsWith(u'Z') && Hl7Names().segment(segment).isEmpty())
         return {};
-
-    // Only the delimiters have their text directly in the field. A component stands for its first
-    // subcomponent.
-    const QString name = path->back().name;
-    if (path->size() == 2 && name != u"MSH.1" && name != u"MSH.2")
-        path->push_back({name + u".1"_s});
-    else if (path->size() == 4 && name.endsWith(u".1"))
-        path->pop_back();
     return *path;
 }
 
-FieldDrag hl7FieldAt(const mapping::Path &path)
+// Returns the plain E4X for the first text at `path`.
+FieldDrag hl7FieldAt(mapping::Path path)
 {
+    // The code for a component reads its first subcomponent.
+    path = firstTextOf(path, mapping::Format::Kind::Hl7);
+    if (path.size() == 4 && path.back().name.endsWith(u".1"))
+        path.pop_back();
+
     // Without an index, a sender that repeats something would make the rule compare XML.
     FieldDrag field;
     field.path = u"msg"_s;
@@ -72,14 +74,13 @@ mapping::Path rulePath(const QString &typed, const RuleContext &context)
 {
     const mapping::Format &format = context.formats.inbound;
     if (format.kind == mapping::Format::Kind::Hl7)
-        return hl7RulePath(typed);
+        return hl7RulePath(isFieldName(typed) && typed.contains(u'-') ? typed.toUpper() : typed);
 
-    const Result<mapping::Path> path = readField(
-        typed, {format, context.fields, {}, mapping::PathPart::single});
+    const Result<mapping::Path> path = readTestedField(typed, {format, context.fields});
     if (!path)
         return {};
-    const bool isKnown = typed.startsWith(u"$.") || typed.startsWith(u"$[")
-        || typed.startsWith(u"/*/")
+    const bool hasRoot = typed.startsWith(u'$') || typed.startsWith(u"/*/");
+    const bool isKnown = (hasRoot && FieldSelector::parse(typed))
         || std::ranges::any_of(context.fields, [&path](const mapping::Path &known) {
                              return hasNamesOf(known, *path, path->size());
                          });
@@ -134,44 +135,80 @@ void alignSelections(FieldRule &rule)
                 key.field[at].index = field[at].index;
         }
     }
-    std::ranges::stable_sort(
-        rule.where, {}, [&field](const FieldTest &key) { return sharedParts(field, key.field); });
+    std::ranges::stable_sort(rule.where, {}, [&](const FieldTest &key) {
+        return rule.meaning == Meaning::Former ? sharedParts(field, key.field)
+                                               : selectedLength(field, key.field, rule.format);
+    });
 }
 
-// Reads a field with its selections. The condition of the result is not set.
-std::optional<FieldRule> readTypedRule(const QString &typed, const RuleContext &context)
+ConditionSyntax ruleSyntaxIn(const RuleContext &context)
 {
-    const QStringList parts = splitOutsideQuotes(typed.trimmed(), u" where "_s);
-    FieldRule rule{context.formats.inbound, {rulePath(parts.front(), context)}};
-    if (rule.test.field.empty() || parts.size() > 2)
-        return std::nullopt;
+    // A segment alone can be tested, but as a value it is a text such as "ROL".
+    const auto isField = [&context](const QString &text) {
+        const size_t shortest = context.formats.inbound.kind == mapping::Format::Kind::Hl7 ? 2 : 1;
+        return rulePath(text, context).size() >= shortest;
+    };
+    return {isField, ConditionSyntax::Values::TextsAndScripts};
+}
 
-    for (const QString &text :
-         parts.size() == 2 ? splitOutsideQuotes(parts.back(), u" and "_s) : QStringList()) {
-        const std::optional<TypedComparison> comparison = splitComparison(text);
-        if (!comparison)
-            return std::nullopt;
-        FieldTest key{rulePath(comparison->field, context), comparison->condition};
+// What the Field of a rule says.
+struct TypedRule
+{
+    FieldRule rule;
+    bool hasTest = false; // Whether it is a whole condition, and not only a field.
+    std::optional<Quantifier> quantifier = {};
+};
+
+// Returns whether the text before the operator or `where` is the name of a field.
+bool beginsWithField(const QString &typed, const RuleContext &context)
+{
+    const QString head = splitOutsideQuotes(typed, u" where "_s).front();
+    const Result<WrittenCondition> condition = parseCondition(
+        head, {ruleSyntaxIn(context).isField, ConditionSyntax::Values::AlwaysTexts});
+    return !rulePath(head, context).empty()
+        || (condition && !rulePath(condition->comparison.field, context).empty());
+}
+
+// Reads a field with its selections, or a whole condition. Fails with NotFound if `typed` is
+// JavaScript, and with Invalid if it is a condition that cannot be accepted.
+Result<TypedRule> readTypedRule(const QString &typed, const RuleContext &context)
+{
+    if (!beginsWithField(typed, context))
+        return Error{ErrorCode::NotFound, {}};
+
+    const QStringList parts = splitOutsideQuotes(typed, u" where "_s);
+    TypedRule read{{context.formats.inbound, {rulePath(parts.front(), context)}}};
+    FieldRule &rule = read.rule;
+    WrittenCondition written;
+    if (rule.test.field.empty()) {
+        ASSIGN_OR_RETURN(written, parseCondition(typed, ruleSyntaxIn(context)));
+        rule.test = FieldTest::of(rulePath(written.comparison.field, context), written.comparison);
+        read.hasTest = true;
+        read.quantifier = written.comparison.quantifier;
+    } else if (parts.size() > 1) {
+        ASSIGN_OR_RETURN(written.where,
+                         parseSelections(parts.mid(1).join(u" where "_s), ruleSyntaxIn(context)));
+    }
+
+    for (const WrittenComparison &selection : written.where) {
+        const mapping::Path key = rulePath(selection.field, context);
         // The rule cannot tell which segment of another name belongs to its own.
-        if (key.field.empty() || (isHl7Rule(rule) && !hasNamesOf(key.field, rule.test.field, 1)))
-            return std::nullopt;
-
-        // "or" separates values. A whole comparison after it must not be taken for one.
-        const QStringList alternatives = splitOutsideQuotes(comparison->values, u" or "_s);
-        const auto isComparison = [&context](const QString &alternative) {
-            const std::optional<TypedComparison> other = splitComparison(alternative.trimmed());
-            return other && !rulePath(other->field, context).empty();
-        };
-        if (std::ranges::any_of(alternatives.mid(1), isComparison))
-            return std::nullopt;
-        if (!comparison->values.isEmpty())
-            key.values = ruleValues(alternatives.join(u','), {});
-        key.quantifier = comparison->quantifier.value_or(key.usualQuantifier());
-        rule.where.push_back(key);
+        if (key.empty() || (isHl7Rule(rule) && !hasNamesOf(key, rule.test.field, 1)))
+            return notInSameItem();
+        rule.where.push_back(FieldTest::of(key, selection));
     }
     alignSelections(rule);
     rule.expectsSeveral = !openLists(rule.test.field, context).empty();
-    return rule;
+    return read;
+}
+
+// Returns the field of `rule` with what follows it, as in `OBX-5 where OBX-3 is "K"`.
+QString ruleFieldText(const FieldRule &rule)
+{
+    const WrittenCondition written = rule.written();
+    return written.where.empty()
+        ? written.comparison.field
+        : u"%1 where %2"_s.arg(written.comparison.field, selectionsLabel(written.where));
 }
 
 // Also reads the guarded code for one HL7 value.
@@ -186,9 +223,10 @@ std::optional<FieldRule> ruleOfStep(const PropertyTree &step, const RuleContext 
     if (field.empty() || !context.iterators.empty() || !openLists(field, context).empty()
         || context.formats.inbound.kind != mapping::Format::Kind::Hl7)
         return std::nullopt;
-    FieldTest test{field, step.value("condition", "EXISTS").trimmed(), comparedValuesOf(step)};
+    FieldTest test{field, step.value("condition", "EXISTS").trimmed(),
+                   mapping::comparedValuesOf(step)};
     test.quantifier = test.usualQuantifier();
-    return FieldRule{context.formats.inbound, test, {}, false};
+    return FieldRule{context.formats.inbound, test, {}, false, Meaning::Former};
 }
 
 // What makes a rule test the item that an earlier rule has found.
@@ -202,7 +240,10 @@ struct SameItem
 std::optional<SameItem> sameItemFor(const FieldRule &rule, const RuleContext &context)
 {
     const mapping::Path &field = rule.test.field;
-    for (const FieldRule &earlier : context.earlier) {
+    for (const FieldRule &saved : context.earlier) {
+        if (rule.meaning == Meaning::Former && saved.meaning == Meaning::Current)
+            continue;
+        const FieldRule earlier = rule.meaning == Meaning::Former ? saved : saved.updated();
         size_t length = sharedParts(field, earlier.test.field);
         while (isHl7Rule(rule) && length > 0
                && (field[length - 1].index >= 0 || !mapping::mayRepeatInHl7(field[length - 1])))
@@ -210,13 +251,14 @@ std::optional<SameItem> sameItemFor(const FieldRule &rule, const RuleContext &co
         if (length == 0 || !rule.expectsSeveral)
             continue;
 
-        FieldRule selected{rule.format, rule.test, earlier.where};
+        FieldRule selected{rule.format, rule.test, earlier.where, true, rule.meaning};
         FieldTest &own = selected.where.emplace_back(earlier.test);
         if (isHl7Rule(rule) && openLists(own.field, {{rule.format, {}}}, length).empty())
             own.quantifier = own.usualQuantifier();
         alignSelections(selected);
         return SameItem{rule.nameOf(firstParts(field, length)), selected.where,
-                        field == earlier.test.field};
+                        firstTextOf(field, rule.format.kind)
+                            == firstTextOf(earlier.test.field, rule.format.kind)};
     }
     return std::nullopt;
 }
@@ -281,6 +323,17 @@ QString expressionInIterators(const QString &typed, const RuleContext &context)
     return ruleExpressionIn(context.fieldAt(*path), context.iterators);
 }
 
+// Returns `step` with the Field, Condition and Values of `other`.
+PropertyTree withConditionOf(const PropertyTree &other, PropertyTree step)
+{
+    for (const char *name : {"field", "condition"}) {
+        if (other.child(name))
+            step.set(name, other.value(name));
+    }
+    mapping::setComparedValues(step, mapping::comparedValuesOf(other));
+    return step;
+}
+
 // Takes the conditions of earlier rules out of the rules from row `first` on.
 RuleFollowers detachFollowers(PropertyTree &document, const StepList &list, int first)
 {
@@ -308,8 +361,16 @@ void attachFollowers(PropertyTree &document, const StepList &list, const RuleFol
     for (const int row : followers) {
         PropertyTree *step = stepElement(document, list, {row});
         std::optional<FieldRule> rule = step ? fieldRuleOf(*step) : std::nullopt;
-        if (const auto same = rule ? sameItemFor(*rule, ruleContextAt(document, list, {row}))
-                                   : std::nullopt) {
+        if (!rule)
+            continue;
+
+        // A rule from version 1.5 cannot repeat a condition that the user has written since.
+        const RuleContext context = ruleContextAt(document, list, {row});
+        const auto updated = sameItemFor(rule->updated(), context);
+        const auto former = sameItemFor(*rule, context);
+        if (updated && (!former || former->where.size() != updated->where.size()))
+            *rule = rule->updated();
+        if (const auto same = sameItemFor(*rule, context)) {
             addSelections(*rule, *same);
             setFieldRule(*step, *rule);
         }
@@ -327,39 +388,25 @@ std::optional<FieldDrag> hl7RuleField(const QString &notation)
 QString hl7RuleNotation(const QString &expression)
 {
     static const QRegularExpression field(uR"(^[A-Z][A-Z0-9]{2}(\[\w+\])?-\d+(\[\w+\])?[\d.]*$)"_s);
-    if (const std::optional<FieldRule> rule = readFieldRule(expression))
-        return isHl7Rule(*rule) ? ruleFieldText(*rule) : QString();
+    if (const std::optional<FieldRule> rule = mapping::readFieldRule(expression))
+        return conditionLabel(rule->written());
     QString label = fieldLabel(expression);
     return label.contains(field) && label != expression.trimmed() ? label.remove(u"[1]"_s)
                                                                   : QString();
 }
 
-QString ruleFieldText(const FieldRule &rule)
+QString withRuleLabel(const FieldRule &rule, const QString &text)
 {
-    QStringList selections;
-    for (const FieldTest &key : rule.where) {
-        QStringList values;
-        for (const QString &value : key.values)
-            values << shownRuleValue(value);
-        if (values.isEmpty() && !key.condition.contains("EXIST"))
-            values << shownValue({});
-        TypedComparison comparison{{}, rule.nameOf(key.field), key.condition, values.join(u", "_s)};
-        if (key.quantifier != key.usualQuantifier())
-            comparison.quantifier = key.quantifier;
-        selections << comparison.text();
-    }
-    const QString name = rule.nameOf(rule.test.field);
-    return selections.isEmpty() ? name : u"%1 where %2"_s.arg(name, selections.join(u" and "_s));
-}
-
-QString withRuleField(const FieldRule &rule, const QString &text)
-{
-    std::optional<FieldRule> changed = readTypedRule(text, {{rule.format, {}}});
-    if (!changed)
+    // Without a sample, only the rule itself tells which columns there are and what repeats.
+    RuleContext context{{rule.format, {}}, {rule.test.field}};
+    for (const FieldTest &key : rule.where)
+        context.fields.push_back(key.field);
+    Result<TypedRule> changed = readTypedRule(text, context);
+    if (!changed || !changed->hasTest)
         return {};
-    changed->test = {changed->test.field, rule.test.condition, rule.test.values,
-                     rule.test.quantifier};
-    return fieldRuleCode(*changed);
+    if (!isHl7Rule(rule))
+        changed->rule.expectsSeveral = rule.expectsSeveral;
+    return fieldRuleCode(changed->rule);
 }
 
 RuleContext ruleContextAt(const PropertyTree &document, const StepList &list, const StepPath &path)
@@ -402,6 +449,10 @@ PropertyTree shownRule(PropertyTree step, const RuleContext &context)
         if (const QString code = step.string("field"); shownExpression(code) != code) {
             step.set("field", shownExpression(code).toUtf8());
             step.set("fieldName", step.value("field"));
+        } else if (const Result<TypedRule> typed = readTypedRule(refusedText(code), context);
+                   !typed && typed.error().code == ErrorCode::Invalid) {
+            step.set("field", refusedText(code).toUtf8());
+            step.set("fieldProblem", typed.error().message.toUtf8());
         }
         return step;
     }
@@ -414,11 +465,11 @@ PropertyTree shownRule(PropertyTree step, const RuleContext &context)
             removeSelections(*rule, *same);
     }
     step.set("field", ruleFieldText(*rule).toUtf8());
-    step.set("fieldName", rule->nameOf(rule->test.field).toUtf8());
+    step.set("fieldName", rule->written().comparison.field.toUtf8());
     if (const QByteArray items = itemsChoiceOf(*rule, context); !items.isEmpty())
         step.set("items", items);
     step.set("condition", rule->test.condition);
-    setComparedValues(step, rule->test.values);
+    mapping::setComparedValues(step, rule->test.values);
     return step;
 }
 
@@ -435,29 +486,45 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
         if (items == "POSITION")
             choices.quantifier.reset();
     }
-    if (const QByteArray answer = choiceOf("sameItem"); !answer.isEmpty())
+    const QByteArray answer = choiceOf("sameItem");
+    if (!answer.isEmpty())
         choices.testsSameItem = answer == "true";
     std::erase_if(edited.children, [](const PropertyTree &child) {
-        return QByteArrayList{"items", "sameItem", "sharedItem", "fieldName"}.contains(child.name);
+        return QByteArrayList{"items", "sameItem", "sharedItem", "fieldName", "fieldProblem"}
+            .contains(child.name);
     });
 
     const QString typed = edited.string("field");
     const bool keepsField = typed == shown.string("field");
-    std::optional<FieldRule> rule;
-    if (keepsField)
-        rule = ruleOfStep(before, context);
-    else if (context.iterators.empty())
-        rule = readTypedRule(typed, context);
-    if (!rule) {
-        if (keepsField)
-            edited.set("field", before.value("field"));
-        else if (!context.iterators.empty())
-            edited.set("field", expressionInIterators(typed, context).toUtf8());
+    const bool keepsTest = edited.value("condition") == shown.value("condition")
+        && mapping::comparedValuesOf(edited) == mapping::comparedValuesOf(shown);
+    if (keepsField && keepsTest && items.isEmpty() && answer.isEmpty())
+        return withConditionOf(before, edited);
+
+    std::optional<FieldRule> rule = keepsField ? ruleOfStep(before, context) : std::nullopt;
+    if (rule) {
+        if (shown.value("sameItem") == "true")
+            removeSelections(*rule, *sameItemFor(*rule, context));
+        *rule = rule->updated();
+    } else if (keepsField) {
+        edited.set("field", before.value("field"));
         return edited;
+    } else if (!context.iterators.empty()) {
+        edited.set("field", expressionInIterators(typed, context).toUtf8());
+        return edited;
+    } else if (const Result<TypedRule> read = readTypedRule(typed, context); !read) {
+        if (read.error().code == ErrorCode::Invalid)
+            edited.set("field", refusedCode(typed).toUtf8());
+        return edited;
+    } else {
+        rule = read->rule;
+        if (read->hasTest) {
+            edited.set("condition", rule->test.condition);
+            mapping::setComparedValues(edited, rule->test.values);
+            choices.quantifier = read->quantifier;
+        }
     }
 
-    if (keepsField && shown.value("sameItem") == "true")
-        removeSelections(*rule, *sameItemFor(*rule, context));
     if (!items.isEmpty())
         chooseItems(*rule, items, context);
     // One value cannot equal two codes, so two rules on one field are probably about two items.
@@ -467,22 +534,25 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
 
     FieldTest &test = rule->test;
     test.condition = edited.value("condition", "EXISTS").trimmed();
-    test.values = comparedValuesOf(edited);
+    test.values = mapping::comparedValuesOf(edited);
     // The earlier Field may have been a Boolean, but a named field gives text.
     for (QString &value : test.values) {
         if (!keepsField && (value.trimmed() == u"true" || value.trimmed() == u"false"))
             value = mapping::literal(value.trimmed());
     }
     test.quantifier = test.usualQuantifier();
-    if (rule->expectsSeveral)
+    if (rule->expectsSeveral || !rule->where.empty())
         test.quantifier = choices.quantifier.value_or(test.quantifier);
 
-    if (!isHl7Rule(*rule) || rule->expectsSeveral || !rule->where.empty())
-        setFieldRule(edited, *rule);
-    else if (keepsField && !fieldRuleOf(before))
+    // Plain E4X is easier to read in OIE, and here it means the same.
+    const bool comparesOneCode = isHl7Rule(*rule) && !rule->expectsSeveral && rule->where.empty()
+        && test.comparesPlainCodes();
+    if (comparesOneCode && keepsField && !fieldRuleOf(before))
         edited.set("field", before.value("field"));
-    else
+    else if (comparesOneCode && test.field.size() == 3)
         edited.set("field", hl7FieldAt(test.field).expression().toUtf8());
+    else
+        setFieldRule(edited, *rule);
     return edited;
 }
 
@@ -536,7 +606,7 @@ PropertyTree ruleForField(const FieldDrag &field, RuleContext context)
     if (field.isCode()) {
         rule.set("condition", "EQUALS");
         if (!field.shownValue.isEmpty())
-            setComparedValues(rule, {mapping::literal(field.shownValue)});
+            mapping::setComparedValues(rule, {mapping::literal(field.shownValue)});
     }
 
     context.fields = {field.field};
@@ -572,9 +642,10 @@ QString storedExpression(const QString &typed, const RuleContext &context)
 bool comparesComponentWithField(const PropertyTree &step)
 {
     static const QRegularExpression severalParts(uR"(^\s*(['"])[^'"]*[~^][^'"]*\1\s*$)"_s);
-    const bool isComponent = hl7RulePath(step.string("fieldName")).size() > 2
-        || hl7RuleNotation(step.string("field")).contains(u'.');
-    return isComponent && !comparedValuesOf(step).filter(severalParts).isEmpty();
+    const bool isComponent = step.child("fieldName")
+        ? hl7RulePath(step.string("fieldName")).size() > 2
+        : hl7RuleNotation(step.string("field")).contains(u'.');
+    return isComponent && !mapping::comparedValuesOf(step).filter(severalParts).isEmpty();
 }
 
 } // namespace millrace::ui

@@ -3,9 +3,9 @@
 
 /// \file
 /// Lets a Rule Builder or Destination Set Filter name a field as a row of a table does. It stores
-/// ordinary E4X for one HL7 value, and otherwise a FieldRule. Reentrant.
+/// ordinary E4X to compare one HL7 component with codes, and otherwise a FieldRule. Reentrant.
 
-#include "ui/common/document/field_rule.h"
+#include "engine/authoring/mapping/field_rule.h"
 #include "ui/common/document/step_edits.h"
 #include "ui/editor/steps/field_drag.h"
 
@@ -18,14 +18,13 @@ namespace millrace::ui {
 /// is the first item. Returns nothing if `notation` is anything else.
 std::optional<FieldDrag> hl7RuleField(const QString &notation);
 
-/// Returns the HL7 field that `expression` names, without the indexes of first items, or an empty
-/// string.
+/// Returns the HL7 field that `expression` names, without the indexes of first items, or the label
+/// of a FieldRule. Returns an empty string for anything else.
 QString hl7RuleNotation(const QString &expression);
 
-/// Returns the field of `rule` with what follows it, as in "OBX-5.1 where OBX-3.1 is K".
-QString ruleFieldText(const FieldRule &rule);
-/// Returns the code of the HL7 `rule` with the field that `text` names, or else an empty string.
-QString withRuleField(const FieldRule &rule, const QString &text);
+/// Returns the code for the label `text`, which is that of `rule` after a change. Returns an empty
+/// string if it is no condition.
+QString withRuleLabel(const mapping::FieldRule &rule, const QString &text);
 
 /// The surroundings of a rule or step. Its pointers lead into the document.
 struct RuleContext
@@ -36,7 +35,7 @@ struct RuleContext
     /// Returns the sample's field at a path. It is needed only inside Iterators.
     std::function<FieldDrag(const mapping::Path &)> fieldAt = {};
     /// The preceding rules that are joined to this one by AND and accept any item, nearest first.
-    std::vector<FieldRule> earlier = {};
+    std::vector<mapping::FieldRule> earlier = {};
 };
 /// Returns the context of the step at `path`, which need not exist yet, without a sample.
 RuleContext ruleContextAt(const PropertyTree &document, const StepList &list, const StepPath &path);
@@ -55,10 +54,11 @@ RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context);
 
 /// Returns `step` as its form shows it, with the name of its field instead of the code. Where they
 /// apply, it also has the elements `items` and `sameItem`, `sharedItem` with the name of that item,
-/// and `fieldName` if the Field is not JavaScript.
+/// `fieldName` if the Field is not JavaScript, and `fieldProblem` if it is a refused condition.
 PropertyTree shownRule(PropertyTree step, const RuleContext &context);
 /// Returns the step for `edited`, a changed result of shownRule() for `before`, and notes in
-/// `choices` what that change chooses. The code of a field that has not changed stays.
+/// `choices` what that change chooses. Its Field may be a whole condition. The code of a condition
+/// that has not changed stays.
 PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const RuleContext &context,
                         RuleChoices &choices);
 /// Replaces the step at `path`. Later rules that test the same item follow its condition.

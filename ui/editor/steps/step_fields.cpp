@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/steps/step_fields.h"
 
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
@@ -26,53 +27,55 @@ const std::vector<QByteArray> comparing{"EQUALS", "NOT_EQUAL", "CONTAINS", "NOT_
 
 std::vector<StepField> conditionFields()
 {
-    return {{"field",
-             Input::Expression,
-             StepFieldsTr::tr("Field"),
-             StepFieldsTr::tr("A field such as OBX-8 or OBX-5 where OBX-3.1 is K, or a JavaScript "
-                              "expression. You can drag a field here from the sample."),
-             {},
-             {},
-             {},
-             StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
-            {"items",
-             Input::Choice,
-             StepFieldsTr::tr("If it repeats"),
-             StepFieldsTr::tr("Which of its values must meet the condition. A message without any "
-                              "has one empty value."),
-             {{"ANY", StepFieldsTr::tr("Any value")},
-              {"EVERY", StepFieldsTr::tr("Every value")},
-              {"POSITION", StepFieldsTr::tr("The value at this position")}},
-             "items",
-             {"ANY", "EVERY", "POSITION"}},
-            {"sameItem",
-             Input::Choice,
-             StepFieldsTr::tr("The same item?"),
-             StepFieldsTr::tr("An earlier rule, joined by \"and\", tests the same repeating item."),
-             {{"true", StepFieldsTr::tr("Yes, the one that the earlier rule accepts")},
-              {"false", StepFieldsTr::tr("No, any of them")}},
-             "sameItem",
-             {"true", "false"}},
-            {"condition",
-             Input::Choice,
-             StepFieldsTr::tr("Condition"),
-             StepFieldsTr::tr("Exists and Does not exist test the length of a string, so end an "
-                              "expression with .toString()."),
-             {{"EXISTS", StepFieldsTr::tr("Exists")},
-              {"NOT_EXIST", StepFieldsTr::tr("Does not exist")},
-              {"EQUALS", StepFieldsTr::tr("Equals")},
-              {"NOT_EQUAL", StepFieldsTr::tr("Does not equal")},
-              {"CONTAINS", StepFieldsTr::tr("Contains")},
-              {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
-            {"values",
-             Input::ComparedValues,
-             StepFieldsTr::tr("Values"),
-             StepFieldsTr::tr("Texts such as A01, A04, a ${variable}, or = and a JavaScript "
-                              "expression. Any one must "
-                              "match, or none for a negated condition."),
-             {},
-             "condition",
-             comparing}};
+    return {
+        {"field",
+         Input::Expression,
+         StepFieldsTr::tr("Field"),
+         StepFieldsTr::tr("A field such as OBX-8, a whole condition such as PID-8 is empty, or a "
+                          "JavaScript expression. To select segments, add where OBX-3 is K. "
+                          "You can drag a field here from the sample."),
+         {},
+         {},
+         {},
+         StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
+        {"items",
+         Input::Choice,
+         StepFieldsTr::tr("If it repeats"),
+         StepFieldsTr::tr("Which of its values must meet the condition. A message without any "
+                          "has one empty value."),
+         {{"ANY", StepFieldsTr::tr("Any value")},
+          {"EVERY", StepFieldsTr::tr("Every value")},
+          {"POSITION", StepFieldsTr::tr("The value at this position")}},
+         "items",
+         {"ANY", "EVERY", "POSITION"}},
+        {"sameItem",
+         Input::Choice,
+         StepFieldsTr::tr("The same item?"),
+         StepFieldsTr::tr("An earlier rule, joined by \"and\", tests the same repeating item."),
+         {{"true", StepFieldsTr::tr("Yes, the one that the earlier rule accepts")},
+          {"false", StepFieldsTr::tr("No, any of them")}},
+         "sameItem",
+         {"true", "false"}},
+        {"condition",
+         Input::Choice,
+         StepFieldsTr::tr("Condition"),
+         StepFieldsTr::tr("Does not exist means that the field is empty. For JavaScript, it tests "
+                          "the length of a string, so end the expression with .toString()."),
+         {{"EXISTS", StepFieldsTr::tr("Exists")},
+          {"NOT_EXIST", StepFieldsTr::tr("Does not exist")},
+          {"EQUALS", StepFieldsTr::tr("Equals")},
+          {"NOT_EQUAL", StepFieldsTr::tr("Does not equal")},
+          {"CONTAINS", StepFieldsTr::tr("Contains")},
+          {"NOT_CONTAIN", StepFieldsTr::tr("Does not contain")}}},
+        {"values",
+         Input::ComparedValues,
+         StepFieldsTr::tr("Values"),
+         StepFieldsTr::tr("Texts such as A01, A04, a ${variable}, or = and a JavaScript "
+                          "expression. Any one must "
+                          "match, or none for a negated condition."),
+         {},
+         "condition",
+         comparing}};
 }
 
 std::vector<StepField> mappingFields()
@@ -270,6 +273,19 @@ std::optional<StepProblem> listProblem(const PropertyTree *list)
     return std::nullopt;
 }
 
+std::optional<StepProblem> comparedValuesProblem(const PropertyTree &step)
+{
+    for (const QString &value : authoring::mapping::comparedValuesOf(step)) {
+        if (const std::optional<QString> reason = refusedRuleValue(value))
+            return StepProblem{*reason};
+        if (value == u"''" && step.value("condition").contains("CONTAIN")) {
+            return StepProblem{StepFieldsTr::tr("Every field contains the empty text. To find an "
+                                                "empty field, use Does not exist.")};
+        }
+    }
+    return std::nullopt;
+}
+
 // Recognizes plain text without JavaScript syntax, such as ADT^A01, Main Street or O'Brien.
 bool looksLikeText(const QByteArray &value)
 {
@@ -290,17 +306,22 @@ bool quote(QByteArray &value)
 }
 
 // Reads the entries as if they had been typed, so that A01, A04 becomes two values.
-bool quoteComparedValues(PropertyTree &list, const QString &field, const std::set<int> &entries)
+bool quoteComparedValues(PropertyTree &list, const std::set<int> &entries)
 {
     std::vector<PropertyTree> values;
     int number = 0;
     for (const PropertyTree &entry : list.children) {
-        if (!entries.contains(++number) || !looksLikeText(entry.text)) {
+        const QString code = QString::fromUtf8(entry.text);
+        if (!entries.contains(++number) || !(looksLikeText(entry.text) || refusedRuleValue(code))) {
             values.push_back(entry);
             continue;
         }
-        for (const QString &value : ruleValues(QString::fromUtf8(entry.text), field))
-            values.push_back({entry.name, {}, value.toUtf8(), {}});
+        const QString typed = refusedRuleValue(code) ? shownRuleValue(code) : code;
+        const auto texts = parseComparedValues(typed,
+                                               {.values = ConditionSyntax::Values::AlwaysTexts});
+        for (const ComparedValue &value : *texts)
+            values.push_back(
+                {entry.name, {}, authoring::mapping::comparedValueCode(value).toUtf8(), {}});
     }
     return std::exchange(list.children, values) != values;
 }
@@ -361,9 +382,11 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     // The form shows the name of a field instead of its code.
     if ((field.path == "field" || field.path == "mapping") && step.child("fieldName"))
         return std::nullopt;
-    if (field.path == "field" && value.contains(" where ") && expressionProblem(value)) {
-        return StepProblem{StepFieldsTr::tr("After \"where\", name a field of the same segment or "
-                                            "item, as in OBX-5 where OBX-3.1 is K.")};
+    if (field.path == "field" && step.child("fieldProblem"))
+        return StepProblem{step.string("fieldProblem")};
+    if (field.input == Input::ComparedValues) {
+        if (auto problem = comparedValuesProblem(step))
+            return problem;
     }
 
     switch (field.input) {
@@ -390,8 +413,7 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
     if (!value)
         return false;
     if (field.input == Input::ComparedValues)
-        return quoteComparedValues(
-            *value, step.child("fieldName") ? QString() : step.string("field"), entries);
+        return quoteComparedValues(*value, entries);
 
     bool isChanged = entries.contains(0) && !isList(field) && quote(value->text);
     for (size_t row = 0; isList(field) && row < value->children.size(); ++row) {

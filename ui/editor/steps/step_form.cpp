@@ -343,7 +343,8 @@ void StepForm::setProblems(std::vector<ChannelProblem> problems)
 bool StepForm::isAtField(const ChannelProblem &problem, const StepField &field) const
 {
     // The stored Field of such a rule contains its values, and only those can be wrong.
-    const bool isInValues = problem.location.field == "field" && step() && fieldRuleOf(*step());
+    const bool isInValues = problem.location.field == "field" && step()
+        && mapping::fieldRuleOf(*step());
     return (isInValues ? "values" : problem.location.field) == field.path
         && isIn(problem.location, m_list)
         && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path;
@@ -355,7 +356,7 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
     for (const ChannelProblem &problem : m_problems) {
         if (!problem.is("unquoted-text"_code) || !isAtField(problem, field))
             continue;
-        const std::optional<FieldRule> rule = fieldRuleOf(*step());
+        const std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(*step());
         if (!rule)
             entries.insert(problem.location.line);
         for (int row = 0; rule && row < rule->test.values.size(); ++row) {
@@ -372,7 +373,7 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
     if (field.path == "values" && isShown(field, step) && comparesComponentWithField(step)) {
         row.problem->setKind(ErrorLine::Kind::Warning);
         row.problem->setText(
-            tr("%1 is one component, so it never contains ^ or ~. Test each component by itself.")
+            tr("%1 is one component, so it never contains ^ or ~. Test the whole field instead.")
                 .arg(step.string("fieldName", hl7RuleNotation(step.string("field")))));
         return row.problem->show();
     }

@@ -180,7 +180,7 @@ public:
         std::vector<ConnectorMessage> sources;
         for (const auto &output : result.outputs)
             sources.push_back(output.messages.at(0).connectorMessages.at(0));
-        if (qEnvironmentVariableIsSet("MILLRACE_MAPPINGS_FOLDER"))
+        if (qEnvironmentVariableIsSet("MILLRACE_MAPPINGS_FOLDER") && !sources.empty())
             writeForOie(inputs, sources);
         return sources;
     }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the conditions of rules, rows and loops, and what typed constants and drags become.
+#include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/field_rule.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "ui/common/document/data_type_edits.h"
-#include "ui/common/document/field_rule.h"
 #include "ui/common/document/table_edits.h"
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/link_button.h"
@@ -17,6 +18,7 @@
 namespace tst_conditions {
 
 using namespace millrace;
+using namespace millrace::authoring::mapping;
 using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
@@ -137,27 +139,26 @@ private Q_SLOTS:
         const QByteArrayList inputs{sample, header + potassium, header + sodium, header};
         m_editor->start(filter, sample);
         addRule(u"OBX-8"_s, Equals, u"HH"_s);
-        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8 is \"HH\""_s));
         QCOMPARE(result(), u"Would accept (tested: N, HH, '')"_s);
         QCOMPARE(verdicts(inputs), "++--");
         m_editor->choose("step.condition", DoesNotEqual);
-        QCOMPARE(m_editor->labels(), QStringList(u"no OBX-8.1 is HH"_s));
+        QCOMPARE(m_editor->labels(), QStringList(u"no OBX-8 is \"HH\""_s));
         QCOMPARE(verdicts(inputs), "--++");
         m_editor->choose("step.items", Every);
         m_editor->choose("step.items", Any);
         QCOMPARE(verdicts(inputs), "+-++");
 
         m_editor->choose("step.items", Position);
-        QCOMPARE(m_editor->labels(), QStringList(u"OBX[1]-8[1].1 is not HH"_s));
+        QCOMPARE(m_editor->labels(), QStringList(u"OBX[1]-8[1] is not \"HH\""_s));
         QCOMPARE(result(), u"Would accept (tested: N)"_s);
-        QVERIFY(!fieldRuleOf(*stepElement(m_editor->document().tree(), filter, {0})));
         m_editor->choose("step.items", Every);
         m_editor->choose("step.condition", Equals);
         m_editor->typeField(u"OBX-2 where OBX-3.1 is not PDF and OBX-5 exists"_s);
         m_editor->typeValues(u"NM, ${none}"_s);
         QCOMPARE(
             m_editor->labels().front(),
-            u"every OBX-2.1 is NM or $('none'), where OBX-3.1 is not PDF and OBX-5.1 exists"_s);
+            uR"(every OBX-2 is "NM", ${none} where OBX-3.1 is not "PDF" and OBX-5 is not empty)"_s);
         QCOMPARE(verdicts({sample, header + "OBX|1|ST|X||a\r" + sodium}), "+-");
     }
 
@@ -167,16 +168,16 @@ private Q_SLOTS:
         addRule(u"OBX-3"_s, Equals, u"NA"_s);
         addRule(u"OBX-8"_s, Equals, u"HH"_s);
         keepScreen("same");
-        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is NA"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\" where OBX-3 is \"NA\""_s);
         QCOMPARE(verdicts({sample}), "-");
 
         m_editor->steps().setCurrent({0});
         m_editor->typeValues(u"K"_s);
-        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is K"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\" where OBX-3 is \"K\""_s);
         QCOMPARE(verdicts({sample}), "+");
         m_editor->steps().setCurrent({1});
         m_editor->choose("step.sameItem", 1);
-        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\""_s);
         addRule(u"OBX-8"_s, Equals, u"N"_s);
         QCOMPARE(verdicts({sample}), "+");
     }
@@ -193,17 +194,17 @@ private Q_SLOTS:
         setJoin(RuleJoin::Or);
         QCOMPARE(verdicts({header + potassium, header + sodium, header + report}), "++-");
         setJoin(RuleJoin::And);
-        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.1 is NA"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\" where OBX-3 is \"NA\""_s);
 
         m_editor->steps().setCurrent({0});
         m_editor->typeField(u"OBX-3."_s);
         m_editor->typeField(u"OBX-3.4"_s);
-        QCOMPARE(m_editor->labels().last(), u"any OBX-8.1 is HH, where OBX-3.4 is NA"_s);
+        QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\" where OBX-3.4 is \"NA\""_s);
 
         QVERIFY(m_editor->document().edit(
             u"Delete"_s, [](PropertyTree &tree) { removeRules(tree, filter, {{0}}); }));
         StepsEditor::settle();
-        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8.1 is HH"_s));
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8 is \"HH\""_s));
     }
 
     void aClickSelectsItsRowAlthoughTheListChangesItsHeight()
@@ -235,16 +236,167 @@ private Q_SLOTS:
 
         m_editor->start(filter, sample);
         addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, Equals, u"140"_s);
-        QCOMPARE(verdicts({sample}), ""); // It is taken for code, which does not compile.
+        QCOMPARE(verdicts({sample}), ""); // What is refused does not compile.
+    }
+
+    void aWordThatMayMeanMoreIsRefusedUntilItIsQuoted()
+    {
+        const QByteArray input = header + "PID|1|PID-4.1||7||||||Hispanic or Latino\r";
+        for (const auto &[field, value] :
+             {std::pair(u"PID-2.1"_s, u"PID-4.1"_s), {u"PID-10"_s, u"Hispanic or Latino"_s}}) {
+            m_editor->start(filter, input);
+            addRule(field, Equals, value);
+            QCOMPARE(verdicts({input}), "");
+            m_editor->find<LinkButton>("step.values.quotes")->click();
+            StepsEditor::settle();
+            QCOMPARE(verdicts({input, sample}), "+-");
+
+            m_editor->start(filter, input);
+            m_editor->add(StepKind::RuleBuilder);
+            m_editor->typeField(field + u" == "_s + value);
+            QVERIFY(m_editor->shows("step.field.problem"));
+            QCOMPARE(verdicts({input}), "");
+
+            m_editor->start(transformer, input);
+            m_editor->typeRow(u"PID-1"_s, u"2 only if %1 = %2"_s.arg(field, value));
+            QCOMPARE(output(input), input);
+            m_editor->find<MessageBar>("stepsNotice")->findChildren<LinkButton *>().last()->click();
+            StepsEditor::settle();
+            QVERIFY(output(input).contains("PID|2|"));
+        }
+    }
+
+    void aRuleAndARowAgreeOnAWhereAndOnOtherFormats_data()
+    {
+        QTest::addColumn<QString>("type");
+        QTest::addColumn<QString>("condition");
+        QTest::addColumn<QByteArrayList>("inputs");
+        QTest::addColumn<QByteArray>("expected");
+        const auto row = [](const char *type, const char *condition, const QByteArrayList &inputs,
+                            const char *expected) {
+            QTest::newRow(condition) << QString::fromUtf8(type) << QString::fromUtf8(condition)
+                                     << inputs << QByteArray(expected);
+        };
+
+        const QByteArrayList results{sample, header + sodium, header + "OBX|1|NM|K\r", header};
+        row("HL7V2", "any OBX-5 is empty where OBX-3 is K", results, "--+-");
+        row("HL7V2", "OBX-8 is HH where OBX-3 is K, NA and OBX-2 is not ED", results, "+---");
+        row("HL7V2", "no OBX-8 is HH where OBX-3 is K", results, "-+++");
+        row("HL7V2", "PID-3.1 is 1 where PID-3.5 is MR", {sample, header + "PID|||1^^^^SS~2^^^^MR"},
+            "+-");
+        row("HL7V2", "NTE exists", results, "+---");
+        row("HL7V2", "OBX-5 is \"a^b\"",
+            {header + "OBX|||||a\\S\\b", "MSH|$~!&|A\rOBX|||||a$b$c", "MSH|^~!&|A\rOBX|||||a!S!b",
+             header + "OBX|||||a^bc"},
+            "+++-");
+
+        const QByteArrayList people{
+            json("{'id':[{'k':'SS','v':9},{'k':'MR','v':1}],'n':{'a':'x'}}"),
+            json("{'id':{'k':'MR'},'n':{'a':''}}"), "{}"};
+        row("JSON", "any $.id.v is empty where $.id.k is MR", people, "-+-");
+        row("JSON", "$.id.v is 1, 2", people, "+--");
+        row("JSON", "$.n is empty", people, "-++");
+
+        const QByteArrayList names{"<p><n use='a'><g>Ann</g><f value='Lee'/></n></p>",
+                                   "<p><n use='b'><g/></n></p>", "<p/>"};
+        row("XML", "/*/n contains Lee", names, "+--");
+        row("XML", "any /*/n/g is empty where /*/n/@use is not a", names, "-+-");
+
+        const QByteArrayList claims{"ST*837~SV1*HC:99213:25*40~", "ST*837~SV1*HC:99214~",
+                                    "ST*837~"};
+        row("EDI/X12", "SV1-1 is HC^99213", claims, "+--");
+        row("EDI/X12", "SV1-1 contains 9921", claims, "++-");
+    }
+    void aRuleAndARowAgreeOnAWhereAndOnOtherFormats()
+    {
+        QFETCH(QString, type);
+        QFETCH(QString, condition);
+        QFETCH(QByteArrayList, inputs);
+        QFETCH(QByteArray, expected);
+        m_editor->start(filter, inputs.front(), withType(type));
+        m_editor->add(StepKind::RuleBuilder);
+        m_editor->typeField(condition);
+        QCOMPARE(verdicts(inputs), expected);
+
+        m_editor->start(transformer, inputs.front(), withType(type));
+        m_editor->typeRow(u"${holds}"_s, u"\"+\" only if "_s + condition);
+        QByteArray marks;
+        for (const ConnectorMessage &source : m_editor->run(inputs))
+            marks += source.channelMap.contains(u"holds"_s) ? '+' : '-';
+        QCOMPARE(marks, expected);
+    }
+
+    // Each folder was written by version 1.5.0, as StepsEditor::run() describes.
+    // MILLRACE_SAVED_CONDITIONS names a folder with more of them.
+    void savedConditionsKeepTheirOutcomesBesideNewOnes()
+    {
+        const QDir all(qEnvironmentVariable(
+            "MILLRACE_SAVED_CONDITIONS",
+            QString::fromUtf8(MILLRACE_TEST_DATA "/ui/editor/steps/data/conditions_1_5")));
+        const QStringList names = all.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+        QVERIFY(!names.isEmpty());
+        for (const QString &name : names) {
+            const auto read = [&](const QString &path) {
+                QFile file(all.filePath(name + u'/' + path));
+                return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+            };
+            QByteArrayList inputs;
+            QByteArrayList outputs;
+            for (int n = 1; !read(u"messages/%1.txt"_s.arg(n)).isEmpty(); ++n) {
+                inputs << read(u"messages/%1.txt"_s.arg(n));
+                outputs << read(u"encoded/%1.txt"_s.arg(n));
+            }
+            if (inputs.isEmpty() || !inputs.front().startsWith("MSH"))
+                continue;
+
+            const PropertyTree saved = *authoring::readElement(read(u"channel.xml"_s));
+            const bool hasRules = stepElement(saved, filter, {0}) != nullptr;
+            m_editor->start(hasRules ? filter : transformer, inputs.front(),
+                            [&](PropertyTree &tree) {
+                                *tree.child("sourceConnector") = *saved.child("sourceConnector");
+                            });
+            if (hasRules)
+                addRule(u"MSH-3 is not unheard-of"_s, DoesNotEqual);
+            else
+                m_editor->typeRow(u"${new}"_s, u"MSH-3 only if MSH-3 is not unheard-of"_s);
+            m_editor->answer(0);
+            QVERIFY(writeProperties(m_editor->document().tree()).contains("unheard-of"));
+
+            QByteArrayList now;
+            for (const ConnectorMessage &source : m_editor->run(inputs))
+                now << (source.encoded ? source.encoded->data : QByteArray());
+            QVERIFY2(now == outputs, qPrintable(name));
+        }
+    }
+
+    void aRuleOfVersion15SaysWhatItReads()
+    {
+        FieldRule old{{mapping::Format::Kind::Hl7},
+                      {{{u"OBX"_s}, {u"OBX.5"_s}, {u"OBX.5.1"_s}}, "CONTAINS", {u"'MRSA'"_s}},
+                      {},
+                      true,
+                      Meaning::Former};
+        PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
+        setFieldRule(rule, old);
+        m_editor->start(filter, sample,
+                        [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
+        const QByteArrayList inputs{header + "OBX|||||MRSA", header + "OBX|||||1^MRSA isolated"};
+        QCOMPARE(m_editor->labels().front(), u"any OBX-5.1.1 contains \"MRSA\""_s);
+        QCOMPARE(verdicts(inputs), "+-");
+        m_editor->typeValues(u"MRS"_s);
+        QCOMPARE(verdicts(inputs), "+-");
+        m_editor->typeField(u"OBX-5"_s);
+        QCOMPARE(verdicts(inputs), "++");
     }
 
     void aSavedRuleKeepsItsCodeAndShowsItsPosition()
     {
         for (const auto &[code, label] :
              {std::pair("XMLList(msg['OBX'][1])['OBX.2']['OBX.2.1'].toString()",
-                        "OBX[2]-2.1 is ST"),
-              {"XMLList(msg['OBX'][0])['OBX.2']['OBX.2.1'].toString()", "OBX[1]-2.1 is ST"},
-              {"msg['OBX']['OBX.2']['OBX.2.1'].toString()", "OBX-2.1 is ST, unless it repeats"}}) {
+                        "OBX[2]-2.1 is \"ST\""),
+              {"XMLList(msg['OBX'][0])['OBX.2']['OBX.2.1'].toString()", "OBX[1]-2.1 is \"ST\""},
+              {"msg['OBX']['OBX.2']['OBX.2.1'].toString()",
+               "OBX-2.1 is \"ST\" (unless it repeats)"}}) {
             PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
             rule.set("field", code);
             rule.set("condition", "EQUALS");
@@ -271,8 +423,8 @@ private Q_SLOTS:
     {
         m_editor->start(filter, sample);
         m_editor->dropOnEmptyArea(node(u"['OBX'][2]['OBX.2']"_s));
-        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-2.1 is ED"_s));
-        QCOMPARE(m_editor->find<QPlainTextEdit>("step.field")->toPlainText(), u"OBX-2.1"_s);
+        QCOMPARE(m_editor->labels(), QStringList(u"any OBX-2 is \"ED\""_s));
+        QCOMPARE(m_editor->find<QPlainTextEdit>("step.field")->toPlainText(), u"OBX-2"_s);
     }
 
     void aDestinationSetFilterDecidesOnce()
@@ -281,7 +433,7 @@ private Q_SLOTS:
         m_editor->add(StepKind::DestinationSetFilter);
         m_editor->choose("step.behavior", 2);
         fill(u"OBX-8"_s, DoesNotEqual, u"HH"_s);
-        QCOMPARE(m_editor->labels().front(), u"Remove all if no OBX-8.1 is HH"_s);
+        QCOMPARE(m_editor->labels().front(), u"Remove all if no OBX-8 is \"HH\""_s);
         QVERIFY2(result().contains(u"tested: N, HH"), qPrintable(result()));
         m_editor->add(StepKind::JavaScript);
         m_editor->setScript(
@@ -295,7 +447,7 @@ private Q_SLOTS:
         const QByteArray ids = json("{'id':[{'k':'SS','v':9},{'k':'MR','v':1}]}");
         m_editor->start(filter, ids, withType(u"JSON"_s));
         addRule(u"id.v where id.k is MR"_s, Equals, u"1"_s);
-        QCOMPARE(m_editor->labels().front(), u"any $.id.v is 1, where $.id.k is MR"_s);
+        QCOMPARE(m_editor->labels().front(), u"any $.id.v is \"1\" where $.id.k is \"MR\""_s);
         QCOMPARE(
             verdicts({ids, json("{'id':{'k':'MR','v':'1'}}"), json("{'id':[null,{'v':1}]}"), "{}"}),
             "++--");
@@ -311,7 +463,7 @@ private Q_SLOTS:
             QVERIFY(setCsvHeader(tree, transformer, TemplateSide::Inbound, true));
         });
         addRule(u"flag"_s, Equals, u"HH"_s);
-        QCOMPARE(m_editor->labels().front(), u"any flag is HH"_s);
+        QCOMPARE(m_editor->labels().front(), u"any flag is \"HH\""_s);
         QCOMPARE(verdicts({"mrn,flag\n1,N\n2,HH\n", "Flag,mrn\nN,HH\n", "mrn\n1\n"}), "+-!");
     }
 
@@ -395,7 +547,7 @@ private Q_SLOTS:
         m_editor->activate();
         fill(u"PV1-2"_s, Equals, u"E"_s);
         confirmCondition();
-        QCOMPARE(cell(ConversionColumn), u"Only if PV1-2 = E"_s);
+        QCOMPARE(cell(ConversionColumn), u"Only if PV1-2 is \"E\""_s);
         QCOMPARE(result(), u"Skipped, keeps 1 (tested: I)"_s);
         QCOMPARE(output(), sample);
         QCOMPARE(output(header + "PV1|1|E\r"), header + "PV1|ER|E\r");
@@ -434,7 +586,7 @@ private Q_SLOTS:
         m_editor->activate();
         fill(u"OBX-8"_s, Contains, u"H"_s);
         confirmCondition();
-        QCOMPARE(cell(ConversionColumn), u"any OBX-8 contains H"_s);
+        QCOMPARE(cell(ConversionColumn), u"any OBX-8 contains \"H\""_s);
         m_editor->steps().setCurrent({loop[0], loop[1], 1});
         m_editor->add(StepKind::JavaScript);
         QCOMPARE(m_editor->drag(node(u"['OBX'][0]['OBX.8']"_s))->text(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests what the trees, the typed text and the data types contribute to a mapping table.
 #include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/samples/hl7_problems.h"
 #include "engine/datatype/fhir/validator.h"
 #include "tests/engine/services/folder_fixture.h"
@@ -264,9 +265,7 @@ private Q_SLOTS:
         row("msg['PID']", "Type = before a JavaScript expression.");
         row("msg['PID']['PID.8']['PID.8.1'].toString()", "PID-8.1");
         row("XMLList(msg['PID']['PID.3'][1])['PID.3.1'].toString()", "PID-3[2].1");
-        row("PID-3.1 where PID-3.5 is MR, PI",
-            "This condition takes one value. Use a loop for several, or quotation marks for a text "
-            "with a comma.");
+        row("PID-3.1 where PID-3.5 is MR, PI", "PID-3.1 where PID-3.5 is \"MR\", \"PI\"");
         row(" ", "The source is missing. To clear the target, type Remove.");
         row("PID-8 + sex", "\"sex\" is not an inbound field. Put text in quotation marks.");
     }
@@ -312,8 +311,9 @@ private Q_SLOTS:
                 readCondition(u"PID-8 = "_s + typed, {{mapping::Format::Kind::Hl7}})->values;
             QCOMPARE(texts.size(), expressions.size());
             for (qsizetype at = 0; at < texts.size(); ++at) {
-                QCOMPARE(shownRuleValue(expressions[at]), shownValue(texts[at]));
-                QCOMPARE(ruleValues(shownValue(texts[at]), field), QStringList(expressions[at]));
+                QCOMPARE(mapping::literal(texts[at]), expressions[at]);
+                QCOMPARE(ruleValues(shownRuleValue(expressions[at]), field),
+                         QStringList(expressions[at]));
             }
         }
 
@@ -321,7 +321,7 @@ private Q_SLOTS:
                                     u"msg['a']"_s, u"'A' + b"_s}) {
             QCOMPARE(ruleValues(code, field), QStringList(code));
             QCOMPARE(ruleValues(shownRuleValue(code), field), QStringList(code));
-            QVERIFY(!readValues(code));
+            QVERIFY(!parseComparedValues(code, {}));
         }
         QCOMPARE(ruleValues(u"Lp(a), =site, f('a', ')'), 'b' + ','"_s, field).join(u';'),
                  u"'Lp(a)';site;f('a', ')');'b' + ','"_s);

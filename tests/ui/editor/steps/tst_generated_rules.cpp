@@ -67,11 +67,18 @@ struct Name
             .value(std::max(subcomponent, 1) - 1);
     }
 
+    // Returns all of what the name stands for, with its parts.
+    QString partOf(const QString &item) const
+    {
+        const QString named = component > 0 ? item.split(u'^').value(component - 1) : item;
+        return named.contains(QRegularExpression(u"[^&^]"_s)) ? named : QString();
+    }
+
     QString segment;
     int occurrence, field, repetition, component, subcomponent;
 };
 
-// Reads a label such as "any OBX-8.1 is H or HH, where OBX-2.1 is NM" as an analyst would. A field
+// Reads a label such as `any OBX-8 is "H", "HH" where OBX-2 is "NM"` as an analyst would. A field
 // without a position means all of its values, as in a search.
 class Label
 {
@@ -79,14 +86,14 @@ public:
     explicit Label(const QString &text)
     {
         const QRegularExpression form(
-            uR"(^(any |every |no )?(\S+) (exists|does not exist|is not|is|contains|does not contain) ?(.*)$)"_s);
-        const auto match = form.match(text.section(u", where "_s, 0, 0));
+            uR"(^(any |every |no )?(\S+) (is empty|is not empty|is not|is|contains|does not contain) ?(.*)$)"_s);
+        const auto match = form.match(text.section(u" where "_s, 0, 0));
         m_quantifier = match.captured(1).trimmed();
         m_name = Name(match.captured(2));
         m_verb = match.captured(3);
-        m_values = match.captured(4).split(u" or "_s);
+        m_values = match.captured(4).remove(u'"').split(u", "_s);
         for (const QString &part :
-             text.section(u", where "_s, 1).split(u" and "_s, Qt::SkipEmptyParts))
+             text.section(u" where "_s, 1).split(u" and "_s, Qt::SkipEmptyParts))
             m_where.emplace_back(part);
     }
 
@@ -112,27 +119,30 @@ public:
                     narrowed[m_name.field] = item;
                 if (std::ranges::all_of(m_where,
                                         [&](const Label &key) { return key.accepts({narrowed}); }))
-                    values << m_name.valueIn(item);
+                    values << m_name.partOf(item);
             }
         }
-        if (values.isEmpty())
+        const bool isNegative = m_verb.contains(u"not") != m_verb.contains(u"empty");
+        const bool needsAll = m_quantifier.isEmpty() ? isNegative : m_quantifier != u"any";
+        if (values.isEmpty() && (m_where.empty() || needsAll))
             values << QString();
 
         const auto passing = std::ranges::count_if(
             values, [this](const QString &value) { return passes(value); });
         if (m_quantifier == u"no")
             return passing == 0;
-        const bool needsAll = m_quantifier.isEmpty() ? m_verb.contains(u"not")
-                                                     : m_quantifier == u"every";
         return needsAll ? passing == values.size() : passing > 0;
     }
 
 private:
     bool passes(const QString &value) const
     {
-        bool holds = m_values.contains(value);
-        if (m_verb.contains(u"exist")) {
-            holds = !value.isEmpty();
+        bool holds = std::ranges::any_of(m_values, [&](const QString &start) {
+            return value == start || value.startsWith(start + u'&')
+                || value.startsWith(start + u'^');
+        });
+        if (m_verb.contains(u"empty")) {
+            holds = value.isEmpty();
         } else if (m_verb.contains(u"contain")) {
             holds = std::ranges::any_of(m_values,
                                         [&](const QString &part) { return value.contains(part); });

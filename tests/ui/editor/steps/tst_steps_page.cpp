@@ -507,7 +507,7 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Return);
         QVERIFY(waitForIdle());
         QCOMPARE(values->rowCount(), 2);
-        QCOMPARE(row({0}).data(SummaryRole).toString(), u"PID-8 is F"_s);
+        QCOMPARE(row({0}).data(SummaryRole).toString(), u"PID-8 is \"F\""_s);
         QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'F'"));
         values->setCurrentCell(0, 0);
         QTest::keyClick(values, Qt::Key_Delete);
@@ -653,7 +653,7 @@ private Q_SLOTS:
         QVERIFY(drop(view()->viewport(), QPoint(20, view()->viewport()->height() - 4), *data,
                      Qt::CopyAction));
         QCOMPARE(stepKind(element(sourceFilter, {0}).name), StepKind::RuleBuilder);
-        QCOMPARE(rows(), u"any PID-3.1 exists"_s);
+        QCOMPARE(rows(), u"any PID-3.1 is not empty"_s);
     }
 
     void twoValuesInOneRowAreNoCondition()

@@ -115,10 +115,10 @@ private Q_SLOTS:
             StepKind::RuleBuilder, StepPart::Filter,
             {{"field", "msg['PID']['PID.8']['PID.8.1'].toString()"}, {"condition", "EQUALS"}});
         rule.child("values")->children = {{"string", {}, "'F'", {}}, {"string", {}, "'M'", {}}};
-        QCOMPARE(stepSummary(rule, channel), u"PID-8.1 is F or M"_s);
+        QCOMPARE(stepSummary(rule, channel), uR"(PID-8.1 is "F", "M")"_s);
         rule.set("name", "Accept message if \"msg['PID']['PID.8']\" equals F");
         rule.child("values")->children = {{"string", {}, "F", {}}, {"string", {}, "'a b'", {}}};
-        QCOMPARE(stepTitle(rule, channel), u"PID-8.1 is the variable F or 'a b'"_s);
+        QCOMPARE(stepTitle(rule, channel), uR"(PID-8.1 is =F, "a b")"_s);
         PropertyTree set = step(StepKind::DestinationSetFilter, StepPart::Transformer,
                                 {{"field", "msg['ZZZ']"}});
         set.child("metaDataIds")->children = {{"int", {}, "2", {}}, {"int", {}, "9", {}}};

@@ -205,9 +205,12 @@ private:
     bool mayHold(const mapping::Condition &condition) const
     {
         const Values tested = valuesAt(condition.subject.field, condition.subject.field);
-        if (condition.subject.field.empty() || tested.size() > 1)
+        const bool namesParts = condition.values.join(QString()).contains(u'^')
+            || condition.values.join(QString()).contains(u'&');
+        if (condition.subject.field.empty() || tested.size() > 1 || namesParts
+            || !condition.where.empty())
             return true;
-        using enum mapping::Condition::Test;
+        using enum ConditionTest;
         const QString text = tested.empty() ? QString() : tested[0]->text;
         const bool findsParts = condition.test == Contains || condition.test == ContainsNone;
         const bool isFound = std::ranges::any_of(condition.values, [&](const QString &value) {

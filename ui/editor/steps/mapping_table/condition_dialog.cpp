@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/steps/mapping_table/condition_dialog.h"
 
-#include "engine/authoring/mapping/conditions.h"
-#include "engine/authoring/mapping/script_text.h"
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/base/literals.h"
-#include "ui/common/document/field_rule.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/editor/steps/step_inputs.h"
@@ -51,20 +49,17 @@ public:
 private:
     void start(const mapping::Condition &condition)
     {
-        const auto parts = splitComparison(conditionCellText(condition, m_lookup.format));
-        if (!parts)
-            return;
-        m_rule.set("field", parts->field.toUtf8());
-        m_rule.set("condition", parts->condition);
-        QStringList values;
-        for (const QString &value : condition.values)
-            values << mapping::literal(value);
-        if (condition.values == QStringList(QString()) && parts->condition.contains("EQUAL"))
-            m_rule.set("condition", parts->condition == "EQUALS" ? "NOT_EXIST" : "EXISTS");
-        else
-            setComparedValues(m_rule, values);
-        if (parts->quantifier != usualQuantifier(condition.test, condition.values))
-            m_chosen = parts->quantifier;
+        const WrittenCondition written = writtenCondition(condition, m_lookup.format);
+        const WrittenComparison &comparison = written.comparison;
+        const QString where = written.where.empty()
+            ? QString()
+            : QString(u" where "_s + selectionsLabel(written.where));
+        const mapping::FieldTest test = mapping::FieldTest::of({}, comparison);
+        m_rule.set("field", QString(comparison.field + where).toUtf8());
+        m_rule.set("condition", test.condition);
+        mapping::setComparedValues(m_rule, test.values);
+        if (comparison.quantifier != comparison.usualQuantifier())
+            m_chosen = comparison.quantifier;
     }
 
     void addInputs()
@@ -109,17 +104,24 @@ private:
 
     Result<mapping::Condition> condition() const
     {
-        const QByteArray name = m_rule.value("condition");
-        QStringList values;
-        if (!name.contains("EXIST")) {
-            for (const QString &value : comparedValuesOf(m_rule))
-                values << shownRuleValue(value);
-            if (values.isEmpty())
-                values << shownValue({});
+        const QString typed = m_rule.trimmed("field");
+        const QStringList parts = splitOutsideQuotes(typed, u" where "_s);
+        if (hasConditionOperator(parts.front())
+            && !conditionSyntaxFor(m_lookup).isField(parts.front()))
+            return readCondition(typed, m_lookup);
+
+        const mapping::FieldTest test{
+            {}, m_rule.value("condition"), mapping::comparedValuesOf(m_rule)};
+        WrittenComparison comparison = test.comparison();
+        for (const ComparedValue &value : comparison.values) {
+            if (const std::optional<QString> reason = refusedRuleValue(value.text))
+                return Error{ErrorCode::Invalid, *reason};
         }
-        const TypedComparison comparison{m_chosen, m_rule.trimmed("field"), name,
-                                         values.join(u", "_s)};
-        return readCondition(comparison.text(), m_lookup);
+        comparison.field = parts.front();
+        comparison.quantifier = m_chosen;
+        return readCondition(
+            (QStringList(conditionLabel({comparison})) + parts.mid(1)).join(u" where "_s),
+            m_lookup);
     }
 
     void showRule()
@@ -129,9 +131,7 @@ private:
         QByteArray items;
         if (typed && !typed->subject.field.empty()
             && (m_lookup.format.kind != mapping::Format::Kind::Hl7
-                || splitComparison(conditionCellText(*typed, m_lookup.format))
-                       .value_or(TypedComparison())
-                       .quantifier))
+                || writtenCondition(*typed, m_lookup.format).comparison.quantifier))
             items = typed->quantifier == mapping::Quantifier::Any ? "ANY" : "EVERY";
         m_rule.set("items", items);
 

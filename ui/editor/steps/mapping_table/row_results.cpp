@@ -3,13 +3,13 @@
 
 #include "engine/authoring/content/outline.h"
 #include "engine/authoring/mapping/edits.h"
+#include "engine/authoring/mapping/field_rule.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
 #include "engine/model/matching/field_search.h"
-#include "ui/common/document/field_rule.h"
 #include "ui/common/document/step_text.h"
 #include "ui/common/viewer/stage_content.h"
 #include "ui/editor/preview/script_texts.h"
@@ -132,7 +132,8 @@ QStringList testedValuesIn(const QStringList &arrays)
         const QJsonDocument json = QJsonDocument::fromJson(array.toUtf8());
         values << (json.isArray() ? json.toVariant().toStringList() : QStringList(array));
     }
-    return values;
+    return values.replaceInStrings(QString(mapping::componentMark), u"^"_s)
+        .replaceInStrings(QString(mapping::subcomponentMark), u"&"_s);
 }
 
 QString withTestedValues(const QString &result, QStringList values, const PreviewMask &mask)
@@ -332,7 +333,7 @@ void addTestedValues(OutcomeText &outcome, const PropertyTree &step, const StepL
                      const PreviewRun &run, const ScriptPosition &position, const PreviewMask &mask)
 {
     std::optional<QStringList> values;
-    if (fieldRuleOf(step)) {
+    if (mapping::fieldRuleOf(step)) {
         for (const LineValues &line : run.result.lines) {
             if (line.name == u"tested" && isSameScript(line.position, position))
                 values = testedValuesIn(line.values.first(1));

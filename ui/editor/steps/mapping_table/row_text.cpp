@@ -6,6 +6,7 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
+#include "engine/authoring/mapping/scope.h"
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
@@ -101,9 +102,11 @@ Path typedHl7Path(const QString &text)
 Path typedCsvPath(const QString &text)
 {
     static const QRegularExpression numbered(uR"(^\D+ (\d+): (.+)$)"_s);
-    const QString first = RowText::tr("first row: %1").arg(QString());
-    if (text.startsWith(first))
-        return {{u"row"_s, 0}, {text.mid(first.size())}};
+    // The label of a condition is always English.
+    for (const QString &first : {RowText::tr("first row: %1").arg(QString()), u"first row: "_s}) {
+        if (text.startsWith(first))
+            return {{u"row"_s, 0}, {text.mid(first.size())}};
+    }
     if (const auto match = numbered.match(text); match.captured(1).toInt() > 0)
         return {{u"row"_s, match.captured(1).toInt() - 1}, {match.captured(2)}};
     return {{u"row"_s}, {text}};
@@ -396,6 +399,14 @@ bool isJoinOfComponents(const QString &text)
     });
 }
 
+// Returns the name in `msg.order.note` or in the JavaScript for an HL7 field, or else `text`.
+QString withoutScriptForm(const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind == FormatKind::Hl7 && isInboundAccessor(text))
+        return fieldLabel(text);
+    return text.startsWith(u"msg.") ? text.mid(4) : text;
+}
+
 // Returns nothing if `text` is neither a known field nor has the form of another source.
 std::optional<mapping::Source> findSource(const QString &text, const FieldLookup &lookup)
 {
@@ -425,31 +436,49 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
 QRegularExpressionMatch matchPickedField(const QString &text)
 {
     static const QRegularExpression form(
-        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<key>.+?) (?:is|==?) (?<value>.+?)(?<optional>,? if any)?)$)"_s);
+        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<condition>.+?)(?<optional>,? if any)?)$)"_s);
     return form.match(text);
 }
 
-// Reads a field with a choice among its values, such as "first of PID-3.1".
-std::optional<mapping::Source> findPickedField(const QString &text, const FieldLookup &lookup)
+// Reads a field with a choice among its values, such as "first of PID-3.1". Fails with NotFound if
+// `text` is no such field, and with Invalid if its condition is refused.
+Result<mapping::Source> readPickedField(const QString &text, const FieldLookup &lookup)
 {
     using Pick = mapping::Source::Pick;
     const QRegularExpressionMatch match = matchPickedField(text);
     std::optional<mapping::Source> source = findSource(match.captured(2) + match.captured(3),
                                                        lookup);
     if (!source || source->kind != SourceKind::Field)
-        return std::nullopt;
+        return Error{ErrorCode::NotFound, {}};
     if (!match.captured(u"take").isEmpty()) {
         source->pick = match.captured(u"take") == u"all" ? Pick::All : Pick::First;
-        return source;
+        return *source;
     }
 
-    const Path key = findField(match.captured(u"key"), lookup).path;
-    const Result<QString> value = readOneValue(match.captured(u"value"));
-    if (key.empty() || !value)
-        return std::nullopt;
     source->pick = match.captured(u"optional").isEmpty() ? Pick::Match : Pick::MatchOrNone;
-    source->qualifier = qualifierFor(source->field, key, *value);
-    return source;
+    ASSIGN_OR_RETURN(source->qualifier,
+                     readQualifier(match.captured(u"condition"), source->field, lookup));
+    return *source;
+}
+
+// Returns the qualifier with which `selection` selects items of `field`.
+Result<mapping::Qualifier> qualifierFrom(const WrittenComparison &selection, const Path &field,
+                                         const FieldLookup &lookup)
+{
+    ASSIGN_OR_RETURN(Path key, readTestedField(selection.field, lookup));
+    if (lookup.format.kind == FormatKind::Hl7) {
+        // Either path may name its segment without the group.
+        const auto segment = std::ranges::find_if_not(key, isHl7Segment) - 1;
+        const auto own = std::ranges::find(field, segment->name, &PathPart::name);
+        if (own != field.end() && segment->index < 0) {
+            key.erase(key.begin(), segment + 1);
+            key.insert(key.begin(), field.begin(), own + 1);
+        }
+    }
+    return qualifierFor(field, key,
+                        {.values = selection.texts(),
+                         .test = selection.test,
+                         .quantifier = selection.quantifier.value_or(selection.usualQuantifier())});
 }
 
 // Returns whether the two differ only in case, or in one or two letters that are side by side. In a
@@ -513,11 +542,11 @@ bool embedsSource(const QString &text)
     return text.contains(u"${") || text.contains(u" where ", Qt::CaseInsensitive);
 }
 
-Error notASource(const QString &text)
+Error notASource(const QString &text, const FieldLookup &lookup)
 {
-    if (const Result<QString> value = readOneValue(matchPickedField(text).captured(u"value"));
-        !value)
-        return value.error();
+    if (const Result<mapping::Source> picked = readPickedField(text, lookup);
+        !picked && picked.error().code == ErrorCode::Invalid)
+        return picked.error();
     if (isInboundAccessor(text) || looksLikeCall(text))
         return {ErrorCode::Invalid, RowText::tr("Type = before a JavaScript expression.")};
     if (text.contains(u"${")) {
@@ -527,7 +556,7 @@ Error notASource(const QString &text)
     if (text.contains(u" where ", Qt::CaseInsensitive)) {
         return {ErrorCode::Invalid,
                 RowText::tr("\"where\" needs inbound fields on both sides. To give a row a "
-                            "condition, type it as in \"ER\" only if PV1-2 = E.")};
+                            "condition, type it as in \"ER\" only if PV1-2 is E.")};
     }
     return {ErrorCode::Invalid,
             RowText::tr("\"%1\" is not an inbound field. Put text in quotation marks.").arg(text)};
@@ -637,8 +666,7 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     if (const auto *loop = std::get_if<mapping::Loop>(&row.content)) {
         const RowCells cells{shownField(loop->target, table.targetFormat(), first),
                              shownField(loop->source, table.inbound, FirstItem::Named),
-                             loop->condition ? conditionCellText(*loop->condition, table.inbound)
-                                             : QString()};
+                             loop->condition ? conditionText(*loop->condition, table) : QString()};
         if (use == CellUse::Edit)
             return cells;
         return RowCells{cells.target.isEmpty() ? RowText::tr("Loop")
@@ -656,11 +684,7 @@ std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &
     for (const mapping::Conversion &conversion : assignment->conversions)
         conversions << conversionText(conversion);
     if (assignment->condition) {
-        conversions.prepend(
-            RowText::tr("Only if %1")
-                .arg(conditionCellText(*assignment->condition, table.inbound,
-                                       std::max(testedList(*assignment, table).size(),
-                                                ownPartsOfCondition(*assignment)))));
+        conversions.prepend(RowText::tr("Only if %1").arg(conditionText(*assignment, table)));
     }
 
     // In a step from OIE, a path without an index means what it does in a script.
@@ -796,8 +820,9 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
             if (!segment.empty() && segment.back().name == assignment.target.back().name)
                 return mapping::Source{SourceKind::Field, segment};
         }
-        return splitOutsideQuotes(piece, u"+"_s).size() == 1 ? findPickedField(piece, lookup)
-                                                             : std::nullopt;
+        const Result<mapping::Source> picked = readPickedField(piece, lookup);
+        const bool isJoin = splitOutsideQuotes(piece, u"+"_s).size() > 1;
+        return picked && !isJoin ? std::optional(*picked) : std::nullopt;
     };
 
     const QString whole = text.trimmed();
@@ -830,7 +855,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
                 unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
             sources = {{SourceKind::Constant, {}, whole}};
         else if (!unknown.isEmpty())
-            return notASource(unknown.front());
+            return notASource(unknown.front(), lookup);
     }
 
     // The same text between all others is a separator, which is left out next to an empty one.
@@ -849,67 +874,108 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
     return {};
 }
 
+Result<Path> readTestedField(const QString &text, FieldLookup lookup)
+{
+    static const QRegularExpression component(uR"(\.\d+\z)"_s);
+    lookup.untypedIndex = PathPart::single;
+    ASSIGN_OR_RETURN(Path field, readField(text, lookup));
+
+    // The sample has put the segment into a group, but other messages have it elsewhere too.
+    if (lookup.format.kind == FormatKind::Hl7 && !text.contains(u'/')
+        && mapping::boundLength(field) == 0) {
+        while (field.size() > 1 && isHl7Segment(field[1]))
+            field.erase(field.begin());
+    }
+    if (lookup.format.records == RecordLayout::Segments && field.back().name.count(u'.') == 2
+        && !text.contains(component))
+        field.pop_back();
+    return field;
+}
+
+ConditionSyntax conditionSyntaxFor(const FieldLookup &lookup)
+{
+    return {[&lookup](const QString &text) {
+        return lookup.format.kind == FormatKind::Hl7
+            ? isFieldName(text)
+            : findField(text, lookup).isKnown || isRootedPath(text, lookup.format);
+    }};
+}
+
 Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup)
 {
-    const std::optional<TypedComparison> comparison = splitComparison(text);
-    if (!comparison) {
-        return Error{
-            ErrorCode::Invalid,
-            RowText::tr("A condition is a field, then =, != or \"contains\", and then one or more "
-                        "values with commas between them.")};
-    }
-    for (const QString &word : {u" and "_s, u" or "_s}) {
-        if (splitOutsideQuotes(comparison->values, word).size() > 1) {
-            return Error{ErrorCode::Invalid,
-                         RowText::tr("A condition tests one field. Put commas between its values, "
-                                     "and quotation marks around a text with \"and\" or \"or\".")};
-        }
+    ASSIGN_OR_RETURN(const WrittenCondition written,
+                     parseCondition(text, conditionSyntaxFor(lookup)));
+    const WrittenComparison &comparison = written.comparison;
+    mapping::Condition condition{{},
+                                 comparison.test,
+                                 comparison.texts(),
+                                 comparison.quantifier.value_or(comparison.usualQuantifier())};
+
+    // A field that the sample lacks can be tested if it cannot be mistaken for anything else.
+    const std::optional<mapping::Source> subject = findSource(comparison.field, lookup);
+    const bool isHl7 = lookup.format.kind == FormatKind::Hl7;
+    const bool isField = subject ? subject->kind == SourceKind::Field
+                                 : isRootedPath(comparison.field, lookup.format)
+            || (isHl7 && isFieldName(comparison.field + u"-1"_s));
+    if (isField) {
+        condition.subject.kind = SourceKind::Field;
+        ASSIGN_OR_RETURN(condition.subject.field,
+                         readTestedField(withoutScriptForm(comparison.field, lookup), lookup));
+    } else if (subject) {
+        condition.subject = *subject;
+    } else {
+        return notAField(comparison.field);
     }
 
-    FieldLookup allItems = lookup;
-    allItems.untypedIndex = PathPart::single;
-    const std::optional<mapping::Source> subject = findSource(comparison->field, allItems);
-    if (!subject)
-        return notAField(comparison->field);
-
-    using enum mapping::Condition::Test;
-    static const QHash<QByteArray, mapping::Condition::Test> tests{
-        {"EXISTS", NoneOf},    {"NOT_EXIST", OneOf},   {"EQUALS", OneOf},
-        {"NOT_EQUAL", NoneOf}, {"CONTAINS", Contains}, {"NOT_CONTAIN", ContainsNone}};
-    mapping::Condition condition{*subject, tests.value(comparison->condition)};
-    ASSIGN_OR_RETURN(condition.values, readValues(comparison->values));
-    condition.quantifier = comparison->quantifier.value_or(
-        usualQuantifier(condition.test, condition.values));
+    const Path &field = condition.subject.field;
+    for (const WrittenComparison &selection : written.where) {
+        ASSIGN_OR_RETURN(mapping::Qualifier qualifier, qualifierFrom(selection, field, lookup));
+        const Path key = qualifierField(field, qualifier);
+        const size_t length = selectedLength(field, key, lookup.format);
+        if (field.empty() || (isHl7 && length == 0))
+            return notInSameItem();
+        qualifier.up = field.size() - length;
+        qualifier.key = {key.begin() + qsizetype(length), key.end()};
+        condition.where.push_back(qualifier);
+    }
+    std::ranges::stable_sort(condition.where, std::greater(), &mapping::Qualifier::up);
     return condition;
 }
 
-QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
-                          size_t ownParts)
+Result<mapping::Qualifier> readQualifier(const QString &text, const Path &field,
+                                         const FieldLookup &lookup)
 {
-    mapping::Source subject = condition.subject;
-    bool hasSeveral = false;
-    for (size_t at = subject.field.size(); at-- > ownParts;) {
-        PathPart &part = subject.field[at];
-        if (part.index == PathPart::current)
-            break;
-        if (inbound.kind != FormatKind::Hl7 || part.index >= 0 || !mayRepeatInHl7(part))
-            continue;
-        hasSeveral = true;
-        // An older loop reads the first text, unless it tests for an empty field.
-        if (condition.quantifier == mapping::Quantifier::First
-            && condition.values != QStringList(QString()))
-            part.index = 0;
+    ASSIGN_OR_RETURN(const std::vector<WrittenComparison> selections,
+                     parseSelections(text, conditionSyntaxFor(lookup)));
+    if (selections.size() > 1) {
+        return Error{ErrorCode::Invalid,
+                     RowText::tr("A source has one comparison after \"where\". For more, put the "
+                                 "row into a loop, and give that the condition.")};
     }
+    return qualifierFrom(selections.front(), field, lookup);
+}
 
-    QStringList values;
-    for (const QString &value : condition.values)
-        values << shownValue(value);
-    QStringList words{shownSource(subject, inbound), testText(condition.test),
-                      values.join(u", "_s)};
-    const bool isUsual = condition.quantifier == usualQuantifier(condition.test, condition.values);
-    if (condition.quantifier != mapping::Quantifier::First && (hasSeveral || !isUsual))
-        words.prepend(condition.quantifier == mapping::Quantifier::Any ? u"any"_s : u"every"_s);
-    return words.join(u' ');
+Error notInSameItem()
+{
+    return {ErrorCode::Invalid,
+            RowText::tr("After \"where\", name a field of the same segment or item, as in OBX-5 "
+                        "where OBX-3 is K.")};
+}
+
+std::optional<QString> withQuotedValues(const QString &text)
+{
+    const ConditionSyntax syntax{.values = ConditionSyntax::Values::AlwaysTexts};
+    QString quoted;
+    if (const auto [source, tested] = splitOnlyIf(text); !tested.isEmpty()) {
+        if (const Result<WrittenCondition> condition = parseCondition(tested, syntax))
+            quoted = u"%1 only if %2"_s.arg(source, conditionLabel(*condition));
+    } else if (const QRegularExpressionMatch match = matchPickedField(text);
+               match.hasCaptured(u"condition")) {
+        if (const auto selections = parseSelections(match.captured(u"condition"), syntax))
+            quoted = u"%1 where %2%3"_s.arg(match.captured(3), selectionsLabel(*selections),
+                                            match.captured(u"optional"));
+    }
+    return quoted.isEmpty() || quoted == text ? std::nullopt : std::optional(quoted);
 }
 
 std::pair<QString, QString> splitOnlyIf(const QString &text)

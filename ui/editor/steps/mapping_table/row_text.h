@@ -75,12 +75,22 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
 /// empty, if it resembles or contains a field, variable or condition that it is not, or if a part
 /// of a join is unknown.
 Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment);
-/// Reads a text such as `OBX-2 = NM, SN` or `every OBX-8 contains H`. A field without an index
-/// stands for all items. Fails with Invalid if it has no field or operator.
+/// Like readField(), for the field of a condition. Without an index, it stands for all items in any
+/// group of segments, and an X12 element without a component stands for all of them.
+Result<mapping::Path> readTestedField(const QString &text, FieldLookup lookup);
+/// Returns what a condition can have in a table. The result refers to `lookup`.
+ConditionSyntax conditionSyntaxFor(const FieldLookup &lookup);
+/// Reads a text such as `OBX-2 is NM, SN` or `every OBX-8 contains H`. Fails like parseCondition(),
+/// or if it names something that is not a field.
 Result<mapping::Condition> readCondition(const QString &text, const FieldLookup &lookup);
-/// Returns what readCondition() reads. The first `ownParts` of its field lead to one item.
-QString conditionCellText(const mapping::Condition &condition, const mapping::Format &inbound,
-                          size_t ownParts = 0);
+/// Reads what follows `where` after the source `field`. Fails like readCondition().
+Result<mapping::Qualifier> readQualifier(const QString &text, const mapping::Path &field,
+                                         const FieldLookup &lookup);
+/// Returns the error for a `where` whose field lies outside the item that it is to select.
+Error notInSameItem();
+/// Returns the text of a source with quotation marks around each value of its condition. Returns
+/// nothing if that does not change it.
+std::optional<QString> withQuotedValues(const QString &text);
 /// Splits a text such as `"ER" only if PV1-2 = E` into the source and the condition, which may be
 /// empty.
 std::pair<QString, QString> splitOnlyIf(const QString &text);

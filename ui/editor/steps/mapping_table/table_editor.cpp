@@ -707,6 +707,11 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
     }
 
     if (const Result<void> applied = apply(text); !applied) {
+        const std::optional<QString> withValues = withQuotedValues(text);
+        if (Assignment row;
+            withValues && readRowSource(*withValues, {}, row) && !readRowSource(text, {}, row))
+            return m_steps.showFailure(applied.error(),
+                                       [=, this] { submitSource(*withValues, target, apply); });
         const bool mayBeText = (!isReadable || isBareText) && !source.isEmpty();
         m_steps.showFailure(applied.error(),
                             mayBeText ? [=] { finish(quoted); } : std::function<void()>());
@@ -1013,6 +1018,9 @@ Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath 
     const bool isBlank = text.trimmed().isEmpty();
     if (column == ConversionColumn) {
         loops.push_back(*loop);
+        // The label of an older condition would be read with today's meaning.
+        if (loop->condition && text == conditionText(*loop->condition, table))
+            return {};
         loop->condition.reset();
         if (!isBlank) {
             ASSIGN_OR_RETURN(loop->condition, readCondition(text, sourceLookup(loops)));

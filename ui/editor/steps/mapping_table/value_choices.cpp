@@ -6,7 +6,6 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "ui/common/widgets/error_line.h"
-#include "ui/editor/steps/typed_values.h"
 
 #include <QActionGroup>
 #include <QCheckBox>
@@ -49,7 +48,7 @@ QStringList likelyQualifiers(const mapping::Path &field, const FieldLookup &look
     for (const mapping::Path &known : lookup.fields) {
         const mapping::Source sibling{
             .field = field,
-            .qualifier = qualifierFor(field, mapping::withoutFirstIndexes(known), {})};
+            .qualifier = qualifierFor(field, mapping::withoutFirstIndexes(known), QString())};
         if (sibling.qualifier.up == 1 && sibling.qualifier.key.size() == 1)
             texts << shownField(qualifierField(sibling), lookup.format, mapping::FirstItem::Named);
     }
@@ -70,11 +69,21 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
     auto *key = new QComboBox(dialog);
     key->setEditable(true);
     key->addItems(likelyQualifiers(source.field, lookup));
-    if (isQualified(source))
-        key->setCurrentText(
-            shownField(qualifierField(source), lookup.format, mapping::FirstItem::Named));
-    auto *value = new QLineEdit(
-        isQualified(source) ? shownValue(source.qualifier.value) : QString(), dialog);
+    auto *test = new QComboBox(dialog);
+    using enum ConditionTest;
+    for (const ConditionTest each : {OneOf, NoneOf, Contains, ContainsNone})
+        test->addItem(conditionTestText(each));
+    auto *value = new QLineEdit(dialog);
+    WrittenComparison present;
+    if (isQualified(source)) {
+        present = writtenQualifier(source.qualifier, source.field, lookup.format);
+        QStringList values;
+        for (const ComparedValue &each : present.values)
+            values << comparedValueLabel(each);
+        key->setCurrentText(present.field);
+        test->setCurrentIndex(int(present.test));
+        value->setText(values.join(u", "_s));
+    }
     value->setObjectName(u"qualifierValue"_s);
     auto *warns = new QCheckBox(ValueChoices::tr("Warn if there are only other values"), dialog);
     warns->setChecked(source.pick != ValuePick::MatchOrNone);
@@ -86,23 +95,29 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
 
     auto *form = new QFormLayout(dialog);
     form->addRow(ValueChoices::tr("Take the one where"), key);
-    form->addRow(ValueChoices::tr("has the value"), value);
+    form->addRow(test, value);
+    test->setAccessibleName(ValueChoices::tr("Condition"));
+    value->setAccessibleName(ValueChoices::tr("Values"));
     form->addRow(QString(), warns);
     form->addRow(error);
     form->addRow(buttons);
 
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [=] {
-        const Result<mapping::Path> field = readField(key->currentText(), lookup);
-        const Result<QString> compared = readOneValue(value->text());
-        if (!field || !compared) {
-            error->setText(field ? compared.error().message : field.error().message);
+        const bool keepsTest = test->currentIndex() == int(present.test);
+        QString text = u"%1 %2 %3"_s.arg(key->currentText(), test->currentText(),
+                                         value->text().isEmpty() ? u"empty"_s : value->text());
+        if (present.quantifier && keepsTest)
+            text.prepend(present.quantifier == Quantifier::Any ? u"any "_s : u"every "_s);
+        const Result<mapping::Qualifier> qualifier = readQualifier(text, source.field, lookup);
+        if (!qualifier) {
+            error->setText(qualifier.error().message);
             error->show();
             return;
         }
         mapping::Source chosen = source;
         chosen.pick = warns->isChecked() ? ValuePick::Match : ValuePick::MatchOrNone;
-        chosen.qualifier = qualifierFor(source.field, *field, *compared);
+        chosen.qualifier = *qualifier;
         dialog->accept();
         accept(chosen);
     });

@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/document/field_rule.h"
+#include "engine/authoring/mapping/former_rule_code.h"
 
-#include "engine/authoring/mapping/conditions.h"
-#include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
-#include "ui/common/document/table_edits.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
 
-namespace millrace::ui {
+namespace millrace::authoring::mapping {
 
 namespace {
 
-// Saved rules are recognized by these texts, so a change to one needs the old text as a further
-// form. OIE's editor joins the lines, so they must have no line comments.
+// Saved rules are recognized by these texts, so they must never change.
 
 // %1 is the text of a node, and %2 the list of its children that have the name path[0].
 const char elementTextsScript[] = R"(    function texts(node, path) {
@@ -70,17 +66,17 @@ const char jsonTextsScript[] = R"(    function texts(node, path) {
 
 const QString singleValueRemark = u"/* One value is expected. */"_s;
 
-QString textsFunction(const mapping::Format &format)
+QString textsFunction(const Format &format)
 {
     const QString elements = QString::fromLatin1(elementTextsScript);
-    if (format.kind == mapping::Format::Kind::Json)
+    if (format.kind == Format::Kind::Json)
         return QString::fromLatin1(jsonTextsScript);
-    if (format.kind == mapping::Format::Kind::Hl7) {
+    if (format.kind == Format::Kind::Hl7) {
         return elements.arg(
             u"node.hasComplexContent() && node.parent().parent() ? node.children()[0] : node"_s,
             u"node[path[0]]"_s);
     }
-    if (format.kind == mapping::Format::Kind::Xml) {
+    if (format.kind == Format::Kind::Xml) {
         return elements.arg(u"node"_s,
                             u"path[0].charAt(0) === '@'\n"
                             "            ? node.@*::[path[0].split(/[@:]/).pop()] : "
@@ -113,10 +109,9 @@ const QString noValues = u"\"\""_s;
 
 QString operandCode(const QString &expression)
 {
-    mapping::TextCursor cursor(expression.trimmed());
+    TextCursor cursor(expression.trimmed());
     const std::optional<QString> text = cursor.string();
-    return text && cursor.rest().isEmpty() ? mapping::literal(*text)
-                                           : u"(%1)"_s.arg(expression.trimmed());
+    return text && cursor.rest().isEmpty() ? literal(*text) : u"(%1)"_s.arg(expression.trimmed());
 }
 
 // Returns the call of some() or every() on an array of texts.
@@ -140,15 +135,15 @@ QString quantifiedCode(const FieldTest &test)
         comparison = parts.join(QStringView(form->joint));
     }
     return u".%1(function (value) { return %2; })"_s.arg(
-        test.quantifier == mapping::Quantifier::Every ? u"every"_s : u"some"_s, comparison);
+        test.quantifier == Quantifier::Every ? u"every"_s : u"some"_s, comparison);
 }
 
-QStringList keysOfParts(mapping::Path::const_iterator part, mapping::Path::const_iterator end)
+QStringList keysOfParts(Path::const_iterator part, Path::const_iterator end)
 {
     QStringList keys;
     for (; part != end; ++part) {
         if (!part->name.isEmpty())
-            keys << mapping::literal(part->name);
+            keys << literal(part->name);
         if (part->index >= 0)
             keys << QString::number(part->index);
     }
@@ -157,7 +152,7 @@ QStringList keysOfParts(mapping::Path::const_iterator part, mapping::Path::const
 
 QString keysWithSelections(const FieldRule &rule)
 {
-    const mapping::Path &field = rule.test.field;
+    const Path &field = rule.test.field;
     QStringList keys;
     for (auto part = field.begin();; ++part) {
         for (const FieldTest &key : rule.where) {
@@ -173,12 +168,12 @@ QString keysWithSelections(const FieldRule &rule)
     }
 }
 
-// The readers only guess. readFieldRule() writes the guess again and compares the two.
+// The readers only guess. readFormerRule() writes the guess again and compares the two.
 
-std::optional<QString> readOperand(mapping::TextCursor &text, const ComparisonForm &form)
+std::optional<QString> readOperand(TextCursor &text, const ComparisonForm &form)
 {
     if (const std::optional<QString> constant = text.string())
-        return mapping::literal(*constant);
+        return literal(*constant);
     const QString close = u')' + QString::fromUtf16(form.after);
     const QString next = QString::fromUtf16(form.joint) + QString::fromUtf16(form.before);
     const QString operand =
@@ -188,7 +183,7 @@ std::optional<QString> readOperand(mapping::TextCursor &text, const ComparisonFo
     return operand.mid(1);
 }
 
-bool readComparison(mapping::TextCursor &text, const ComparisonForm &form, FieldTest &test)
+bool readComparison(TextCursor &text, const ComparisonForm &form, FieldTest &test)
 {
     test.condition = form.condition;
     test.values.clear();
@@ -207,21 +202,20 @@ bool readComparison(mapping::TextCursor &text, const ComparisonForm &form, Field
     return text.skip(u"; })");
 }
 
-void readQuantified(mapping::TextCursor &text, FieldTest &test)
+void readQuantified(TextCursor &text, FieldTest &test)
 {
     text.skip(u".");
-    test.quantifier = text.word() == u"every" ? mapping::Quantifier::Every
-                                              : mapping::Quantifier::Any;
+    test.quantifier = text.word() == u"every" ? Quantifier::Every : Quantifier::Any;
     text.skip(u"(function (value) { return ");
     for (const ComparisonForm &form : comparisonForms) {
-        if (mapping::TextCursor attempt = text; readComparison(attempt, form, test)) {
+        if (TextCursor attempt = text; readComparison(attempt, form, test)) {
             text = attempt;
             return;
         }
     }
 }
 
-void readKeys(mapping::TextCursor &text, mapping::Path &field, std::vector<FieldTest> &where)
+void readKeys(TextCursor &text, Path &field, std::vector<FieldTest> &where)
 {
     do {
         if (const std::optional<QString> name = text.string()) {
@@ -242,7 +236,7 @@ void readKeys(mapping::TextCursor &text, mapping::Path &field, std::vector<Field
 }
 
 // The XML form of X12 has names such as NM1.03.
-bool isEdiField(const mapping::Path &field)
+bool isEdiField(const Path &field)
 {
     static const QRegularExpression element(uR"(\A\w{2,3}\.\d\d\.\d+\z)"_s);
     return field.size() == 3 && field.back().name.contains(element);
@@ -250,24 +244,7 @@ bool isEdiField(const mapping::Path &field)
 
 } // namespace
 
-mapping::Quantifier FieldTest::usualQuantifier() const
-{
-    using enum mapping::Condition::Test;
-    const bool isNegated = condition.startsWith("NOT_");
-    if (condition.contains("EXIST"))
-        return mapping::usualQuantifier(isNegated ? OneOf : NoneOf, {QString()});
-    const bool testsEmptiness = condition.contains("EQUAL") && values.size() == 1
-        && operandCode(values.front()) == mapping::literal({});
-    return mapping::usualQuantifier(isNegated ? NoneOf : OneOf,
-                                    QStringList(testsEmptiness ? 1 : 0));
-}
-
-QString FieldRule::nameOf(const mapping::Path &field) const
-{
-    return mapping::fieldText(field, format, mapping::FirstItem::Named, mapping::PathRoot::Shown);
-}
-
-QString fieldRuleCode(const FieldRule &rule)
+QString formerRuleCode(const FieldRule &rule)
 {
     return u"(function () {%1\n"
            "    var tested = texts(msg, [%2]);\n"
@@ -278,67 +255,30 @@ QString fieldRuleCode(const FieldRule &rule)
                         textsFunction(rule.format));
 }
 
-std::optional<FieldRule> readFieldRule(const QString &code)
+std::optional<FieldRule> readFormerRule(const QString &code)
 {
     if (!code.startsWith(u"(function () {"))
         return std::nullopt;
 
-    FieldRule rule;
+    FieldRule rule{.meaning = Meaning::Former};
     const QString start = u"var tested = texts(msg, ["_s;
     rule.expectsSeveral = !code.section(start, 0, 0).contains(singleValueRemark);
-    mapping::TextCursor text(code.section(start, 1));
+    TextCursor text(code.section(start, 1));
     readKeys(text, rule.test.field, rule.where);
-    text = mapping::TextCursor(text.rest().section(u"tested : [''])"_s, 1));
+    text = TextCursor(text.rest().section(u"tested : [''])"_s, 1));
     readQuantified(text, rule.test);
     if (rule.test.field.empty())
         return std::nullopt;
 
-    using enum mapping::Format::Kind;
+    using enum Format::Kind;
     const auto origin = isEdiField(rule.test.field) ? RecordLayout::Segments : RecordLayout::None;
-    for (const mapping::Format &format :
-         {mapping::Format{Hl7}, mapping::Format{.kind = Xml, .records = origin},
-          mapping::Format{Json}, mapping::Format{Csv},
-          mapping::Format{.kind = Csv, .hasHeader = true}}) {
+    for (const Format &format : {Format{Hl7}, Format{.kind = Xml, .records = origin}, Format{Json},
+                                 Format{Csv}, Format{.kind = Csv, .hasHeader = true}}) {
         rule.format = format;
-        if (fieldRuleCode(rule).simplified() == code.simplified())
+        if (formerRuleCode(rule).simplified() == code.simplified())
             return rule;
     }
     return std::nullopt;
 }
 
-void setFieldRule(PropertyTree &step, const FieldRule &rule)
-{
-    step.set("field", fieldRuleCode(rule).toUtf8());
-    step.set("condition", "EQUALS");
-    setComparedValues(step, {u"true"_s});
-}
-
-std::optional<FieldRule> fieldRuleOf(const PropertyTree &step)
-{
-    if (step.trimmed("condition") != u"EQUALS" || comparedValuesOf(step) != QStringList(u"true"_s))
-        return std::nullopt;
-    return readFieldRule(step.trimmed("field"));
-}
-
-QStringList comparedValuesOf(const PropertyTree &step)
-{
-    QStringList values;
-    if (const PropertyTree *list = step.child("values")) {
-        for (const PropertyTree &value : list->children)
-            values << QString::fromUtf8(value.text);
-    }
-    return values;
-}
-
-void setComparedValues(PropertyTree &step, const QStringList &values)
-{
-    if (values == comparedValuesOf(step))
-        return;
-    step.set("values", {});
-    std::vector<PropertyTree> &list = step.child("values")->children;
-    list.clear();
-    for (const QString &value : values)
-        list.push_back({"string", {}, value.toUtf8(), {}});
-}
-
-} // namespace millrace::ui
+} // namespace millrace::authoring::mapping
