@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
+#include "engine/authoring/rule_label.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
@@ -56,6 +57,7 @@ QString elementLabel(const PropertyTree &element)
         {"right", SpecText::tr("Replace with")},
         {"script", SpecText::tr("Script")},
         {"sourceConnector", SpecText::tr("Source")},
+        {"test", SpecText::tr("Condition")},
         {"transformer", SpecText::tr("Transformer")},
         {"transportName", SpecText::tr("Connector type")},
         {"undeployScript", SpecText::tr("Undeploy script")},
@@ -91,10 +93,12 @@ bool isNamedItem(const PropertyTree &parent, const PropertyTree &element)
 // A step without a name goes by what it sets or tests, or else by its type.
 QString itemName(const PropertyTree &element)
 {
-    for (const char *key : {"name", "variable", "messageSegment", "field"}) {
+    for (const char *key : {"name", "variable", "messageSegment", "test"}) {
         if (const QString name = element.trimmed(key); !name.isEmpty())
             return name;
     }
+    if (!element.trimmed("field").isEmpty())
+        return conditionLabelOf(element);
 
     static const QRegularExpression packageAndSuffix(uR"(^.*\.|(Step|Rule)$)"_s);
     static const QRegularExpression wordStart(u"(?<=[a-z])(?<!Java)(?=[A-Z])"_s);

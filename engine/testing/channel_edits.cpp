@@ -9,6 +9,16 @@
 namespace millrace {
 namespace {
 
+// Returns the first line of the row or condition that has `line` of a generated script. A loop has
+// several rows, each of which begins by naming itself.
+int startOfRow(const QByteArray &script, int line)
+{
+    const QByteArrayList lines = script.split('\n');
+    while (line > 1 && !lines.value(line - 1).startsWith("Mapping.row = "))
+        --line;
+    return line;
+}
+
 // The units of a list of scripts. Each script begins with one for its traits, so that a comparison
 // also sees where scripts were added, removed or divided.
 struct UnitSequence
@@ -16,6 +26,8 @@ struct UnitSequence
     explicit UnitSequence(const ScriptList &list)
     {
         for (const ListedScript &script : list.scripts) {
+            if (script.origin == ListedScript::Origin::Helper)
+                continue;
             std::vector<CodeUnit> units = codeUnitsOf(script.text);
             const QByteArray head = '#' + script.traits.toPercentEncoding();
             units.insert(units.begin(), CodeUnit{head, units.empty() ? 1 : units.front().line});
@@ -29,7 +41,9 @@ struct UnitSequence
     ChannelEdit editAt(size_t index, ChannelEdit::Kind kind) const
     {
         const auto &[script, line] = places.at(index);
-        return {kind, script->place, script->text, line, script->hasOwnLines};
+        const bool isWhole = script->origin == ListedScript::Origin::RowOrCondition;
+        return {kind, script->place, script->text, isWhole ? startOfRow(script->text, line) : line,
+                script->hasOwnLines};
     }
 
     QStringList texts;

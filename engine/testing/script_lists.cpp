@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/script_lists.h"
 
+#include "engine/authoring/connector_element.h"
+#include "engine/authoring/mapping/field_rule.h"
+#include "engine/authoring/mapping/steps.h"
+#include "engine/authoring/rule_label.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/model/config/hidden_steps.h"
@@ -11,8 +15,36 @@
 namespace millrace {
 namespace {
 
+namespace mapping = authoring::mapping;
+
+bool hasOnlyGeneratedSteps(const mapping::Row &row)
+{
+    return row.isGenerated && std::ranges::all_of(row.rows, hasOnlyGeneratedSteps);
+}
+
+// Returns the origin of the step at `position` in the transformer that `table` was read from.
+ListedScript::Origin originOfElement(const ScriptElement &element, const mapping::Table &table,
+                                     size_t position)
+{
+    using enum ListedScript::Origin;
+    if (mapping::isHelperStep(element.properties))
+        return Helper;
+    const bool isRow = std::ranges::any_of(table.rows, [position](const mapping::Row &row) {
+        return row.position.front() == int(position) && hasOnlyGeneratedSteps(row);
+    });
+    return isRow || mapping::fieldRuleOf(element.properties) ? RowOrCondition : User;
+}
+
+mapping::Table tableOfSteps(const PropertyTree *connector, QByteArrayView part)
+{
+    const PropertyTree *transformer = connector ? connector->child(part) : nullptr;
+    return transformer ? mapping::readTable(*transformer, mapping::arrivalAt(*connector))
+                       : mapping::Table();
+}
+
 ScriptList listOfElements(const QString &owner, MetaDataId connector, CodeContext context,
-                          SourceLocation::Kind kind, const std::vector<ScriptElement> &elements)
+                          SourceLocation::Kind kind, const std::vector<ScriptElement> &elements,
+                          const mapping::Table &table = {})
 {
     const bool isRule = kind == SourceLocation::Kind::Rule;
     ScriptList list{isRule ? ScriptList::Kind::Separate : ScriptList::Kind::Steps};
@@ -20,10 +52,15 @@ ScriptList listOfElements(const QString &owner, MetaDataId connector, CodeContex
         const ScriptElement &element = elements[at];
         if (!element.enabled)
             continue;
-        const SourceLocation location{context, kind, listedIndex(elements, at), element.name};
+        SourceLocation location{context, kind, listedIndex(elements, at), element.name};
+        if (element.properties.trimmed("name").isEmpty()
+            && !element.properties.trimmed("field").isEmpty())
+            location.name = authoring::conditionLabelOf(element.properties);
         ListedScript script{u"%1, %2"_s.arg(owner, location.label()), {}};
         script.position = {connector, location};
-        script.hasOwnLines = element.properties.child("script") != nullptr;
+        script.origin = originOfElement(element, table, at);
+        script.hasOwnLines = element.properties.child("script")
+            && script.origin == ListedScript::Origin::User;
         if (isRule)
             script.traits = QByteArray::number(int(element.ruleOperator));
         std::optional<QByteArray> text;
@@ -41,7 +78,8 @@ ScriptList listOfElements(const QString &owner, MetaDataId connector, CodeContex
     return list;
 }
 
-void addElementLists(const ConnectorConfig &connector, ChannelParts &parts)
+void addElementLists(const ConnectorConfig &connector, const PropertyTree *element,
+                     ChannelParts &parts)
 {
     using Kind = SourceLocation::Kind;
     const QString key = u"%1/"_s.arg(connector.metaDataId);
@@ -52,11 +90,12 @@ void addElementLists(const ConnectorConfig &connector, ChannelParts &parts)
     parts.scripts[key + u"filter"_s] = listOfElements(name, id, context, Kind::Rule,
                                                       connector.filter.rules);
     parts.scripts[key + u"transformer"_s] = listOfElements(name, id, context, Kind::Step,
-                                                           connector.transformer.steps);
+                                                           connector.transformer.steps,
+                                                           tableOfSteps(element, "transformer"));
     if (connector.responseTransformer) {
         parts.scripts[key + u"transformer/response"_s] = listOfElements(
             u"Response of %1"_s.arg(name), id, CodeContext::ResponseTransformer, Kind::Step,
-            connector.responseTransformer->steps);
+            connector.responseTransformer->steps, tableOfSteps(element, "responseTransformer"));
     }
 }
 
@@ -163,10 +202,11 @@ ScriptPosition positionOfField(const authoring::DocumentField &field, const QByt
 ChannelParts channelPartsOf(const ChannelCode &code)
 {
     ChannelParts parts;
-    addElementLists(code.channel.source, parts);
+    PropertyTree whole = code.channel.document;
+    addElementLists(code.channel.source, connectorElement(whole, sourceMetaDataId), parts);
     for (const ConnectorConfig &destination : code.channel.destinations) {
         if (destination.enabled)
-            addElementLists(destination, parts);
+            addElementLists(destination, connectorElement(whole, destination.metaDataId), parts);
     }
     addSharedLists(code, parts);
 

@@ -19,6 +19,9 @@ struct ListedScript
     QByteArray traits = {}; ///< What else decides its effect, such as the operator of a rule.
     bool hasOwnLines = true; ///< False if the text is generated.
     ScriptPosition position = {}; ///< Without a line.
+    /// Who has written the code. The user knows a row or a condition only as a whole, and a helper
+    /// step of a mapping table not at all.
+    enum class Origin { User, RowOrCondition, Helper } origin = Origin::User;
 };
 
 /// Scripts that run in this order: a filter, a transformer, the code templates, or a single script.

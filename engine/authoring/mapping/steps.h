@@ -47,8 +47,8 @@ enum class FieldUse { InboundText, InboundElement, OutboundElement };
 Result<QString> fieldExpression(const Table &table, const RowPath &loop, const Path &field,
                                 FieldUse use);
 
-/// Returns `document` with the text of each generated row in place of its code, and with only the
-/// checksum of the functions. That is for comparing versions.
+/// Returns `document` without generated code, for comparing versions. A row has its text instead, a
+/// rule has its label in the element `test`, and the helper steps are left out.
 PropertyTree withRowTexts(PropertyTree document);
 
 } // namespace millrace::authoring::mapping

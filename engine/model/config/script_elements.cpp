@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/config/script_elements.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace {
@@ -21,6 +23,22 @@ RuleOperator ruleOperator(const PropertyTree &element)
     if (name == QLatin1String("AND"))
         return RuleOperator::And;
     return name == QLatin1String("OR") ? RuleOperator::Or : RuleOperator::None;
+}
+
+// The code that the editor generates for a condition begins with its label, which then names the
+// rule in errors and timings. See authoring/mapping/field_rule.cpp. The values are left out,
+// because they can identify a patient, and the name is stored with each filtered message.
+QString displayName(const PropertyTree &element)
+{
+    const QByteArrayView start = "(function () { /* Condition: ";
+    const QByteArray field = element.value("field");
+    if (!element.value("name").isEmpty() || !field.startsWith(start))
+        return element.string("name");
+
+    static const QRegularExpression values(
+        QStringLiteral(R"((?:"[^"]*"|'[^']*')(?:(?:, )?(?:"[^"]*"|'[^']*'))*)"));
+    const QByteArray label = field.mid(start.size(), field.indexOf(" */") - start.size());
+    return QString::fromUtf8(label).replace(values, QStringLiteral("…"));
 }
 
 } // namespace
@@ -45,7 +63,7 @@ std::vector<ScriptElement> readScriptElements(const PropertyTree &list)
         const PropertyTree &tree = list.children[at];
         ScriptElement element;
         element.className = tree.name;
-        element.name = tree.string("name");
+        element.name = displayName(tree);
         element.sequenceNumber = tree.trimmed("sequenceNumber");
         element.enabled = tree.flag("enabled", true);
         element.ruleOperator = ruleOperator(tree);

@@ -367,7 +367,8 @@ LocatorIndex::Items LocatorIndex::partsOf(const ChannelSnapshot &channel,
             if (authoring::mapping::isHelperStep(element.properties))
                 continue;
             items.push_back(
-                {element.name.isEmpty() ? stepTitle(element.properties, *config) : element.name,
+                {element.properties.value("name").isEmpty() ? stepTitle(element.properties, *config)
+                                                            : element.name,
                  where,
                  u"script"_s,
                  {},
