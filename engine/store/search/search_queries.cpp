@@ -413,8 +413,7 @@ Result<void> keepMatchingContents(const ChannelRows &channel, ContentScanner &sc
             RETURN_IF_ERROR(keepMatchingContents(channel, scanner, single));
             return !single.empty();
         }
-        RETURN_IF_ERROR(verdicts);
-        return verdicts->at(id);
+        return verdicts ? verdicts->at(id) : verdicts.error();
     });
 }
 
