@@ -40,7 +40,6 @@
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QScrollBar>
-#include <QShortcut>
 #include <QSortFilterProxyModel>
 #include <QSplitter>
 #include <QSyntaxHighlighter>
@@ -140,10 +139,10 @@ QString asInTheTree(QString filter)
 
 SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &document,
                        QWidget *parent)
-    : QWidget(parent), m_side(side), m_document(document), m_model(new SampleTreeModel(this)),
-      m_proxy(new FieldFilter(side, this)), m_text(new QPlainTextEdit(this)),
-      m_splitter(new QSplitter(Qt::Vertical, this)), m_notice(new MessageBar(this)),
-      m_treeWarning(new MessageBar(this)),
+    : QWidget(parent), m_side(side), m_previews(previews), m_document(document),
+      m_model(new SampleTreeModel(this)), m_proxy(new FieldFilter(side, this)),
+      m_text(new QPlainTextEdit(this)), m_splitter(new QSplitter(Qt::Vertical, this)),
+      m_notice(new MessageBar(this)), m_treeWarning(new MessageBar(this)),
       m_commands(new TemplateCommands(side, previews, document, *m_notice, this))
 {
     m_pool.setMaxThreadCount(1);
@@ -197,14 +196,8 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_treeWarning->setObjectName(nameOf("TreeWarning"));
     m_notice->setObjectName(nameOf("Notice"));
 
-    auto *paste = new QShortcut(QKeySequence::Paste, m_tree, nullptr, nullptr, Qt::WidgetShortcut);
-    paste->setEnabled(side == TemplateSide::Inbound);
-    connect(paste, &QShortcut::activated, this, [this, &previews] {
-        // The inbound message of a response transformer is a reply, and not a sample.
-        const QString text = QApplication::clipboard()->text();
-        if (m_list.part != StepPart::ResponseTransformer && !text.trimmed().isEmpty())
-            previews.session(m_document.id()).samples().addText(pastedContent(text));
-    });
+    if (side == TemplateSide::Inbound)
+        m_tree->installEventFilter(this);
 
     m_textTimer.setSingleShot(true);
     m_textTimer.setInterval(textDelay);
@@ -544,6 +537,20 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
         if (fromRight < width + scaled(16, this)
             && turnPage(row, fromRight < width / 2 + scaled(10, this) ? 1 : -1))
             return true;
+    }
+
+    // The window has this shortcut for pasting steps, so the tree has to claim it first.
+    const bool isKey = event->type() == QEvent::ShortcutOverride
+        || event->type() == QEvent::KeyPress;
+    if (watched == m_tree && isKey
+        && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste)) {
+        // The inbound message of a response transformer is a reply, and not a sample.
+        const QString text = QApplication::clipboard()->text();
+        if (event->type() == QEvent::KeyPress && m_list.part != StepPart::ResponseTransformer
+            && !text.trimmed().isEmpty())
+            m_previews.session(m_document.id()).samples().addText(pastedContent(text));
+        event->accept();
+        return true;
     }
 
     if (watched == m_text && event->type() == QEvent::FocusOut) {

@@ -145,6 +145,7 @@ private:
     void showTreeMenu(const QPoint &position);
 
     const TemplateSide m_side;
+    Previews &m_previews;
     ChannelDocument &m_document;
     StepList m_list;
     QList<QAction *> m_fieldCommands;
