@@ -55,6 +55,7 @@ QString elementLabel(const PropertyTree &element)
         {"preprocessingScript", SpecText::tr("Preprocessor")},
         {"responseTransformer", SpecText::tr("Response")},
         {"right", SpecText::tr("Replace with")},
+        {"row", SpecText::tr("Row")},
         {"script", SpecText::tr("Script")},
         {"sourceConnector", SpecText::tr("Source")},
         {"test", SpecText::tr("Condition")},
@@ -93,7 +94,7 @@ bool isNamedItem(const PropertyTree &parent, const PropertyTree &element)
 // A step without a name goes by what it sets or tests, or else by its type.
 QString itemName(const PropertyTree &element)
 {
-    for (const char *key : {"name", "variable", "messageSegment", "test"}) {
+    for (const char *key : {"name", "generatedName", "variable", "messageSegment", "test"}) {
         if (const QString name = element.trimmed(key); !name.isEmpty())
             return name;
     }
@@ -146,7 +147,7 @@ private:
     void visitChildren(const PropertyTree &parent, const Scope &scope)
     {
         static const QByteArrayList bookkeeping{"revision", "lastModified", "sequenceNumber",
-                                                "nextMetaDataId"};
+                                                "nextMetaDataId", "generatedName"};
         std::vector<size_t> order(parent.children.size());
         std::iota(order.begin(), order.end(), 0);
         if (isStepList(parent))

@@ -180,6 +180,13 @@ std::vector<Hl7Names> Hl7Names::allVersions()
     return all;
 }
 
+bool Hl7Names::isStandardSegment(const QString &segment)
+{
+    return std::ranges::any_of(allVersions(), [&segment](const Hl7Names &names) {
+        return !names.segment(segment).isEmpty();
+    });
+}
+
 QString Hl7Names::version() const
 {
     return versionAt(m_version).number.toString();

@@ -43,6 +43,9 @@ public:
     /// Returns the names of each version, the oldest first.
     static std::vector<Hl7Names> allVersions();
 
+    /// Returns whether any version of the standard has this segment.
+    static bool isStandardSegment(const QString &segment);
+
     /// Returns the version actually used.
     QString version() const;
     /// Returns a segment's name, such as "Patient Identification" for "PID".

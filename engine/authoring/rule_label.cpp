@@ -130,11 +130,14 @@ QString positionLabel(const QString &expression)
 QString conditionLabelOf(const PropertyTree &step)
 {
     if (const std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(step))
-        return rule->label();
+        return rule->label().replace(u'=' + mapping::refusedCode({}), QString());
 
     const QString code = step.string("field");
+    if (mapping::refusedText(code) != code)
+        return mapping::refusedText(code).simplified();
+
     QString field = positionLabel(code);
-    const mapping::FieldTest test{
+    mapping::FieldTest test{
         {}, step.value("condition", "EXISTS").trimmed(), mapping::comparedValuesOf(step)};
     if (field.isEmpty())
         return u"no field yet"_s;
@@ -145,6 +148,13 @@ QString conditionLabelOf(const PropertyTree &step)
         && matchHl7Label(field).hasMatch();
     if (readsFirstSubcomponent && !test.comparesPlainCodes())
         field += u".1"_s;
+    if (matchHl7Label(field).hasMatch())
+        test.values = mapping::withoutHl7Escapes(test.values);
+
+    // A message such as an A17 has several patients, of which this code reads the first.
+    static const QRegularExpression firstPatient(uR"(\['(PID|PD1|PV1|PV2)'\]\[0\])"_s);
+    if (code.contains(firstPatient) && field.indexOf(u'-') == 3)
+        field.insert(3, u"[1]"_s);
 
     // In JavaScript, these test a length, which is not always that of a text.
     if (test.condition.contains("EXIST") && !code.trimmed().endsWith(u".toString()"))

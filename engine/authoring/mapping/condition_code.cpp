@@ -14,12 +14,15 @@ namespace {
 // nothing is selected, "any" does not hold. %1 is the content of `item`.
 const char testingScript[] = R"(    function holds(values, test) {
         function passes(text) {
-            var whole = text.replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
+            var whole = text.replace(/^\ufdd4/, '').replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
             return /not/.test(test.name) !== (test.values || ['']).some(function (value) {
                 var wanted = String(value), at = whole.indexOf(wanted);
                 if (/contain/.test(test.name))
                     return at >= 0;
-                return whole === wanted || (at === 0 && wanted !== '' && /[\ufdd1\ufdd2]/.test(text.charAt(wanted.length)));
+                if (text.charAt(0) === '\ufdd4' && /^-?\d+\.\d+$/.test(wanted))
+                    return whole === wanted.replace(/\.?0+$/, '');
+                return whole === wanted || (typeof value === 'number' && whole !== '' && Number(whole) === value)
+                    || (at === 0 && wanted !== '' && /[\ufdd1\ufdd2]/.test(text.charAt(wanted.length)));
             });
         }
         return test.quantifier === 'any' ? values.some(passes) : (values.length > 0 ? values : ['']).every(passes);
@@ -81,12 +84,15 @@ const char textOfElementScript[] = R"(    function textOf(node) {
     }
 )";
 
-const char textOfJsonScript[] = R"(    function textOf(node) {
+// A number begins with U+FDD4, because it has lost the zero of 1.50 and must still equal that.
+const char textOfJsonScript[] = R"(    function textOf(node, isPart) {
         if (node === null || node === undefined)
             return '';
+        if (typeof node === 'number' && !isPart)
+            return '\ufdd4' + node;
         if (!Array.isArray(node) && (typeof node !== 'object' || Object.getPrototypeOf(node) !== Object.prototype))
             return String(node);
-        return Object.keys(node).map(function (key) { return textOf(node[key]); }).join(' ').trim();
+        return Object.keys(node).map(function (key) { return textOf(node[key], true); }).join(' ').trim();
     }
 )";
 

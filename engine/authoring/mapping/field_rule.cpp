@@ -84,14 +84,20 @@ QString codeAfterLabel(const FieldRule &rule)
         conditionFunctions(rule.format, CodeHost::Rule));
 }
 
-// Returns whether a test of the Former meaning has a value that HL7 would write differently.
-bool comparesEscapedText(const FieldTest &test)
+// Returns whether a constant of `test` matches `characters`.
+bool hasConstantWith(const FieldTest &test, const QRegularExpression &characters)
 {
-    static const QRegularExpression special(uR"([|^~\\&\n])"_s);
     return ruleConditionOf(test).hasValues
-        && std::ranges::any_of(test.values, [](const QString &value) {
-               return constantIn(value).value_or(QString()).contains(special);
+        && std::ranges::any_of(test.values, [&characters](const QString &value) {
+               return constantIn(value).value_or(QString()).contains(characters);
            });
+}
+
+// Returns whether a test of the Former meaning has a delimiter, which escaped text never contains.
+bool comparesDelimiter(const FieldTest &test)
+{
+    static const QRegularExpression delimiter(uR"([|^~&\n])"_s);
+    return hasConstantWith(test, delimiter);
 }
 
 // Returns whether the empty text passes `test`, as far as its constants tell.
@@ -136,11 +142,12 @@ Quantifier FieldTest::usualQuantifier() const
 
 bool FieldTest::comparesPlainCodes() const
 {
+    static const QRegularExpression special(uR"([|^~\\&\n])"_s);
     const auto isText = [](const QString &value) {
         return !constantIn(value).value_or(QString()).isEmpty();
     };
     return condition.contains("EQUAL") && !values.isEmpty() && std::ranges::all_of(values, isText)
-        && !comparesEscapedText(*this);
+        && !hasConstantWith(*this, special);
 }
 
 QString FieldRule::nameOf(const Path &field) const
@@ -153,8 +160,11 @@ FieldRule FieldRule::updated() const
     FieldRule rule = *this;
     rule.meaning = Meaning::Current;
     const auto update = [this](FieldTest &each) {
-        if (meaning == Meaning::Former && !each.comparesPlainCodes())
-            each.field = firstTextOf(each.field, format.kind);
+        if (meaning == Meaning::Current || format.kind != Format::Kind::Hl7
+            || each.comparesPlainCodes())
+            return;
+        each.field = firstTextOf(each.field, format.kind);
+        each.values = withoutHl7Escapes(each.values);
     };
     update(rule.test);
     std::ranges::for_each(rule.where, update);
@@ -180,12 +190,17 @@ WrittenCondition FieldRule::written() const
 
 QString FieldRule::label() const
 {
-    QString text = conditionLabel(written());
+    return conditionLabel(written()) + remark();
+}
+
+QString FieldRule::remark() const
+{
+    QString text;
     if (meaning == Meaning::Current)
         return text;
 
     if (format.kind == Format::Kind::Hl7
-        && (comparesEscapedText(test) || std::ranges::any_of(where, comparesEscapedText)))
+        && (comparesDelimiter(test) || std::ranges::any_of(where, comparesDelimiter)))
         text += u" (without unescaping)"_s;
     if (!where.empty() && test.quantifier == Quantifier::Any && passesWithoutValue(test))
         text += u" (or nothing is selected)"_s;
@@ -261,6 +276,35 @@ void setComparedValues(PropertyTree &step, const QStringList &values)
     list.clear();
     for (const QString &value : values)
         list.push_back({"string", {}, value.toUtf8(), {}});
+}
+
+QString refusedCode(const QString &typed)
+{
+    return u"?? "_s + typed;
+}
+
+QString refusedText(const QString &code)
+{
+    const QString mark = refusedCode({});
+    return code.startsWith(mark) ? code.mid(mark.size()) : code;
+}
+
+QStringList withoutHl7Escapes(QStringList values)
+{
+    static const QRegularExpression escape(uR"(\\([FSRTE]|\.br)\\)"_s);
+    for (QString &value : values) {
+        const QString text = constantIn(value).value_or(QString());
+        QString plain;
+        qsizetype copied = 0;
+        for (const QRegularExpressionMatch &match : escape.globalMatch(text)) {
+            plain += text.mid(copied, match.capturedStart() - copied)
+                + u"|^~&\\\n"_s[u"FSRTE."_s.indexOf(match.captured(1).front())];
+            copied = match.capturedEnd();
+        }
+        if (copied > 0)
+            value = literal(plain + text.mid(copied));
+    }
+    return values;
 }
 
 ComparedValue comparedValueIn(const QString &expression)

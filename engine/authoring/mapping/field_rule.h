@@ -47,8 +47,10 @@ struct FieldRule
     FieldRule updated() const;
     /// Returns updated() in the words of a label.
     WrittenCondition written() const;
-    /// Returns the label. For the Former meaning, it adds what differs from written().
+    /// Returns the label of written(), followed by remark().
     QString label() const;
+    /// Returns in parentheses how a rule of the Former meaning still differs from updated().
+    QString remark() const;
 };
 
 /// Returns the expression for `rule`, which also runs on OIE.
@@ -64,6 +66,15 @@ std::optional<FieldRule> fieldRuleOf(const PropertyTree &step);
 /// Returns the Values of a Rule Builder or Destination Set Filter.
 QStringList comparedValuesOf(const PropertyTree &step);
 void setComparedValues(PropertyTree &step, const QStringList &values);
+
+/// Returns what a rule stores for a text that was refused. It is a syntax error, so that the
+/// channel cannot be deployed with a guess.
+QString refusedCode(const QString &typed);
+/// The reverse. Returns any other `code` as it is.
+QString refusedText(const QString &code);
+
+/// Unescapes the constants among those Values, for a rule that compares escaped HL7 text.
+QStringList withoutHl7Escapes(QStringList values);
 
 /// Returns what one of those Values is: a text, a variable, or else any other JavaScript.
 ComparedValue comparedValueIn(const QString &expression);

@@ -353,10 +353,9 @@ Mapping.candidates = function(node, path) {
     return lists;
 };
 
-// Tests conditions in the same way as the rules of a filter.
+// Tests conditions in the same way as the rules of a filter. condition_code.cpp has the functions.
 Mapping.conditions = (function() {
     //insert conditions
-    return {valuesOf: valuesOf, holds: holds};
 })();
 
 // The condition in a rule of choose(), below.
@@ -519,7 +518,8 @@ Mapping.writeLater = function(node, path, value) {
 
 // Calls `change` with each item of `list` in which the source at `path` meets its condition.
 Mapping.eachMatch = function(node, list, path, rule, change) {
-    var format = Mapping.inbound, row = Mapping.row;
+    var format = Mapping.inbound, row = Mapping.row, isUnique = format.isUnique;
+    format.isUnique = rule.eachPatient ? undefined : isUnique;
     var tested = path.slice(0, Mapping.condition.itemLength(path, rule));
     var items = (format.filledItems || format.findAll)(node, list).filter(function(item) {
         return item !== undefined && format.findAll(item, tested).some(function(part) {
@@ -530,6 +530,7 @@ Mapping.eachMatch = function(node, list, path, rule, change) {
     // This warns if there are only other values. In a loop, a later item may still match.
     if (items.length === 0 && typeof list[list.length - 1] === 'string')
         Mapping.choose(node, list.concat(path), rule);
+    format.isUnique = isUnique;
     Mapping.pendingWrites = [];
     items.forEach(function(item) {
         Mapping.row = row;
@@ -639,7 +640,8 @@ Mapping.paths = function(format) {
     function skipped(node) { return format.hasHeader && e4x.isRoot(node) ? 1 : 0; }
     function checkCount(name, count) {
         if (count > 1 && format.isUnique && format.isUnique(name))
-            Mapping.fail('The steps expect one ' + name + ' segment, but the message has several.');
+            Mapping.fail('The steps expect one ' + name + ' segment, but the message has several.'
+                + (Mapping.outbound === format ? ' To change each one, begin the target with "every".' : ''));
     }
 
     // Without an index, this finds the first item of a list.
@@ -1863,6 +1865,10 @@ Mapping.hl7 = function(structure) {
         isUnique: function(name) { return name === 'PID' || name === 'PV1'; },
         skipsBlank: function(name) { return depthOf(name) > 0; },
         list: function(node, name, creates) {
+    //if removals
+            if (name === 'Z*')
+                return e4x.array(node.children()).filter(function(one) { return e4x.nameOf(one).charAt(0) === 'Z'; });
+    //end
     //if groups
     //if scripts
             // A script may have reordered the segments before a path such as OBR[1]/OBX.

@@ -271,9 +271,10 @@ std::vector<Definition> definitionsFor(QString code, const Table &table)
 {
     static const QRegularExpression boundary(uR"(\n\n(?=\S))"_s);
     static const QRegularExpression name(uR"(\n(Mapping\.\w+) = )"_s);
+    const QString testing = conditionFunctions(table.inbound, CodeHost::Table)
+        + u"    return {valuesOf: valuesOf, holds: holds};\n"_s;
     const QStringList paragraphs = QString::fromUtf8(mappingFunctions)
-                                       .replace(u"    //insert conditions\n"_s,
-                                                conditionFunctions(table.inbound, CodeHost::Table))
+                                       .replace(u"    //insert conditions\n"_s, testing)
                                        .trimmed()
                                        .split(boundary);
     const QStringList conditions = conditionsFor(code, table);

@@ -63,7 +63,9 @@ QString conversionLines(const Conversion &conversion)
 
 QString pickedFieldText(const Source &source, const Format &inbound, PathRoot root)
 {
-    const QString field = fieldText(source.field, inbound, FirstItem::Named, root);
+    const QString field = root == PathRoot::Shown
+        ? testedFieldText(source.field, inbound)
+        : fieldText(source.field, inbound, FirstItem::Named);
     switch (source.pick) {
     case Source::Pick::Unchosen:
     case Source::Pick::Joined: return field;
@@ -272,7 +274,8 @@ QString rowText(const Row::Content &content, const Table &table)
     for (const Source &source : assignment.sources) {
         if (!sources.isEmpty() && !assignment.separator.isEmpty())
             sources << quotedConstant(assignment.separator);
-        sources << sourceText(source, table.inbound);
+        sources << sourceText(source, table.inbound,
+                              isX12(table.inbound) ? PathRoot::Shown : PathRoot::Omitted);
     }
     QString text = u"%1 ← %2"_s.arg(targetText(assignment, table), sources.join(u" + "_s));
     if (assignment.copy == Assignment::Copy::Whole)

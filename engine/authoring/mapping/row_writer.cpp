@@ -478,7 +478,10 @@ Result<QString> removalScript(const Assignment &removal, const Scope &scope)
             return PathUse::List;
         return path.back().name.startsWith(u'@') ? PathUse::Field : PathUse::Whole;
     };
-    ASSIGN_OR_RETURN(QString arguments, targetReference(target, useOf(target), scope));
+    QString arguments = u"%1, [%2]"_s.arg(scope.root(Side::Target), literal(allZSegments));
+    if (target != Path{{allZSegments}} || scope.format(Side::Target).kind != Format::Kind::Hl7) {
+        ASSIGN_OR_RETURN(arguments, targetReference(target, useOf(target), scope));
+    }
     Scope tested = scope;
     tested.matchedList = testedList(removal, scope.table);
     if (const Path &list = tested.matchedList; list.empty()) {
@@ -573,6 +576,20 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
         condition.reading, condition.test, script.replace(u'\n', u"\n    "_s), target);
 }
 
+// Returns whether a row changes a PID or PV1, and reads no other segment. It then cannot mix the
+// patients of a message that has several.
+bool staysInOnePatient(const Assignment &assignment)
+{
+    const PathPart &segment = assignment.target.front();
+    const auto isOwn = [&segment](const Source &source) {
+        return source.field.empty() ? source.kind != Source::Kind::Expression
+                                    : source.field.front() == segment;
+    };
+    return (segment.name == u"PID" || segment.name == u"PV1")
+        && std::ranges::all_of(assignment.sources, isOwn)
+        && (!assignment.condition || isOwn(assignment.condition->subject));
+}
+
 Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems &matched,
                                 const Scope &scope)
 {
@@ -581,7 +598,9 @@ Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems
     ASSIGN_OR_RETURN(QString body, assignmentScript(assignment, inner));
     ASSIGN_OR_RETURN(const QString list,
                      reference(matched.list, PathUse::Whole, Side::Source, scope));
-    ASSIGN_OR_RETURN(const QString rule, pickRule(matched.source, assignment, inner));
+    ASSIGN_OR_RETURN(QString rule, pickRule(matched.source, assignment, inner));
+    if (matched.source.qualifier.meaning == Meaning::Current && staysInOnePatient(assignment))
+        rule.insert(rule.size() - 1, u", eachPatient: true"_s);
 
     const Path &field = matched.source.field;
     return u"Mapping.eachMatch(%1, [%2], %3, function (matchedItem) {\n    %4\n});"_s.arg(

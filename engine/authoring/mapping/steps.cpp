@@ -253,8 +253,16 @@ void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const T
             step.set("properties/target", text);
             step.set("properties/indexVariable", {});
         } else {
-            step.set("script", text);
+            step.set("row", text);
         }
+
+        // A generated name only repeats the start of the text.
+        for (PropertyTree &child : step.children) {
+            if (child.name == "name" && row.name.isEmpty())
+                child.name = "generatedName";
+        }
+        std::erase_if(step.children,
+                      [](const PropertyTree &child) { return child.name == "script"; });
     }
 }
 
@@ -384,8 +392,13 @@ PropertyTree withRowTexts(PropertyTree document)
     PropertyTree *list = document.child("elements");
     if (list && (document.name == "transformer" || document.name == "responseTransformer")) {
         const Table table = readTable(document);
+        const QByteArray code = writeProperties(*list);
+        const bool lacksFunctions = hasGeneratedRows(table.rows) && code.contains("Mapping.")
+            && !code.contains("var Mapping = ");
         replaceCodeOfRows(*list, table.rows, table);
         std::erase_if(list->children, isHelperStep);
+        if (lacksFunctions)
+            document.set("mappingFunctions", "missing");
     }
     for (PropertyTree &child : document.children)
         child = withRowTexts(std::move(child));

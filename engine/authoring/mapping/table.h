@@ -61,6 +61,9 @@ struct Qualifier
     bool operator==(const Qualifier &) const = default;
 };
 
+/// As the target of a removal, this name stands for each HL7 segment that begins with Z.
+inline const QString allZSegments = QStringLiteral("Z*");
+
 /// Separate the components and subcomponents in the text of a constant for an HL7 field.
 inline constexpr QChar componentMark{0xfdd1};
 inline constexpr QChar subcomponentMark{0xfdd2};

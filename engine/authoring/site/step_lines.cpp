@@ -68,6 +68,7 @@ QStringList censoredOperands(QStringList operands, RuleValues values)
 QString censoredCondition(PropertyTree element, RuleValues values)
 {
     if (std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(element)) {
+        const QString remark = rule->remark();
         *rule = rule->updated();
         const auto censor = [&](mapping::FieldTest &test) {
             test.values = censoredOperands(test.values,
@@ -75,7 +76,7 @@ QString censoredCondition(PropertyTree element, RuleValues values)
         };
         censor(rule->test);
         std::ranges::for_each(rule->where, censor);
-        return rule->label().replace(u'=' + omittedCode, omittedCode);
+        return rule->label().replace(u'=' + omittedCode, omittedCode) + remark;
     }
 
     const QString field = element.string("field");

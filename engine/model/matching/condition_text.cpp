@@ -16,6 +16,9 @@ using ValueForms = ConditionSyntax::Values;
 // The apostrophe in O'Brien and the inch mark in 5" begin no quotation.
 const QString quotationPattern = uR"((?<![\p{L}\d])(?:"[^"]*"|'[^']*'))"_s;
 
+const QString noOrdering =
+    u"A condition cannot compare numbers or dates. Use JavaScript for that."_s;
+
 // Returns `text` with each quotation blanked out, so that a search finds only what is outside.
 QString withoutQuotations(QString text)
 {
@@ -53,6 +56,18 @@ bool isWord(const QString &text, QStringView word)
     return text.compare(word, Qt::CaseInsensitive) == 0;
 }
 
+// Each group is one meaning: the four tests in their order, and then the two without values.
+const QRegularExpression &conditionOperatorPattern()
+{
+    static const QRegularExpression pattern(
+        uR"((?<=\S)(?:(\s*(?<![<>!])==?|\s+(?:is(?!\s+not(?:\s|$))|equals)(?=\s+\S)))"
+        R"(|(\s*!=|\s+(?:is\s+not|does\s+not\s+equal)(?=\s+\S)))"
+        R"(|(\s+contains(?=\s+\S))|(\s+does\s+not\s+contain(?=\s+\S)))"
+        R"(|(\s+does\s+not\s+exist$)|(\s+exists$)))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return pattern;
+}
+
 Error unclearCondition(const QString &message)
 {
     return {ErrorCode::Invalid, message};
@@ -61,12 +76,17 @@ Error unclearCondition(const QString &message)
 // Fails if a value without quotation marks may be meant as something other than its text.
 Result<void> checkBareValue(const QString &value, const ConditionSyntax &syntax)
 {
+    static const QRegularExpression ordering(
+        uR"(^([<>]|(greater|less|more|higher|lower) than |(at least|at most|between|over|under) \d))"_s,
+        QRegularExpression::CaseInsensitiveOption);
     const QString quoted = quotedConstant(value);
     if (syntax.isField(value)) {
         return unclearCondition(
             u"%1 is a field, and a condition cannot compare two fields. For the text, type %2."_s
                 .arg(value, quoted));
     }
+    if (value.contains(ordering))
+        return unclearCondition(noOrdering + u" For the text, type %1."_s.arg(quoted));
     if (isWord(value, u"null") || isWord(value, u"blank")) {
         return unclearCondition(u"For a field without a value, type empty. For HL7's null, type "
                                 "'\"\"'. For the word, type %1."_s.arg(quoted));
@@ -79,14 +99,25 @@ Result<void> checkBareValue(const QString &value, const ConditionSyntax &syntax)
         return unclearCondition(u"For several values, type %1. For one text, type %2."_s.arg(
             pieces.join(u", "_s), quoted));
     }
-    if (splitOutsideQuotes(value, u" and "_s, Qt::CaseSensitive).size() > 1
-        || (splitOutsideQuotes(value, u" and "_s).size() > 1 && hasConditionOperator(value))) {
+
+    // In JavaScript, 'A' || 'B' and ('A', 'B') are valid, and are only one of the two.
+    static const QRegularExpression joint(uR"( and |\|\||&&|^[(\[].*,)"_s);
+    static const QRegularExpression loudJoint(u" (and|or) "_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    const QString outside = withoutQuotations(value);
+    const QRegularExpressionMatch comparison = conditionOperatorPattern().match(outside);
+    const bool isSecondComparison = comparison.hasMatch()
+        && (outside.contains(loudJoint)
+            || syntax.isField(value.left(comparison.capturedStart()).section(u' ', -1)));
+    if (isSecondComparison) {
+        return unclearCondition(
+            u"A condition tests one field. Put \"where\" before a second comparison in the same "
+            "segment or item, or give it a rule of its own."_s);
+    }
+    if (outside.contains(joint)) {
         return unclearCondition(u"A condition tests one field, and has commas between its values. "
                                 "For one text, type %1."_s.arg(quoted));
     }
-    if (splitOutsideQuotes(value, u" or "_s).size() > 1 && hasConditionOperator(value))
-        return unclearCondition(
-            u"A condition tests one field. For one text, type %1."_s.arg(quoted));
     return {};
 }
 
@@ -136,18 +167,6 @@ ConditionTest negationOf(ConditionTest test)
     return negations[int(test)];
 }
 
-// Each group is one meaning: the four tests in their order, and then the two without values.
-const QRegularExpression &conditionOperatorPattern()
-{
-    static const QRegularExpression pattern(
-        uR"((?<=\S)(?:(\s*(?<![<>!])==?|\s+(?:is(?!\s+not(?:\s|$))|equals)(?=\s+\S)))"
-        R"(|(\s*!=|\s+(?:is\s+not|does\s+not\s+equal)(?=\s+\S)))"
-        R"(|(\s+contains(?=\s+\S))|(\s+does\s+not\s+contain(?=\s+\S)))"
-        R"(|(\s+does\s+not\s+exist$)|(\s+exists$)))"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return pattern;
-}
-
 // Takes `any`, `every` or `no` off the field, unless it is part of a title such as "no show".
 void takeQuantifier(WrittenComparison &comparison, const ConditionSyntax &syntax)
 {
@@ -181,6 +200,8 @@ Result<WrittenComparison> parseComparison(const QString &text, const ConditionSy
         if (isAfterField)
             break;
     }
+    if (!found && (text.contains(u'<') || text.contains(u'>')))
+        return unclearCondition(noOrdering);
     if (!found) {
         return unclearCondition(
             u"A condition has a field, and then \"is\", \"contains\", \"is empty\" or one of their "
@@ -198,13 +219,15 @@ Result<WrittenComparison> parseComparison(const QString &text, const ConditionSy
 
 QString comparisonLabel(WrittenComparison comparison)
 {
-    // "Every OBX-8 is not N" could also be read as "not every", so it becomes "no OBX-8 is N".
+    // "Every OBX-8 is not N" could also be read as "not every", so it becomes "no OBX-8 is N". But
+    // "no OBX-8 is empty" would seem to hold for a message without one.
     QStringList words;
     const bool isNegated = comparison.test == ConditionTest::NoneOf
         || comparison.test == ConditionTest::ContainsNone;
     if (comparison.quantifier == Quantifier::Any) {
         words << u"any"_s;
-    } else if (comparison.quantifier == Quantifier::Every && isNegated) {
+    } else if (comparison.quantifier == Quantifier::Every && isNegated
+               && !comparison.testsEmptiness()) {
         words << u"no"_s;
         comparison.test = negationOf(comparison.test);
     } else if (comparison.quantifier == Quantifier::Every) {
@@ -305,11 +328,14 @@ Result<std::vector<ComparedValue>> parseComparedValues(const QString &text,
                 values.push_back({each});
             continue;
         }
-        if (!values.empty() && (piece.startsWith(u"or ") || piece.startsWith(u"and "))
-            && syntax.values != ValueForms::AlwaysTexts) {
+        static const QRegularExpression listWords(u"^(one of|any of|either) "_s);
+        const bool introducesList = values.empty() && piece.contains(listWords);
+        const bool endsList = !values.empty()
+            && (piece.startsWith(u"or ") || piece.startsWith(u"and "));
+        if ((introducesList || endsList) && syntax.values != ValueForms::AlwaysTexts) {
             return unclearCondition(
-                u"Put only commas between the values. For the text, type %1."_s.arg(
-                    quotedConstant(piece)));
+                u"Type only the values, with only commas between them. For the text, type %1."_s
+                    .arg(quotedConstant(piece)));
         }
         ASSIGN_OR_RETURN(values.emplace_back(), parseBareValue(piece, syntax));
     }

@@ -65,7 +65,11 @@ private:
     void add(const ScriptElement &element, DiagnosticCode code, int line, const QString &where,
              const QString &reason)
     {
-        m_problems.push_back({diagnostic(code, {reason}), element.sequenceNumber, line, where});
+        // The editor stores this mark before a condition that it has refused.
+        const bool isRefused = reason.contains(u"'?\?'") && element.properties.child("field");
+        const QString text = isRefused ? u"the condition is not valid; select the rule to see why"_s
+                                       : reason;
+        m_problems.push_back({diagnostic(code, {text}), element.sequenceNumber, line, where});
     }
 
     const ElementList m_list;

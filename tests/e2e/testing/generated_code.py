@@ -49,4 +49,15 @@ def commands_show_labels(box):
         expect([code for code in CODE if code in text], [])
 
 
+@check
+def missing_functions_are_a_difference(box):
+    edited = channel_files(box)[1]
+    box.run("import", edited)
+    channel = ET.parse(edited)
+    del channel.find(SOURCE + "transformer/elements")[0]
+    channel.write(edited)
+    box.run("import", "--replace", edited)
+    assert "missing" in box.output("history", "--channel", "lab", "--diff", 1)
+
+
 sys.exit(main(__doc__))

@@ -763,7 +763,7 @@ private Q_SLOTS:
         QCOMPARE(changes.size(), 1u);
         QVERIFY(changes[0].title.contains(u"Set name[0].sex"));
         QCOMPARE(changes[0].lines,
-                 (QStringList{u"- 1  name[0].sex ← PID-8"_s, u"+ 1  name[0].sex ← PID-9"_s}));
+                 (QStringList{u"- name[0].sex ← PID-8"_s, u"+ name[0].sex ← PID-9"_s}));
     }
 
     void followsGroups_data()

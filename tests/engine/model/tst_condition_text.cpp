@@ -8,7 +8,8 @@ namespace tst_condition_text {
 using namespace millrace;
 
 const ConditionSyntax syntax{[](const QString &text) {
-    return text.startsWith(u"PID-") || text == u"no show" || text == u"bed is free";
+    return (text.startsWith(u"PID-") && !text.contains(u' ')) || text == u"no show"
+        || text == u"bed is free";
 }};
 
 class TestConditionText : public QObject
@@ -42,6 +43,7 @@ private Q_SLOTS:
                  {"A is 5\" disk", R"(A is "5"" disk")"},
                  {"A contains \"it is x, where y\"", R"(A contains "it is x, where y")"},
                  {"every A does not contain x", R"(no A contains "x")"},
+                 {"no A is empty", "every A is not empty"},
                  {"no A is not x", R"(every A is "x")"},
                  {"no show is Y", R"(no show is "Y")"},
                  {"any bed is free is Y", R"(any bed is free is "Y")"},
@@ -67,13 +69,19 @@ private Q_SLOTS:
                  {"A is x and B is y", "one field"},
                  {"A is x where B is y and z", "one field"},
                  {"PID-2.1 = PID-4.1", R"(For the text, type "PID-4.1")"},
+                 {"A is x, PID-8 is F", "one field"},
+                 {"A == 'I' || A == 'E'", "one field"},
+                 {"A is ('I', 'E')", "one field"},
                  {"A is null", "type empty"},
                  {"A contains empty", "is empty"},
                  {"A is ${site}", "only with text"},
                  {"A is \"x\" y", "only with text"},
                  {"A is", "has a field"},
                  {"A is not", "has a field"},
-                 {"A >= 5", "has a field"}});
+                 {"A is one of x, y", "only the values"},
+                 {"A is greater than 5", "numbers"},
+                 {"A is > 5", "numbers"},
+                 {"A >= 5", "numbers"}});
     }
     void whatHasTwoReadingsIsRefused()
     {

@@ -37,7 +37,7 @@ mapping::Path hl7RulePath(const QString &notation)
     if (!path || notation.contains(u'/') || notation != notation.toUpper())
         return {};
     const QString segment = path->front().name;
-    if (!segment.startsWith(u'Z') && Hl7Names().segment(segment).isEmpty())
+    if (!segment.startsWith(u'Z') && !Hl7Names::isStandardSegment(segment))
         return {};
     return *path;
 }
@@ -165,7 +165,8 @@ bool beginsWithField(const QString &typed, const RuleContext &context)
     const QString head = splitOutsideQuotes(typed, u" where "_s).front();
     const Result<WrittenCondition> condition = parseCondition(
         head, {ruleSyntaxIn(context).isField, ConditionSyntax::Values::AlwaysTexts});
-    return !rulePath(head, context).empty()
+    static const QRegularExpression ordering(uR"(\s*[<>].*)"_s);
+    return !rulePath(QString(head).remove(ordering), context).empty()
         || (condition && !rulePath(condition->comparison.field, context).empty());
 }
 
@@ -469,7 +470,7 @@ PropertyTree shownRule(PropertyTree step, const RuleContext &context)
     if (const QByteArray items = itemsChoiceOf(*rule, context); !items.isEmpty())
         step.set("items", items);
     step.set("condition", rule->test.condition);
-    mapping::setComparedValues(step, rule->test.values);
+    mapping::setComparedValues(step, rule->updated().test.values);
     return step;
 }
 
@@ -515,6 +516,10 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
     } else if (const Result<TypedRule> read = readTypedRule(typed, context); !read) {
         if (read.error().code == ErrorCode::Invalid)
             edited.set("field", refusedCode(typed).toUtf8());
+        // These Values would be left from the moment at which the text was still valid.
+        if (read.error().code == ErrorCode::Invalid
+            && hasConditionOperator(splitOutsideQuotes(typed, u" where "_s).front()))
+            mapping::setComparedValues(edited, {});
         return edited;
     } else {
         rule = read->rule;
@@ -544,12 +549,15 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
     if (rule->expectsSeveral || !rule->where.empty())
         test.quantifier = choices.quantifier.value_or(test.quantifier);
 
-    // Plain E4X is easier to read in OIE, and here it means the same.
+    // Plain E4X is easier to read in OIE. It reads only the first segment, so a new rule gets it
+    // only for those of which no message has a second.
+    const bool isInHeader = QStringList{u"MSH"_s, u"MSA"_s, u"EVN"_s}.contains(
+        test.field.front().name);
     const bool comparesOneCode = isHl7Rule(*rule) && !rule->expectsSeveral && rule->where.empty()
         && test.comparesPlainCodes();
     if (comparesOneCode && keepsField && !fieldRuleOf(before))
         edited.set("field", before.value("field"));
-    else if (comparesOneCode && test.field.size() == 3)
+    else if (comparesOneCode && test.field.size() == 3 && isInHeader)
         edited.set("field", hl7FieldAt(test.field).expression().toUtf8());
     else
         setFieldRule(edited, *rule);

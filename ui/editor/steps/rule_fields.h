@@ -3,7 +3,8 @@
 
 /// \file
 /// Lets a Rule Builder or Destination Set Filter name a field as a row of a table does. It stores
-/// ordinary E4X to compare one HL7 component with codes, and otherwise a FieldRule. Reentrant.
+/// ordinary E4X to compare a component of an HL7 header with codes, and otherwise a FieldRule.
+/// Reentrant.
 
 #include "engine/authoring/mapping/field_rule.h"
 #include "ui/common/document/step_edits.h"

@@ -326,6 +326,17 @@ bool quoteComparedValues(PropertyTree &list, const std::set<int> &entries)
     return std::exchange(list.children, values) != values;
 }
 
+// Quotes the values in a condition that was typed as the Field, unless one is a second comparison.
+bool quoteValuesOfCondition(QByteArray &typed)
+{
+    const Result<WrittenCondition> condition = parseCondition(
+        QString::fromUtf8(typed), {.values = ConditionSyntax::Values::AlwaysTexts});
+    if (!condition || std::ranges::any_of(condition->comparison.texts(), hasConditionOperator))
+        return false;
+    const QByteArray label = conditionLabel(*condition).toUtf8();
+    return std::exchange(typed, label) != label;
+}
+
 bool isList(const StepField &field)
 {
     return field.input == Input::Values || field.input == Input::ComparedValues
@@ -412,6 +423,8 @@ bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int>
     PropertyTree *const value = step.find(field.path);
     if (!value)
         return false;
+    if (field.path == "field" && step.child("fieldProblem"))
+        return quoteValuesOfCondition(value->text);
     if (field.input == Input::ComparedValues)
         return quoteComparedValues(*value, entries);
 
@@ -431,7 +444,8 @@ std::set<int> invalidEntries(const StepField &field, const PropertyTree &step)
 {
     std::set<int> faulty;
     const PropertyTree *const value = step.find(field.path);
-    if (value && !isList(field) && expressionProblem(value->text))
+    const bool isRefused = field.path == "field" && step.child("fieldProblem");
+    if (value && !isList(field) && (isRefused || expressionProblem(value->text)))
         faulty.insert(0);
     for (size_t row = 0; value && isList(field) && row < value->children.size(); ++row) {
         const PropertyTree &entry = value->children[row];

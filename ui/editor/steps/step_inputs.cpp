@@ -227,6 +227,18 @@ ExpressionInput::ExpressionInput(StepField stepField, QWidget *parent)
     });
 }
 
+// Enter finishes the Field of a rule, which is usually one line. Shift+Enter begins another.
+bool ExpressionInput::eventFilter(QObject *watched, QEvent *event)
+{
+    const auto *key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr;
+    const bool isEnter = key && (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter)
+        && !key->modifiers().testAnyFlags(~Qt::KeyboardModifiers(Qt::KeypadModifier));
+    if (!isEnter || field().path != "field")
+        return StepInput::eventFilter(watched, event);
+    focusNextChild();
+    return true;
+}
+
 void ExpressionInput::read(const PropertyTree &step, const ChannelConfig &)
 {
     QString text = step.string(field().path);

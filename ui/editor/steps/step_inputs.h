@@ -107,6 +107,9 @@ public:
     /// Inserts `expression` at the caret.
     void insertExpression(const QString &expression);
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     ExpressionEdit *m_text;
     bool m_isReading = false;

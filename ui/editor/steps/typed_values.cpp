@@ -2,7 +2,6 @@
 #include "ui/editor/steps/typed_values.h"
 
 #include "engine/authoring/hl7_names.h"
-#include "engine/authoring/mapping/field_rule.h"
 #include "engine/base/literals.h"
 
 #include <QRegularExpression>
@@ -26,20 +25,9 @@ bool isFieldName(const QString &text)
         uR"(\A([A-Z][A-Z\d]{2})(\[\d+\])?[-.][1-9]\d?(\[\d+\])?(\.\d+){0,2}\z)"_s);
     const QString segment = hl7.match(text.toUpper()).captured(1);
     if (!segment.isEmpty())
-        return segment.startsWith(u'Z') || !Hl7Names().segment(segment).isEmpty();
+        return segment.startsWith(u'Z') || Hl7Names::isStandardSegment(segment);
     return !text.contains(u' ')
         && (text.startsWith(u"$.") || text.startsWith(u"$[") || text.startsWith(u"/*/"));
-}
-
-QString refusedCode(const QString &typed)
-{
-    return u"?? "_s + typed;
-}
-
-QString refusedText(const QString &code)
-{
-    const QString mark = refusedCode({});
-    return code.startsWith(mark) ? code.mid(mark.size()) : code;
 }
 
 QStringList ruleValues(const QString &typed, const QString &field)

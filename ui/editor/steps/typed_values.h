@@ -5,19 +5,16 @@
 /// Converts between the Values of a rule, which are JavaScript, and what the user types into their
 /// cells. The text is that of a condition after its operator. Reentrant.
 
-#include "engine/model/matching/condition_text.h"
+#include "engine/authoring/mapping/field_rule.h"
 
 namespace millrace::ui {
+
+using authoring::mapping::refusedCode;
+using authoring::mapping::refusedText;
 
 /// Returns whether `text` names a field whatever the sample is: a field of a known HL7 segment, or
 /// a path that begins at its root.
 bool isFieldName(const QString &text);
-
-/// Returns what a rule stores for a text that was refused. It is a syntax error, so that the
-/// channel cannot be deployed with a guess.
-QString refusedCode(const QString &typed);
-/// The reverse. Returns any other `code` as it is.
-QString refusedText(const QString &code);
 
 /// Returns the JavaScript that a rule stores for each value in `typed`. `field` is the JavaScript
 /// that it tests, or empty if it tests a field by its name. A text that is refused gives its

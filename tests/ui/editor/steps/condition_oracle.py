@@ -233,6 +233,11 @@ def problems_of(case):
                 "where of a rule": lambda message: bool(condition.matching_segments(message)),
             }[place]
             expected = [verdict(message) for message in messages]
+            # A table fails a message rather than mix the fields of several patients.
+            for n, message in enumerate(messages):
+                count = [segment[0] for segment in message].count(meant.segment)
+                if meant.segment in ("PID", "PV1") and count > 1 and place in ("only if", "loop"):
+                    expected[n] = "several patients"
             if expected != result["outcomes"]:
                 yield f"{place}: {name} means {expected}, but the outcomes are {result['outcomes']}"
                 break

@@ -255,7 +255,11 @@ private Q_SLOTS:
             m_editor->add(StepKind::RuleBuilder);
             m_editor->typeField(field + u" == "_s + value);
             QVERIFY(m_editor->shows("step.field.problem"));
+            QCOMPARE(m_editor->labels().front(), field + u" == "_s + value);
             QCOMPARE(verdicts({input}), "");
+            m_editor->find<LinkButton>("step.field.quotes")->click();
+            StepsEditor::settle();
+            QCOMPARE(verdicts({input, sample}), "+-");
 
             m_editor->start(transformer, input);
             m_editor->typeRow(u"PID-1"_s, u"2 only if %1 = %2"_s.arg(field, value));
@@ -285,6 +289,7 @@ private Q_SLOTS:
         row("HL7V2", "PID-3.1 is 1 where PID-3.5 is MR", {sample, header + "PID|||1^^^^SS~2^^^^MR"},
             "+-");
         row("HL7V2", "NTE exists", results, "+---");
+        row("HL7V2", "PRT-4 is OP", {header + "PRT||||OP", sample}, "+-");
         row("HL7V2", "OBX-5 is \"a^b\"",
             {header + "OBX|||||a\\S\\b", "MSH|$~!&|A\rOBX|||||a$b$c", "MSH|^~!&|A\rOBX|||||a!S!b",
              header + "OBX|||||a^bc"},
@@ -296,6 +301,8 @@ private Q_SLOTS:
         row("JSON", "any $.id.v is empty where $.id.k is MR", people, "-+-");
         row("JSON", "$.id.v is 1, 2", people, "+--");
         row("JSON", "$.n is empty", people, "-++");
+        row("JSON", "$.v is 250.10",
+            {json("{'v':250.10}"), json("{'v':'250.1'}"), json("{'v':25}")}, "+--");
 
         const QByteArrayList names{"<p><n use='a'><g>Ann</g><f value='Lee'/></n></p>",
                                    "<p><n use='b'><g/></n></p>", "<p/>"};
@@ -367,6 +374,59 @@ private Q_SLOTS:
                 now << (source.encoded ? source.encoded->data : QByteArray());
             QVERIFY2(now == outputs, qPrintable(name));
         }
+    }
+
+    void aRuleOfVersion15KeepsItsOutcomeWhileItFollowsAnEditedOne()
+    {
+        const auto field = [](const QString &name) {
+            return Path{{u"OBX"_s}, {name}, {name + u".1"_s}};
+        };
+        const FieldTest code{field(u"OBX.3"_s), "EQUALS", {u"'K'"_s}};
+        const FieldTest unit{field(u"OBX.6"_s), "EQUALS", {uR"('10\\S\\9/L')"_s}};
+        std::vector<PropertyTree> rules(2, newStep(StepKind::RuleBuilder, StepPart::Filter));
+        setFieldRule(rules[0], {{Format::Kind::Hl7}, code, {}, true, Meaning::Former});
+        setFieldRule(rules[1], {{Format::Kind::Hl7}, unit, {code}, true, Meaning::Former});
+        m_editor->start(filter, sample,
+                        [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, rules); });
+
+        const QByteArrayList inputs{header + "OBX|||K|||10\\S\\9/L", header + "OBX|||K|||10^9/L"};
+        QCOMPARE(verdicts(inputs), "+-");
+        m_editor->steps().setCurrent({0});
+        m_editor->typeValues(u"K, NA"_s);
+        QVERIFY(m_editor->labels().last().endsWith(uR"(where OBX-3.1 is "K", "NA")"));
+        QCOMPARE(verdicts(inputs), "+-");
+    }
+
+    void aComparisonOfNumbersIsRefusedWithAdvice()
+    {
+        m_editor->start(filter, sample);
+        m_editor->add(StepKind::RuleBuilder);
+        m_editor->typeField(u"OBX-5 > 100"_s);
+        QVERIFY(m_editor->shows("step.field.problem") && !m_editor->shows("step.field.quotes"));
+        QCOMPARE(verdicts({sample}), "");
+    }
+
+    void rowsChangeEachPatientButNeverMixThem()
+    {
+        const QByteArray swap = header
+            + "PID|||1^^^^MR~9\rZPI|1\rMRG|7\rPID|||2^^^^MR\rMRG|8\rZDS|2\r";
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"every PID-3.1"_s, u"\"H\" + PID-3.1 where PID-3.5 is MR"_s);
+        m_editor->answer(0);
+        m_editor->typeRow(u"Z*"_s, u"Remove if MSH-9 is ADT"_s);
+        QCOMPARE(output(swap), header + "PID|||H1^^^^MR~9\rMRG|7\rPID|||H2^^^^MR\rMRG|8\r");
+
+        m_editor->start(transformer, sample);
+        m_editor->typeRow(u"PID-3.1"_s, u"first of MRG-1.1 + PID-3.1 where PID-3.5 is MR"_s);
+        m_editor->answer(0);
+        QVERIFY(output(swap).contains("the message has several"));
+    }
+
+    void aRuleOnAComponentTestsEachPatient()
+    {
+        m_editor->start(filter, sample);
+        addRule(u"PV1-3.1"_s, DoesNotEqual, u"PSY"_s);
+        QCOMPARE(verdicts({header + "PV1|||ICU\rPV1|||PSY\r", header + "PV1|||ICU\r"}), "-+");
     }
 
     void aRuleOfVersion15SaysWhatItReads()

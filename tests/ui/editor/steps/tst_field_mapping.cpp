@@ -317,14 +317,15 @@ private Q_SLOTS:
             }
         }
 
-        for (const QString &code : {u"$('a')"_s, u"$g('a')"_s, u"f(1, 2)"_s, u"('A', 'B')"_s,
-                                    u"msg['a']"_s, u"'A' + b"_s}) {
+        for (const QString &code :
+             {u"$('a')"_s, u"$g('a')"_s, u"f(1, 2)"_s, u"msg['a']"_s, u"'A' + b"_s}) {
             QCOMPARE(ruleValues(code, field), QStringList(code));
             QCOMPARE(ruleValues(shownRuleValue(code), field), QStringList(code));
             QVERIFY(!parseComparedValues(code, {}));
         }
         QCOMPARE(ruleValues(u"Lp(a), =site, f('a', ')'), 'b' + ','"_s, field).join(u';'),
                  u"'Lp(a)';site;f('a', ')');'b' + ','"_s);
+        QVERIFY(refusedRuleValue(ruleValues(u"('A', 'B')"_s, field).front()));
         QCOMPARE(shownRuleValue(u"site"_s), u"=site"_s);
         QCOMPARE(ruleValues(u"true"_s, u"msg['active']"_s), QStringList(u"true"_s));
 

@@ -38,6 +38,8 @@ QByteArray askOracle(QStringList arguments, const QByteArray &input = {})
 
 QJsonValue isAccepted(const ConnectorMessage &source)
 {
+    if (source.processingError.contains(u"but the message has several"))
+        return u"several patients"_s;
     if (source.status == MessageStatus::Error)
         return source.processingError.left(200);
     return source.status == MessageStatus::Transformed;

@@ -125,6 +125,8 @@ QString choiceText(const mapping::DropChoice &choice)
         const auto &assignment = std::get<mapping::Assignment>(rowAt(table, choice.row)->content);
         const QString target = rowCells({assignment}, table, CellUse::Edit)->target;
         text = u"%1 ← %2"_s.arg(target, sourcesText(assignment, table.inbound));
+        if (assignment.condition)
+            text += u" only if "_s + conditionText(assignment, table);
         if (assignment.copy == mapping::Assignment::Copy::Whole)
             text = DropQuestion::tr("%1, whole").arg(text);
         const auto isLaterItem = [](const mapping::PathPart &part) { return part.index > 0; };

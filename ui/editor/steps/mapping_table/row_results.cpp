@@ -133,7 +133,8 @@ QStringList testedValuesIn(const QStringList &arrays)
         values << (json.isArray() ? json.toVariant().toStringList() : QStringList(array));
     }
     return values.replaceInStrings(QString(mapping::componentMark), u"^"_s)
-        .replaceInStrings(QString(mapping::subcomponentMark), u"&"_s);
+        .replaceInStrings(QString(mapping::subcomponentMark), u"&"_s)
+        .replaceInStrings(u"\ufdd4"_s, QString()); // See condition_code.cpp.
 }
 
 QString withTestedValues(const QString &result, QStringList values, const PreviewMask &mask)

@@ -286,7 +286,7 @@ FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
 
     return {withTypedIndexes(path, typed, lookup),
             typed.size() > segments.size()
-                && (segment.startsWith(u'Z') || !names.segment(segment).isEmpty())};
+                && (segment.startsWith(u'Z') || Hl7Names::isStandardSegment(segment))};
 }
 
 enum class TypedFrom { Root, Loop };
@@ -356,6 +356,8 @@ FoundField findTypedField(const QString &written, const FieldLookup &lookup)
 
     switch (text.isEmpty() ? FormatKind::Other : lookup.format.kind) {
     case FormatKind::Hl7:
+        if (text.toUpper() == mapping::allZSegments)
+            return {{{mapping::allZSegments}}};
         typed = typedHl7Path(text);
         return typed.empty() ? FoundField() : findHl7Field(typed, lookup);
     case FormatKind::Csv: typed = typedCsvPath(text); break;
@@ -514,7 +516,7 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         return resemblesField(match.captured(1) + match.captured(2), lookup);
     if (lookup.format.kind == FormatKind::Hl7) {
         const QString segment = hl7.match(text.toUpper()).captured(1);
-        return !segment.isEmpty() && !Hl7Names().segment(segment).isEmpty();
+        return !segment.isEmpty() && Hl7Names::isStandardSegment(segment);
     }
 
     static const QRegularExpression jsonPath(uR"(^[A-Za-z_]\w*(\.[A-Za-z_]\w*)+$)"_s);
@@ -536,7 +538,7 @@ bool embedsSource(const QString &text)
 {
     static const QRegularExpression hl7(uR"(\b([A-Z][A-Z0-9]{2})(?:\[\d+\])?[-.]\d)"_s);
     for (const QRegularExpressionMatch &match : hl7.globalMatch(text)) {
-        if (!Hl7Names().segment(match.captured(1)).isEmpty())
+        if (Hl7Names::isStandardSegment(match.captured(1)))
             return true;
     }
     return text.contains(u"${") || text.contains(u" where ", Qt::CaseInsensitive);
@@ -568,7 +570,7 @@ bool isWordAsSegment(const QString &text, const Path &field, const FieldLookup &
     if (lookup.format.kind != FormatKind::Hl7 || field.size() != 1 || text == text.toUpper())
         return false;
     const QString &name = field.front().name;
-    return Hl7Names().segment(name).isEmpty()
+    return !Hl7Names::isStandardSegment(name)
         && std::ranges::none_of(lookup.fields,
                                 [&name](const Path &known) { return known.back().name == name; });
 }
@@ -793,6 +795,12 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
         Result<Path> field = readField(text, lookup);
         if (field && isWordAsSegment(text, *field, lookup))
             field = notAField(text);
+        if (!field && splitOutsideQuotes(text, u" where "_s).size() > 1) {
+            return Error{
+                ErrorCode::Invalid,
+                RowText::tr("Type only the field as the target, and the condition after the "
+                            "source, as in \"H-\" + PID-3.1 where PID-3.5 is MR.")};
+        }
         if (!field) {
             const QString hint = RowText::tr("To set a variable, type ${name}. The fields of "
                                              "another data type need an outbound template.");
@@ -981,8 +989,16 @@ std::optional<QString> withQuotedValues(const QString &text)
 std::pair<QString, QString> splitOnlyIf(const QString &text)
 {
     const QString words = u" only if "_s;
-    const QStringList parts = splitOutsideQuotes(text, words);
-    return {parts.front(), parts.mid(1).join(words)};
+    if (const QStringList parts = splitOutsideQuotes(text, words); parts.size() > 1)
+        return {parts.front(), parts.mid(1).join(words)};
+
+    // "If" alone may be part of a text, so it counts only before a field.
+    const QStringList parts = splitOutsideQuotes(text, u" if "_s);
+    const Result<WrittenCondition> condition = parseCondition(
+        parts.value(1), {isFieldName, ConditionSyntax::Values::AlwaysTexts});
+    if (parts.size() == 2 && condition && isFieldName(condition->comparison.field))
+        return {parts.front(), parts.back()};
+    return {text.trimmed(), {}};
 }
 
 CaretMeaning caretMeaningIn(const Path &target, const mapping::Format &format)
