@@ -4,6 +4,7 @@
 #include "app/cli/commands/names.h"
 #include "app/cli/output/console.h"
 #include "app/cli/output/terminal.h"
+#include "engine/authoring/search_reading.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/message_filter.h"
@@ -12,6 +13,21 @@
 namespace millrace::commands {
 
 namespace {
+
+void printReading(const QString &option, const authoring::SearchReading &reading)
+{
+    QStringList lines;
+    for (const QString &label : reading.labels)
+        lines << u"%1 is read as: %2"_s.arg(option, label);
+    for (const QString &word : reading.notFields)
+        lines << u"%1: %2 is not a field, so this is a search for words"_s.arg(option, word);
+    for (const QString &segment : reading.separateSegments)
+        lines << u"%1: each term can match a different %2"_s.arg(option, segment);
+    for (const authoring::SearchOffer &offer : reading.offers)
+        lines << u"another reading: "_s + offer.line;
+    for (const QString &text : std::as_const(lines))
+        printError(escapedForTerminal(text), LogLevel::Warning);
+}
 
 Result<std::vector<ChannelId>> searchedChannelIds(const CommandLine &line,
                                                   const EngineServices &services)
@@ -102,10 +118,30 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
         else if (const Result<ChannelConfig> channel = services.channels.channelConfig(id))
             channels.push_back(*channel);
     }
-    const auto queries = channelQueries(line.value(option), channels);
+    const QString search = line.value(option);
+    if (const Result<void> quoted = checkQuotedConditions(search); !quoted)
+        return Error{ErrorCode::Invalid, option + u": "_s + quoted.error().message};
+    const auto queries = channelQueries(search, channels);
     if (!queries)
         return Error{ErrorCode::Invalid, option + u": "_s + queries.error().message};
+    printReading(option, authoring::readingOfSearch(search, combinedChannel(channels)));
     return queries;
+}
+
+void offerLooserSearches(const CommandLine &line, const EngineServices &services,
+                         const std::vector<MessageQuery> &queries)
+{
+    if (!line.has(u"--query"_s))
+        return;
+    std::vector<ChannelConfig> channels;
+    for (const MessageQuery &query : queries) {
+        if (const Result<ChannelConfig> channel = services.channels.channelConfig(query.channelId))
+            channels.push_back(*channel);
+    }
+    for (const authoring::SearchOffer &offer :
+         authoring::offersForEmptySearch(line.value(u"--query"_s), combinedChannel(channels)))
+        printError(escapedForTerminal(u"nothing was found; try: "_s + offer.line),
+                   LogLevel::Warning);
 }
 
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries)

@@ -12,10 +12,14 @@ namespace millrace::commands {
 
 /// Fails unless exactly one of `--channel`, `--all-channels`, `--group` and `--tag` is given.
 Result<void> checkSearchedChannels(const CommandLine &line);
-/// Returns a query for each channel that those options name, with the search in `option`.
+/// Returns a query for each channel that those options name, with the search in `option`. Says on
+/// stderr how that is read, where it could be misread.
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const EngineServices &services,
                                                 const QString &option = QStringLiteral("--query"));
+/// Says on stderr what to try after `--query` has found nothing.
+void offerLooserSearches(const CommandLine &line, const EngineServices &services,
+                         const std::vector<MessageQuery> &queries);
 /// Gives the conditions of `--field` the stageFormatsOf() the channel of `query`.
 void addStageFormats(const EngineServices &services, MessageQuery &query);
 /// Says on stderr what a search for text cannot look into, if anything.

@@ -337,8 +337,10 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         printed = printMessages(engine, services, queries.front(),
                                 filters ? Listed::Matches : Listed::All, *listing);
     }
-    if (printed && listing && listing->isEmpty())
+    if (printed && listing && listing->isEmpty()) {
         offerOtherStages(queries);
+        offerLooserSearches(line, services, queries);
+    }
     if (printed)
         printed = warnOfUnmatchedValues(services, queries);
     if (printed)

@@ -32,6 +32,8 @@ QString withRewrittenTerms(
 {
     const std::vector<FilterTerm> terms = splitFilter(line);
     for (auto term = terms.rbegin(); term != terms.rend(); ++term) {
+        if (term->op == FilterOperator::Words) // It has no stage.
+            continue;
         const int start = term->start + (term->isNegated ? 1 : 0);
         const int length = term->start + term->length - start;
         line.replace(start, length, rewrite(*term, line.mid(start, length)));
@@ -138,7 +140,8 @@ bool mayMatchInOtherStages(const MessageQuery &query)
 {
     return std::ranges::any_of(query.contents, [](const ContentCondition &condition) {
         return !condition.field.isEmpty() && condition.types.empty()
-            && condition.wanted == Wanted::Present;
+            && condition.wanted == Wanted::Present
+            && condition.kind != ContentCondition::Kind::Condition;
     });
 }
 

@@ -135,6 +135,81 @@ void readValue(const QString &line, int &at, FilterTerm &term)
     term.choices += term.value.mid(choiceStart);
 }
 
+// Returns the length of the field and the operator with which `text` begins, or 0.
+qsizetype comparedFieldLength(const QString &text, QString *field = nullptr)
+{
+    static const QRegularExpression quantifier(uR"(\A(?i:any|every|no) +)"_s);
+    static const QRegularExpression segment(uR"(\A[A-Z][A-Z\d]{2}(?:\[\d+\])?(?= ))"_s);
+    static const QRegularExpression comparison(
+        uR"(\A +(?i:(?:is +not|is|contains|does not contain) +(?=\S))"
+        uR"(|(?:exists|does not exist)(?!\S)))"_s);
+    // Many a sentence begins with three capitals, as "SQL is wrong" does.
+    static const QRegularExpression comparisonOfSegment(
+        uR"(\A (?:is (?:not )?(?=["']|empty(?!\S))|(?:contains|does not contain) (?=["'])))"_s);
+
+    const qsizetype start = quantifier.match(text).capturedLength();
+    const QString rest = withDashedFields(text.mid(start));
+    const qsizetype path = FieldSelector::pathLength(rest.left(rest.indexOf(u" where ")));
+    const qsizetype name = path > 0 ? path : segment.match(rest).capturedLength();
+    const qsizetype words =
+        (path > 0 ? comparison : comparisonOfSegment).match(rest.mid(name)).capturedLength();
+    if (name == 0 || words == 0)
+        return 0;
+    if (field)
+        *field = rest.first(name);
+    return start + name + words;
+}
+
+// Advances `at` past a list of values. One without quotation marks ends at a space.
+void readComparedValues(const QString &line, int &at, FilterTerm &term)
+{
+    static const QRegularExpression value(
+        uR"(\A(?:((?:"(?:[^"]|"")*+"|'[^']*'|[“„][^“”]*[”“]|empty)(?![^\s,]))|[^\s,]*))"
+        uR"((?:(\s*,(?! where )\s*(?:or\s+)?|\s+or\s+)(?=\S)|,)?)"_s);
+    for (bool hasMore = true; hasMore;) {
+        const QRegularExpressionMatch match = value.match(line.mid(at));
+        term.isQuoted &= match.hasCaptured(1);
+        hasMore = match.hasCaptured(2);
+        at += int(match.capturedLength());
+    }
+}
+
+// Finds out where a condition in words ends; parseCondition() reads it. Leaves `at` unchanged if
+// none begins there.
+bool readConditionInWords(const QString &line, int &at, FilterTerm &term)
+{
+    static const QRegularExpression prefix(uR"(\A(?:-|Only if )?)"_s);
+    const int start = at + int(prefix.match(line.mid(at, 8)).capturedLength());
+    qsizetype length = comparedFieldLength(line.mid(start), &term.key);
+    if (length == 0)
+        return false;
+
+    term.op = FilterOperator::Words;
+    term.isNegated = line[at] == u'-';
+    term.isQuoted = true;
+    term.keyLength = start + int(length) - at;
+    static const QRegularExpression where(uR"(\A +(?i:where) +)"_s);
+    static const QRegularExpression also(uR"(\A +(?i:and) +)"_s);
+    at = start;
+    for (const QRegularExpression *joint = &where; length > 0; joint = &also) {
+        at += int(length);
+        if (line[at - 1] == u' ')
+            readComparedValues(line, at, term);
+        else
+            term.isQuoted = false; // The text of an error may say "PID-3 does not exist".
+
+        const qsizetype gap = joint->match(line.mid(at)).capturedLength();
+        length = gap > 0 ? comparedFieldLength(line.mid(at + gap)) : 0;
+        at += length > 0 ? int(gap) : 0;
+    }
+
+    term.value = line.mid(start, at - start);
+    if (!term.value.contains(u'"') && !term.value.contains(u'\''))
+        std::ranges::replace_if(term.value, isTypographicQuote, u'"');
+    term.choices = {term.value};
+    return true;
+}
+
 } // namespace
 
 QString FilterKeyword::helpText() const
@@ -314,8 +389,10 @@ std::vector<FilterTerm> splitFilter(const QString &line)
         }
         FilterTerm term;
         term.start = at;
-        readKey(line, at, term);
-        readValue(line, at, term);
+        if (!readConditionInWords(line, at, term)) {
+            readKey(line, at, term);
+            readValue(line, at, term);
+        }
         term.length = at - term.start;
         terms.push_back(std::move(term));
     }
@@ -336,6 +413,16 @@ QString pastedFilterText(const QString &before, const QString &pasted)
     if (before.isEmpty() || (before.back().isSpace() && !before.trimmed().endsWith(u',')))
         return QLatin1String("any:") + list;
     return QStringView(u"=:, ").contains(before.back()) ? list : QString(u',' + list);
+}
+
+bool looksLikeCondition(const QString &line, const FilterTerm &term)
+{
+    static const QRegularExpression comparison(
+        uR"(\A (?:is|is not|contains|does not contain) (?:"|'""'|\$\{|=|empty(?!\S)))"_s);
+    const FilterKeyword *keyword = filterKeyword(term.key);
+    const bool isText = term.key.isEmpty() || (keyword && keyword->key == FilterKey::Content);
+    return isText && line[term.start] != u'"'
+        && line.mid(term.start + term.length).contains(comparison);
 }
 
 bool isConnectorTerm(const FilterTerm &term)

@@ -67,7 +67,10 @@ enum class FilterOperator {
     Greater,
     GreaterOrEqual,
     Matches,
-    MatchesNot
+    MatchesNot,
+    /// A condition such as `any OBX-8 is "H"`. The term's key is the tested field, and its value is
+    /// the whole condition. It counts as quoted if no word of it may be meant as search text.
+    Words
 };
 
 /// One term of a filter, such as `-key:value`, `column>=value` or free text.
@@ -92,13 +95,17 @@ QString withDashedFields(QString key);
 QString withDashedX12Element(QString key);
 
 /// Splits `line` into terms at spaces outside quotes. Within quotes, "" is a literal quote. An
-/// unclosed quote extends to the end of the line.
+/// unclosed quote extends to the end of the line. A condition in words is one term.
 std::vector<FilterTerm> splitFilter(const QString &line);
 
 /// Returns what is to be inserted for `pasted` after the text `before`. Several lines or cells
 /// become a list: of the term that `before` ends in, as `ORC-2=`, or else of a new `any:`. Other
 /// text is returned as it is.
 QString pastedFilterText(const QString &before, const QString &pasted);
+
+/// Returns whether `term` of `line` is search text, although an operator and a value follow it as
+/// in a label: `Sex is "F"`.
+bool looksLikeCondition(const QString &line, const FilterTerm &term);
 
 /// Returns whether `term` has the keyword `connector:`.
 bool isConnectorTerm(const FilterTerm &term);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/matching/field_condition.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/filter_time.h"
@@ -49,6 +50,8 @@ public:
     QString read(const FilterTerm &term)
     {
         m_term = &term;
+        if (term.op == FilterOperator::Words)
+            return readWords();
         const MetaDataColumn *column = columnOf(term.key);
         if (const StagedField field = stagedField(); !column && FieldSelector::parse(field.path))
             return readField(field);
@@ -429,6 +432,21 @@ private:
         return {};
     }
 
+    QString readWords()
+    {
+        if (m_term->isNegated)
+            return MessageFilterTr::tr("Negate a condition in words, as in PID-8 is not \"F\"");
+        const Result<FieldCondition> condition = FieldCondition::parse(value());
+        if (!condition)
+            return condition.error().message;
+
+        m_query.contents.push_back({.text = conditionLabel(condition->written()),
+                                    .kind = ContentCondition::Kind::Condition,
+                                    .field = condition->field().toString(),
+                                    .formats = stageFormatsOf(m_channel)});
+        return {};
+    }
+
     QString readFieldComparison(ContentCondition condition)
     {
         const std::optional<QString> pattern = patternOfComparison(m_term->op, value());
@@ -670,8 +688,10 @@ QString connectiveProblem(const std::vector<FilterTerm> &terms, size_t at)
         return {};
 
     if (word == QLatin1String("where") && at + 1 < terms.size()
-        && FieldSelector::parse(terms[at + 1].value))
+        && (FieldSelector::parse(terms[at + 1].value) || terms[at + 1].op == FilterOperator::Words))
         return MessageFilterTr::tr("Put the value last, as in PID-3.1 where PID-3.5 is MR=123");
+    if (word == u"where" && at > 0 && terms[at - 1].op == FilterOperator::Words)
+        return MessageFilterTr::tr("After “where”, write a condition such as OBX-3 is \"K\"");
     if (word == QLatin1String("or"))
         return MessageFilterTr::tr(
             "“or” is not supported: list statuses with commas, as in status:E,Q, and likewise the "
@@ -720,6 +740,31 @@ QString comparisonProblem(const QString &typed)
     return {};
 }
 
+// The label of a rule that no search can run would otherwise be searched as text, and find nothing.
+QString foreignLabelProblem(const QString &line, const FilterTerm &term)
+{
+    const QString rest = line.mid(term.start + term.length);
+    static const QRegularExpression remark(uR"(\A +\([^()]* [^()]*\))"_s);
+    if (term.op == FilterOperator::Words && rest.contains(remark))
+        return MessageFilterTr::tr(
+            "A search cannot test what a label says in parentheses. "
+            "Without that, it may find other messages than the rule accepts");
+
+    if (!term.key.isEmpty() || !looksLikeCondition(line, term))
+        return {};
+    static const QRegularExpression code(uR"([$\[(])"_s);
+    static const QRegularExpression column(uR"(\Acolumn\d+\z)"_s);
+    if (term.value.contains(column))
+        return MessageFilterTr::tr("Name a column by its path, as in //row/column3 is \"a\"; quote "
+                                   "“%1” to search for the words")
+            .arg(term.value);
+    if (term.value.contains(code))
+        return MessageFilterTr::tr("A search tests fields such as PID-5.1 or $.id, and runs no "
+                                   "script; quote “%1” to search for the words")
+            .arg(term.value);
+    return {};
+}
+
 // In "Doe, Jane" the comma only separates the words.
 QString searchedText(const FilterTerm &term)
 {
@@ -762,7 +807,9 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
                 "Write a field as $.name[0].family, /Patient/name[1]/family, "
                 "//row[1]/column1 or NM1[2]-3; use quotes to search the content");
         }
-        if (!term.key.isEmpty()) {
+        if (const QString foreign = foreignLabelProblem(line, term); !foreign.isEmpty()) {
+            problem = foreign;
+        } else if (!term.key.isEmpty()) {
             problem = reader.read(term);
         } else if (const QString text = searchedText(term); problem.isEmpty() && !text.isEmpty()) {
             filter.conditions.contents.push_back(
@@ -780,6 +827,31 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
         }
     }
     return filter;
+}
+
+Result<void> checkQuotedConditions(const QString &line)
+{
+    for (const FilterTerm &term : splitFilter(line)) {
+        if (term.op != FilterOperator::Words || term.isQuoted)
+            continue;
+
+        QStringList words = splitOutsideQuotes(line.mid(term.start, term.length), u" "_s);
+        words.removeAll(QString());
+        for (QString &word : words) {
+            if (!word.contains(u'"'))
+                word = quotedConstant(word.endsWith(u',') ? word.chopped(1) : word);
+        }
+        const Result<FieldCondition> condition = FieldCondition::parse(term.value);
+        const QString asWords =
+            MessageFilterTr::tr("To search for the words, write %1").arg(words.join(u' '));
+        if (!condition)
+            return Error{ErrorCode::Invalid, condition.error().message + u' ' + asWords};
+        return Error{ErrorCode::Invalid,
+                     MessageFilterTr::tr("“%1” can be read in two ways. For the condition, write "
+                                         "%2. %3")
+                         .arg(term.value, conditionLabel(condition->written()), asWords)};
+    }
+    return {};
 }
 
 ChannelConfig combinedChannel(const std::vector<ChannelConfig> &channels)

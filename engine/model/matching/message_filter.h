@@ -26,6 +26,7 @@
 /// - `PID-5.1=smith`, `/a/b/@c~^1`, `$.a[0]=1,2`: the values at a path, compared like a text
 /// column.
 /// - `sent[Lab]:PID-5.1=smith`: the same in another stage than Raw; see field_stage.h.
+/// - `any OBX-8 is "H" where OBX-3 is "K"`: see FieldCondition.
 /// - `-status:F`, `-word`, `mrn!=1`, `raw!~x`: negation.
 
 #include "engine/model/config/channel_config.h"
@@ -66,6 +67,11 @@ struct MessageFilter
 /// `now`. Errors are recorded in the result's `words`.
 MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &channel,
                                  const QDateTime &now = QDateTime::currentDateTime());
+
+/// Fails with Invalid, giving both spellings, if `line` has a condition without quotation marks,
+/// such as `OBX-5 is not valid`. Up to version 1.5 that was a search for four words, so a line that
+/// may have been written then must not run as a condition.
+Result<void> checkQuotedConditions(const QString &line);
 
 /// Returns a channel that has the metadata columns and the destinations of all `channels`, for
 /// checking and completing a filter that searches them together.

@@ -58,8 +58,9 @@ struct ContentCondition
 {
     QString text;
     /// A Pattern is a regular expression. Its ^ and $ match at each line, including lines that end
-    /// in CR alone. For a Patient, see PatientSearch; its `types` are Raw.
-    enum class Kind { Text, Pattern, Patient };
+    /// in CR alone. For a Patient, see PatientSearch; its `types` are Raw. For a Condition,
+    /// `text` is the label of a FieldCondition and `field` the field that it tests.
+    enum class Kind { Text, Pattern, Patient, Condition };
     Kind kind = Kind::Text;
     /// The contents to search. Empty means all, but see FieldStages for a `field`.
     std::vector<ContentType> types = {};

@@ -220,7 +220,7 @@ ENUM(ColumnCondition::Comparison, Equal, Less, LessOrEqual, Greater, GreaterOrEq
 ENUM(ConnectionState, Idle, Connecting, Connected, Receiving, Sending, WaitingForResponse,
      Disconnected, Failure);
 ENUM(ConnectorMode, Source, Destination);
-ENUM(ContentCondition::Kind, Text, Pattern, Patient);
+ENUM(ContentCondition::Kind, Text, Pattern, Patient, Condition);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,

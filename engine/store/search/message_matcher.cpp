@@ -64,21 +64,30 @@ QByteArray longestLiteral(const QString &text)
     return std::ranges::max(text.split(other), {}, &QString::size).toLatin1().toLower();
 }
 
+// `texts` are those of which a match must have one.
+QByteArrayList literalsIn(const QStringList &texts)
+{
+    QByteArrayList literals;
+    for (const QString &text : texts)
+        literals += longestLiteral(text);
+
+    constexpr qsizetype maxLiterals = 50; // Beyond that, parsing is faster than looking for each.
+    const bool isUseless = literals.contains(QByteArray()) || literals.size() > maxLiterals;
+    return isUseless ? QByteArrayList() : literals;
+}
+
 QByteArrayList literalsOf(const ContentCondition &condition)
 {
     // The text of an XML element is joined from the parts between its children.
     if (condition.field.startsWith(u'/') && !condition.field.section(u' ', 0, 0).contains(u"/@"))
         return {};
 
-    QByteArrayList literals;
+    QStringList texts;
     if (condition.kind == ContentCondition::Kind::Text)
-        literals += longestLiteral(condition.text);
+        texts += condition.text;
     for (const ListedValue &value : condition.listed)
-        literals += longestLiteral(value.text);
-
-    constexpr qsizetype maxLiterals = 50; // Beyond that, parsing is faster than looking for each.
-    const bool isUseless = literals.contains(QByteArray()) || literals.size() > maxLiterals;
-    return isUseless ? QByteArrayList() : literals;
+        texts += value.text;
+    return literalsIn(texts);
 }
 
 // Returns whether the value of a field may join the text before and after some markup.
@@ -232,6 +241,8 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
             text.segment = segmentOfPath(condition.field);
             text.condition.types = text.stages->types();
         }
+        if (condition.kind == ContentCondition::Kind::Condition)
+            RETURN_IF_ERROR(text.readWords());
         matcher.m_contents.push_back(std::move(text));
     }
 
@@ -310,9 +321,47 @@ Result<bool> MessageMatcher::columnsMatch(
     return true;
 }
 
+Result<void> MessageMatcher::Text::readWords()
+{
+    ASSIGN_OR_RETURN(words, FieldCondition::parse(condition.text));
+    if (!field)
+        return Error{ErrorCode::Invalid, u"a condition needs its field"_s};
+
+    const auto isEdi = [](const StageFormat &format) {
+        return recordLayoutOf(format) == RecordLayout::Segments;
+    };
+    if (words->testsWholeSegment() && !isHl7SegmentName(segment)
+        && std::ranges::none_of(condition.formats, isEdi)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"%1 is no segment of HL7. To search for the words, write \"%1\""_s.arg(segment)};
+    }
+    literals = literalsIn(words->requiredTexts());
+    return {};
+}
+
+bool MessageMatcher::Text::hasFormatOfField(const QByteArray &message,
+                                            const StageFormat *format) const
+{
+    return isReadAsRecords(field->syntax(), message, format)
+        ? isPathOfRecords(*field, message, *format)
+        : hasFormatOfPath(message, field->syntax(), segment);
+}
+
 Result<bool> MessageMatcher::Text::isInField(const QByteArray &content,
                                              const StageFormat *format) const
 {
+    const auto tooLarge = [this] {
+        return Error{ErrorCode::Invalid,
+                     u"it has too many parts to search for %1"_s.arg(condition.field)};
+    };
+    if (words) {
+        const Outline outline = outlineFor(*words, content, format);
+        if (outline.isTruncated)
+            return tooLarge();
+        return words->holds(content, outline) && hasFormatOfField(content, format);
+    }
+
     const Outline outline = outlineFor(*field, content, format);
     for (const FieldSelector::Selected &selected : field->select(content, outline)) {
         if (const Result<bool> found = isFound(pattern, condition.text, selected.value);
@@ -320,8 +369,7 @@ Result<bool> MessageMatcher::Text::isInField(const QByteArray &content,
             return found;
     }
     if (outline.isTruncated)
-        return Error{ErrorCode::Invalid,
-                     u"it has too many parts to search for %1"_s.arg(condition.field)};
+        return tooLarge();
     return false;
 }
 
@@ -330,7 +378,8 @@ bool MessageMatcher::Text::mayBeIn(const QByteArray &stored) const
     return literals.isEmpty()
         || std::ranges::any_of(literals, std::bind_front(containsIgnoringCase, std::cref(stored)))
         || hasEscapedLetters(stored) || (field && mayJoinLiterals(stored))
-        || hasBinaryResponse(stored) || ((field || lower.isEmpty()) && foldsToAscii(stored));
+        || (words && hasOwnHexEscapes(stored)) || hasBinaryResponse(stored)
+        || ((field || lower.isEmpty()) && foldsToAscii(stored));
 }
 
 Result<bool> MessageMatcher::Text::isIn(ContentType type, const QByteArray &stored,
@@ -469,13 +518,8 @@ Result<void> MessageMatcher::ContentScan::takeField(size_t at, MetaDataId connec
     const StageFormat *format = findRecordFormat(text.condition.formats, connector, type);
     ASSIGN_OR_RETURN(const bool isMatch, text.isIn(type, content, {}, format));
     seen.hasMatch |= isMatch;
-    if (isNegated && !isMatch && !seen.hasMiss) {
-        const QByteArray message = shownMessage(type, content);
-        const FieldSelector::Syntax syntax = text.field->syntax();
-        seen.hasMiss = isReadAsRecords(syntax, message, format)
-            ? isPathOfRecords(*text.field, message, *format)
-            : hasFormatOfPath(message, syntax, text.segment);
-    }
+    if (isNegated && !isMatch && !seen.hasMiss)
+        seen.hasMiss = text.hasFormatOfField(shownMessage(type, content), format);
     return {};
 }
 

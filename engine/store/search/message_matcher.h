@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/result.h"
-#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_condition.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/patient_search.h"
 #include "engine/model/queries/message_query.h"
@@ -97,7 +97,10 @@ private:
         std::optional<FieldStages> stages = {}; ///< Set with `field`.
         QString segment = {};
         std::optional<PatientSearch> patient = {};
+        std::optional<FieldCondition> words = {}; ///< Set with `field`, which it tests.
 
+        Result<void> readWords();
+        bool hasFormatOfField(const QByteArray &message, const StageFormat *format) const;
         bool mayNamePatient(const QByteArray &searchable) const;
         Result<bool> isInText(const QByteArray &text) const;
         bool mayBeIn(const QByteArray &stored) const;

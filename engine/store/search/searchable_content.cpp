@@ -252,6 +252,37 @@ Outline outlineFor(const FieldSelector &selector, const QByteArray &content,
                  : outlineIn(selector.syntax(), content, format);
 }
 
+Outline outlineFor(const FieldCondition &condition, const QByteArray &content,
+                   const StageFormat *format)
+{
+    const FieldSelector::Syntax syntax = condition.field().syntax();
+    if (syntax != FieldSelector::Syntax::Hl7)
+        return outlineIn(syntax, content, format);
+
+    const QString &segment = condition.field().field().segment;
+    const std::vector<int> numbers = condition.fieldNumbers();
+    Outline outline = content.startsWith(R"(MSH|^~\&|)") && !numbers.empty()
+        ? er7OutlineOfFields(content, segment, numbers, maxSearchedParts)
+        : outlineIn(syntax, content, format);
+
+    // Segments without fields have no ranges. A later range shows that they are there.
+    FieldRange last{{segment, 0, 1}};
+    for (const FieldRange &range : outline.fields) {
+        if (range.path.segment == segment)
+            last = {{segment, range.path.occurrence, 1}, range.end};
+    }
+    const int known = last.path.occurrence;
+    const QByteArray name = segment.toLatin1();
+    const auto endsLine = [&content](qsizetype at) {
+        return at == content.size() || content[at] == '\r' || content[at] == '\n';
+    };
+    for (qsizetype at = last.start; (at = content.indexOf(name, at + 1)) > 0;)
+        last.path.occurrence += endsLine(at - 1) && endsLine(at + name.size()) ? 1 : 0;
+    if (last.path.occurrence > known)
+        outline.fields.push_back({last.path});
+    return outline;
+}
+
 bool containsSegment(const QByteArray &content, const QString &segment)
 {
     if (!content.contains(segment.toLatin1()))
@@ -260,6 +291,14 @@ bool containsSegment(const QByteArray &content, const QString &segment)
     return std::ranges::any_of(outline.fields, [&segment](const FieldRange &each) {
         return each.path.segment == segment;
     });
+}
+
+bool hasOwnHexEscapes(const QByteArray &content)
+{
+    if (content.startsWith(R"(MSH|^~\)") || !content.left(1024).contains("MSH"))
+        return false;
+    const QByteArrayView escape = findEr7Delimiters(content).escape;
+    return !escape.isEmpty() && escape != "\\" && content.contains(escape.toByteArray() + 'X');
 }
 
 bool isHl7SegmentName(const QString &segment)

@@ -6,7 +6,7 @@
 /// and cannot fail.
 
 #include "engine/datatype/dicom/dicom_elements.h"
-#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_condition.h"
 #include "engine/model/message/data_format.h"
 
 #include <QByteArray>
@@ -27,6 +27,9 @@ Outline outlineIn(FieldSelector::Syntax syntax, const QByteArray &content,
 /// Like outlineIn(), but may leave out the parts that `selector` does not read.
 Outline outlineFor(const FieldSelector &selector, const QByteArray &content,
                    const StageFormat *format = nullptr);
+/// Likewise for `condition`. It also has a last segment that consists only of its name.
+Outline outlineFor(const FieldCondition &condition, const QByteArray &content,
+                   const StageFormat *format);
 /// Returns what the descriptor of the data type says.
 RecordLayout recordLayoutOf(const StageFormat &format);
 /// Returns the one of `formats` that applies to a content if that has records, or else null.
@@ -37,6 +40,8 @@ bool isReadAsRecords(FieldSelector::Syntax syntax, const QByteArray &content,
                      const StageFormat *format);
 /// Returns whether `content` has an HL7 v2 or X12 segment of this name.
 bool containsSegment(const QByteArray &content, const QString &segment);
+/// Returns whether HL7 v2 with an unusual escape character may have letters in hexadecimal.
+bool hasOwnHexEscapes(const QByteArray &content);
 /// Returns whether HL7 v2 defines or allows a segment of that name.
 bool isHl7SegmentName(const QString &segment);
 /// Returns whether `content` has the format that a path is meant for. HL7 v2 and X12 have the same

@@ -297,7 +297,8 @@ void WordListBuilder::addFieldWords(int position, const QByteArray &message)
     if (isLeftOut(position))
         return;
     if (!hasFormatOfPath(message, Syntax::Xml, {})) {
-        if (!hasFormatOfPath(message, Syntax::Json, {}) && hasLetterAsDelimiter(message))
+        if (!hasFormatOfPath(message, Syntax::Json, {})
+            && (hasLetterAsDelimiter(message) || hasOwnHexEscapes(message)))
             leaveOut(position);
         return;
     }
@@ -422,6 +423,8 @@ WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn
             continue;
         if (condition.kind == ContentCondition::Kind::Patient)
             requirePatient(condition.text);
+        else if (condition.kind == ContentCondition::Kind::Condition)
+            requireCondition(condition.text);
         else
             requireText(condition);
     }
@@ -482,6 +485,23 @@ void WordQuery::requireText(const ContentCondition &condition)
     if (!longest.empty())
         requireOneOf(longest,
                      std::ranges::any_of(condition.listed, canBeInBase64, &ListedValue::text));
+}
+
+void WordQuery::requireCondition(const QString &label)
+{
+    const Result<FieldCondition> condition = FieldCondition::parse(label);
+    if (!condition)
+        return;
+
+    Requirement requirement{.alternatives = {}, .mayBeInBase64 = true};
+    for (const QString &text : condition->requiredTexts()) {
+        const std::vector<Part> parts = partsOfValue(text);
+        if (parts.empty())
+            return;
+        requirement.alternatives.push_back({longestPartOf(parts).text});
+    }
+    if (!requirement.alternatives.empty())
+        m_requirements.push_back(std::move(requirement));
 }
 
 void WordQuery::requirePatient(const QString &words)

@@ -120,6 +120,7 @@ private:
     };
 
     void requireText(const ContentCondition &condition);
+    void requireCondition(const QString &label);
     void requirePatient(const QString &words);
 
     std::vector<Requirement> m_requirements;

@@ -130,6 +130,10 @@ ContentSearch::ContentSearch(const std::vector<ContentCondition> &conditions,
             term.field = *field;
             term.pattern = fieldValuePattern(condition);
         }
+        if (condition.kind == ContentCondition::Kind::Condition) {
+            if (const Result<FieldCondition> words = FieldCondition::parse(condition.text))
+                term.words = *words;
+        }
         m_terms.push_back(std::move(term));
     }
 }
@@ -174,8 +178,11 @@ std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, c
     std::vector<Span> spans;
     int offset = 0; // Values come in the order of their starts.
     qsizetype position = 0;
-    for (const FieldSelector::Selected &selected : term.field->select(bytes, outline)) {
-        if (selected.start < offset || !term.pattern.match(selected.value).hasMatch())
+    for (const FieldSelector::Selected &selected : term.words
+             ? term.words->passingValues(bytes, outline)
+             : term.field->select(bytes, outline)) {
+        if (selected.start < offset
+            || (!term.words && !term.pattern.match(selected.value).hasMatch()))
             continue;
         position += characters(std::exchange(offset, selected.start), selected.start);
         if (position >= from && selected.end > selected.start && spans.size() < maxHits)

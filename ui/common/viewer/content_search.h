@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_condition.h"
 #include "ui/common/viewer/changes/field_differences.h"
 #include "ui/common/viewer/stage_content.h"
 
@@ -41,6 +41,7 @@ private:
         ContentCondition condition;
         QRegularExpression pattern; ///< Only for regular expression and field terms.
         std::optional<FieldSelector> field = {};
+        std::optional<FieldCondition> words = {}; ///< Replaces `pattern`.
     };
     struct Span
     {
