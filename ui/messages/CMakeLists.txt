@@ -31,6 +31,7 @@ millrace_add_module(millrace_ui_messages AUTOMOC COLD
         messages_page.cpp
         pending_selection.cpp
         people_row.cpp
+        reading_row.cpp
         reprocess/copy_editor.cpp
         reprocess/copy_questions.cpp
         reprocess/earlier_jobs.cpp

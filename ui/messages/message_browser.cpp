@@ -34,6 +34,7 @@
 #include "ui/messages/message_table_model.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/people_row.h"
+#include "ui/messages/reading_row.h"
 #include "ui/messages/reprocess/earlier_run_window.h"
 #include "ui/messages/reprocess/preview_comparison.h"
 #include "ui/messages/search_results_model.h"
@@ -299,6 +300,9 @@ void MessageBrowser::setSearchKey(const SecretKey &key)
 
 QWidget *MessageBrowser::withPeopleRow(QWidget *body)
 {
+    m_reading = new ReadingRow;
+    connect(m_reading, &ReadingRow::searchChosen, this,
+            [this](const QString &line) { setFilterText(line); });
     m_people = new PeopleRow(m_messageService);
     connect(m_people, &PeopleRow::personChosen, this,
             [this](const QString &term) { setFilterText(withOnlyPatient(m_ranLine, term)); });
@@ -317,6 +321,7 @@ QWidget *MessageBrowser::withPeopleRow(QWidget *body)
     auto *layout = new QVBoxLayout(column);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
+    layout->addWidget(m_reading);
     layout->addWidget(m_people);
     layout->addWidget(body, 1);
     return column;
@@ -1014,6 +1019,8 @@ void MessageBrowser::updateState()
     const bool isEmpty = view() == View::Errors
         ? m_errorGroups->topLevelItemCount() == 0 && !m_reports->isLoading()
         : m_model->rowCount() == 0 && !m_model->isLoading();
+    const bool hasNoMatch = m_model->rowCount() == 0 && !m_model->isLoading();
+    m_reading->setFound(hasNoMatch ? ReadingRow::Found::Nothing : ReadingRow::Found::SomeOrUnknown);
     // A hidden list would pass the focus on to any control of the window.
     if (isEmpty && view() == View::Errors && m_errorGroups->hasFocus())
         m_views->setFocus(Qt::OtherFocusReason);
@@ -1042,12 +1049,6 @@ void MessageBrowser::showEmpty()
         QString text = textForNothingOpen(m_ranLine);
         if (text.isEmpty())
             text = tr("No messages match: all are hidden by %1.").arg(filter);
-        const auto looksLikeList = [](const FilterTerm &term) {
-            return term.key.isEmpty() && term.choices.size() > 1;
-        };
-        if (std::ranges::any_of(splitFilter(m_ranLine), looksLikeList))
-            text += u'\n'
-                + tr("To find each value of a list, put any: or a field such as ORC-2= before it.");
         m_list->showNotice((QStringList{text} + m_status->gaps()).join(u'\n'),
                            m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
         if (std::ranges::any_of(m_queries, mayMatchInOtherStages))
@@ -1281,6 +1282,7 @@ void MessageBrowser::runFilter()
     m_loader->clear({}); // A message that is still loading may not match the new filter.
     m_ranLine = m_filterLine->text().trimmed();
     m_status->start(m_queries);
+    m_reading->setSearch(m_ranLine, m_hasSeveralChannels ? combinedChannel(m_searched) : m_channel);
     m_people->setQueries(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setSearchedDestinations(searchedDestinations());

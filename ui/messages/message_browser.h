@@ -39,6 +39,7 @@ class MessagePanes;
 class MessageReports;
 class MessageTableView;
 class PeopleRow;
+class ReadingRow;
 class SearchBar;
 class SearchStatus;
 
@@ -214,6 +215,7 @@ private:
     bool m_reprocessesMatches = false; ///< reprocessMatches() is waiting for the first rows.
     MessageLoader *m_loader = nullptr;
     SearchStatus *m_status = nullptr;
+    ReadingRow *m_reading = nullptr;
     PeopleRow *m_people = nullptr;
     FieldColumns *m_fieldColumns = nullptr;
     MessageBar *m_unmatchedBar = nullptr;

@@ -50,7 +50,7 @@ public:
 
 FilterLine::FilterLine(QWidget *parent)
     : FilterEdit(u"filter"_s,
-                 tr("status:error  after:today  raw:…  or any text; press Down for keywords"),
+                 tr("patient:…  PID-3=…  after:today  or any text; press Down for keywords"),
                  parent),
       m_completer(new QCompleter(this)), m_choices(new QStandardItemModel(this))
 {

@@ -55,6 +55,7 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     m_cancel->setObjectName(u"cancelSearch"_s);
     m_problem->setObjectName(u"filterProblem"_s);
     m_problem->setWordWrap(true);
+    m_problem->setTextFormat(Qt::PlainText);
 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(scaled(8, this), scaled(4, this), scaled(4, this), scaled(4, this));
@@ -86,6 +87,8 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     const auto followMask = [this] {
         m_savedMenu->menuAction()->setDisabled(isMaskOn());
         m_saveRow->hide();
+        if (std::exchange(m_isRefusing, false)) // The refusal quotes the filter.
+            showProblem(m_line->filter().problem());
     };
     followMask();
     onMaskChanged(this, followMask);
@@ -97,6 +100,12 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     });
     connect(m_live, &QAction::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
+    const auto endRefusal = [this] {
+        if (std::exchange(m_isRefusing, false))
+            showProblem(m_line->filter().problem());
+    };
+    connect(m_line, &FilterLine::textChanged, this, endRefusal);
+    connect(m_line, &FilterLine::run, this, endRefusal);
 }
 
 // The filter needs the room more than the pickers do.
@@ -200,11 +209,24 @@ void SearchBar::beginSaving()
     m_name->setFocus(Qt::OtherFocusReason);
 }
 
+// Says why not, until the user edits or runs the filter.
+bool SearchBar::isSavable(const QString &line)
+{
+    const Result<void> quoted = checkQuotedConditions(line);
+    if (!quoted) {
+        showProblem(quoted.error().message);
+        m_isRefusing = true;
+    }
+    return quoted.ok();
+}
+
 void SearchBar::saveNamed()
 {
     const QString name = m_name->text().trimmed();
     const QString line = m_line->text().trimmed();
     if (name.isEmpty() || line.isEmpty() || !m_key)
+        return;
+    if (!isSavable(line))
         return;
     saveSearch(*m_key, m_channel, {name, line});
     m_saveRow->hide();
@@ -230,7 +252,8 @@ void SearchBar::fillSaved()
             QString(search.name).replace(QLatin1Char('&'), QLatin1String("&&")), this,
             [this, line = search.line] {
                 m_line->setText(line);
-                Q_EMIT m_line->run();
+                if (isSavable(line))
+                    Q_EMIT m_line->run();
             });
         use->setToolTip(search.line);
         showAsExclusiveChoice(use);

@@ -63,6 +63,7 @@ private:
     QWidget *buildSaveRow();
     void makeRoomForStatus();
     void fillSaved();
+    bool isSavable(const QString &line);
     void saveNamed();
     void showProblem(const QString &problem);
 
@@ -78,6 +79,7 @@ private:
     QToolButton *m_warning;
     LinkButton *m_cancel;
     QLabel *m_problem;
+    bool m_isRefusing = false; ///< Whether m_problem is that of isSavable().
     QLineEdit *m_name = nullptr;
     QWidget *m_saveRow; ///< Holds m_name.
 };

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/steps/step_form.h"
 
+#include "engine/authoring/rule_label.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/message_filter.h"
+#include "engine/model/scripts/script_text.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/core/inline_or_async.h"
 #include "ui/common/document/step_text.h"
@@ -188,6 +192,15 @@ void StepForm::build(StepKind kind)
             addRow(field);
     }
 
+    m_findMatches = new LinkButton(tr("Find the messages that match"), fields);
+    m_findMatches->setObjectName(u"step.findMatches"_s);
+    m_findMatches->setToolTip(
+        tr("Search the stored Raw content for this condition, ignoring case"));
+    m_findMatches->hide();
+    connect(m_findMatches, &LinkButton::clicked, this,
+            [this] { Q_EMIT searchRequested(matchingSearch()); });
+    m_grid->addWidget(m_findMatches, m_grid->rowCount(), 1, Qt::AlignLeft);
+
     // Below all fields, the help moves none of them when the focus changes.
     m_help = new ColorLabel(Token::Text2, fields);
     m_help->setObjectName(u"stepHelp"_s);
@@ -256,6 +269,40 @@ void StepForm::addRow(const StepField &field)
     });
 }
 
+// Returns whether nothing in the channel changes the message before this step.
+bool StepForm::readsRaw() const
+{
+    const ChannelConfig &channel = m_document.channel();
+    const TransformerConfig &source = channel.source.transformer;
+    if (m_path.size() != 1 || !isEmptyScript(channel.scripts.preprocessing))
+        return false;
+
+    if (m_list.connector != sourceMetaDataId) {
+        return m_list.part == StepPart::Filter && !source.hasEnabledStep()
+            && source.outboundTemplate.trimmed().isEmpty()
+            && source.inbound.name == source.outbound.name;
+    }
+    for (int row = 0; m_list.part != StepPart::Filter && row < m_path.front(); ++row) {
+        const PropertyTree *earlier = stepElement(m_document.tree(), m_list, {row});
+        if (earlier && stepKind(earlier->name) != m_kind)
+            return false;
+    }
+    return true;
+}
+
+QString StepForm::matchingSearch() const
+{
+    const std::optional<PropertyTree> shown = shownStep();
+    if (!shown || !shown->child("fieldName") || !readsRaw())
+        return {};
+
+    const QString label = authoring::conditionLabelOf(*step());
+    const std::vector<FilterTerm> terms = splitFilter(label);
+    const bool isCondition = terms.size() == 1 && terms.front().op == FilterOperator::Words
+        && terms.front().isQuoted && parseMessageFilter(label, m_document.channel()).isValid();
+    return isCondition ? label : QString();
+}
+
 void StepForm::refresh()
 {
     if (m_isScriptWaiting && !m_isTaking)
@@ -294,6 +341,9 @@ void StepForm::refresh()
             check(row, *shown);
         }
     }
+
+    if (m_findMatches)
+        m_findMatches->setVisible(!matchingSearch().isEmpty());
 
     if (m_kind == StepKind::JavaScript && !m_isScriptWaiting
         && m_script->text() != shown->string("script"))

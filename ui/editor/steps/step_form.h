@@ -72,6 +72,8 @@ Q_SIGNALS:
     void lineChanged(int line);
     /// A field was dropped on the form, outside its inputs.
     void fieldDropped(const millrace::ui::FieldDrag &field);
+    /// The user wants to see the stored messages that the filter `line` finds.
+    void searchRequested(const QString &line);
 
 protected:
     void dragEnterEvent(QDragEnterEvent *event) override;
@@ -95,6 +97,9 @@ private:
     void build(StepKind kind);
     void addRow(const StepField &field);
     RuleContext ruleContext() const;
+    bool readsRaw() const;
+    /// Returns the search for the messages that meet the step's condition, or an empty string.
+    QString matchingSearch() const;
     /// Returns the step with the names of its fields instead of their code.
     std::optional<PropertyTree> shownStep() const;
     PropertyTree storedStep(PropertyTree shown, RuleChoices &choices) const;
@@ -126,6 +131,7 @@ private:
     QStackedLayout *m_stack;
     QScrollArea *m_area;
     QLabel *m_help = nullptr; ///< For the field that has or last had the focus.
+    LinkButton *m_findMatches = nullptr;
     QGridLayout *m_grid = nullptr;
     ScriptEditor *m_script;
     QPlainTextEdit *m_unknown;

@@ -198,6 +198,9 @@ void StepsPage::connectPanes()
     connect(m_steps, &StepListPane::contentHeightChanged, this, &StepsPage::fitList);
     connect(m_step, &StepPane::editorChanged, this, &StepsPage::fitList);
     connect(m_steps, &StepListPane::fieldRequested, m_step->form(), &StepForm::goToField);
+    connect(m_step->form(), &StepForm::searchRequested, this, [this](const QString &line) {
+        Q_EMIT navigationRequested({PageId::Messages, m_document->id(), MessagesPlace{line}});
+    });
     connect(
         m_step->form(), &StepForm::fieldDropped, m_steps,
         [this](const FieldDrag &field) { m_steps->addForField(field); }, Qt::QueuedConnection);

@@ -12,7 +12,7 @@ import pathlib
 import random
 import re
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 NUMBER_FIELD = 60  # Each segment gets its position here, so that a row has something to copy.
 SINGLE_SEGMENTS = "MSH MSA EVN PID PD1 PV1 PV2 SCH TXA QRD QRF QAK QPD".split()
@@ -71,6 +71,7 @@ class Condition:
     operator: str
     values: list
     quantifier: str = ""
+    ignores_case: bool = False
 
     @staticmethod
     def of_label(label):
@@ -91,13 +92,15 @@ class Condition:
         )
 
     def passes(self, value):
-        parts = leading_parts(value)
+        fold = str.lower if self.ignores_case else str
+        parts = [fold(part) for part in leading_parts(value)]
+        values = [fold(wanted) for wanted in self.values]
         if "empty" in self.operator:
             holds = parts[-1] == ""
         elif "contain" in self.operator:
-            holds = any(wanted in parts[-1] for wanted in self.values)
+            holds = any(wanted in parts[-1] for wanted in values)
         else:
-            holds = any(wanted in parts if wanted else parts[-1] == "" for wanted in self.values)
+            holds = any(wanted in parts if wanted else parts[-1] == "" for wanted in values)
         return holds != ("not" in self.operator)
 
     def holds(self, segments):
@@ -227,11 +230,12 @@ def problems_of(case):
         for name, condition in (("the text", meant), ("the label", label or meant)):
             verdict = {
                 "rule": condition.holds,
+                "search": replace(condition, ignores_case=True).holds,
                 "only if": condition.holds,
                 "loop": condition.matching_segments,
                 "where of a row": condition.matching_segments,
                 "where of a rule": lambda message: bool(condition.matching_segments(message)),
-            }[place]
+            }[place.split(",")[0]]
             expected = [verdict(message) for message in messages]
             # A table fails a message rather than mix the fields of several patients.
             for n, message in enumerate(messages):

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Types the same condition into each place that takes one, and runs it on messages of many shapes.
 // condition_oracle.py makes up the conditions, and compares the outcomes with its own reading of
-// the text and of each label.
+// the text and of each label. The label of each rule is also searched for, on each database.
 //
 // MILLRACE_RULES sets the number of seeds, and MILLRACE_RULES_MESSAGES a folder with other HL7
 // messages. See StepsEditor::run() for running the results on OIE.
+#include "engine/authoring/data_types.h"
 #include "engine/authoring/mapping/steps.h"
+#include "engine/model/matching/message_filter.h"
+#include "engine/store/search/word_list.h"
+#include "tests/engine/store/test_database.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
+#include "ui/common/document/data_type_edits.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+
+#include <random>
 
 namespace tst_generated_conditions {
 
@@ -62,6 +69,108 @@ QJsonValue markedSegments(const ConnectorMessage &source)
 QJsonValue isMarked(const ConnectorMessage &source)
 {
     return source.encoded ? !markedSegments(source).toArray().isEmpty() : isAccepted(source);
+}
+
+// A label, with the messages to search.
+struct Search
+{
+    QString label;
+    ChannelConfig channel;
+    QByteArrayList inputs;
+    QMap<QString, QJsonArray> outcomes = {}; ///< For each way of searching and each input.
+};
+
+void runSearches(std::vector<Search> &searches, SqlMessageStore &store, const QString &way)
+{
+    MessageId id = 1;
+    for (Search &search : searches) {
+        const MessageFilter parsed = parseMessageFilter(search.label, search.channel);
+        QVERIFY2(parsed.isValid() && checkQuotedConditions(search.label).ok(),
+                 qPrintable(search.label + u": "_s + parsed.problem()));
+        MessageQuery query = parsed.query(channelA);
+        query.since = id;
+        query.before = id + search.inputs.size();
+        const std::vector<MessageId> found = need(store.openReader()->findIds(query));
+        for (; id < *query.before; ++id)
+            search.outcomes[way] << (std::ranges::count(found, id) > 0);
+    }
+}
+
+void runOnEachDatabase(std::vector<Search> &searches)
+{
+    using enum TestDatabases::Kind;
+    for (const auto &[kind, name] : {std::pair(Sqlite, u"SQLite"_s), {Postgres, u"PostgreSQL"_s}}) {
+        TestDatabases databases;
+        const Result<void> made = databases.make(kind);
+        if (!made && made.error().code == ErrorCode::NotFound) {
+            qInfo("%s", qPrintable(made.error().message));
+            continue;
+        }
+        QVERIFY_OK(made);
+
+        const auto store = need(SqlMessageStore::open(databases.options()));
+        need(store->openChannel(channelA, {}));
+        WriteBatch batch(channelA, {});
+        const auto add = [&batch](MessageId id, const QByteArray &raw, const QString &type) {
+            const ConnectorMessage source = connectorMessage(id, 0);
+            batch.insertMessage(id, someTime);
+            batch.insertConnectorMessage(source);
+            batch.storeContent(source, ContentType::Raw, raw, type);
+            batch.markProcessed(id);
+        };
+        MessageId id = 0;
+        for (const Search &search : searches) {
+            for (const QByteArray &input : search.inputs)
+                add(++id, input, search.channel.source.transformer.inbound.name);
+        }
+        add(id + 100 * wordListMessages, "", u"RAW"_s); // The newest block gets no word list.
+        need(store->commit(std::move(batch), Durability::Relaxed));
+
+        runSearches(searches, *store, u"search, %1"_s.arg(name));
+        need(store->updateWordLists());
+        QVERIFY(databases.number(u"SELECT count(*) FROM d_mw1"_s) > 0);
+        runSearches(searches, *store, u"search, %1 with word lists"_s.arg(name));
+    }
+}
+
+// What conditions on one format are made of. No two texts differ only in case.
+struct Vocabulary
+{
+    QString type;
+    QStringList fields;
+    QStringList values;
+    QByteArrayList inputs;
+};
+
+std::vector<Vocabulary> vocabularies()
+{
+    const QByteArray msh = "MSH|^~\\&|A\r";
+    const auto words = [](const char *text) { return QString::fromUtf8(text).split(u'|'); };
+    return {{u"HL7V2"_s,
+             words("OBX-5|OBX-3|OBX-3.1|OBX-5.2|OBX-5[2]|OBX-5.1.2|OBX[2]-5|OBX[2]-3|OBX"),
+             words("k|k^x|7|a^b|a&b|x|ab|k^^z"),
+             {msh, msh + "OBX\r", msh + "OBX|1||k||7\rOBX", msh + "OBX|||k^x||7~a^b\rOBX|||n||~x",
+              msh + "OBX|||k^^z||a\\S\\b\rOBX|||x||a&b^x~^x", msh + "OBX\rOBX|||k&^||\\X61\\b",
+              "MSH|$~!&|A\rOBX|||k$x||a!T!b~!X61!b", msh + "OBX||| k || 7 ^ x\nOBX|||k||^&~"}},
+            {u"JSON"_s,
+             words("$.i.v|$.i.k|$.i|$.i[1].v|$.i[0].k|$.i.v[1]|$.n|$.n.a"),
+             words("k|1.5|1000|true|k 1.5|y|x"),
+             {"{}", R"({"i":[{"k":"k","v":1.50},{"k":"x","v":1e3}],"n":{"a":"x"}})",
+              R"({"i":{"k":"k"},"n":null})", R"({"i":[],"n":{"a":true,"b":[]}})",
+              R"({"i":[null,{"k":"\u0079","v":["x",1000]}],"n":"1.50"})",
+              R"({"i":[{"v":[]},{"k":["k","x"],"v":{"w":"k","z":1.5}}],"n":{}})"}},
+            {u"XML"_s,
+             words("/*/n|/*/n/g|/*/n/@u|/*/n[2]/g|/*/n/g[2]|/*/n/f/@v|/*/m"),
+             words("a|b|ann|lee|ann lee|a&b|x ann z"),
+             {"<p/>", "<p><n u='a'><g>ann</g><f v='lee'/></n></p>",
+              "<p><n u='b'><g/></n><m> a </m></p>",
+              "<p xmlns='urn:q'><n>x<g>ann</g>z</n><n u='a'><g>b</g><g>a&amp;b</g></n></p>",
+              "<p>\n <n>\n  <g><![CDATA[lee]]></g>\n </n>\n <n/><m>an<!-- c -->n</m>\n</p>"}},
+            {u"EDI/X12"_s,
+             words("SV1-1|SV1-1.2|SV1-2|SV1[2]-1|SV1-3"),
+             words("hc|hc^13|13|40|25"),
+             {"ST*837~SV1*hc:13:25*40~", "ST*837~SV1*hc:14~SV1*:13*25*~", "ST*837~",
+              "ST*837~SV1**40~SV1*hc::~"}}};
 }
 
 class TestGeneratedConditions : public QObject
@@ -193,17 +302,107 @@ private Q_SLOTS:
         const QByteArray made = askOracle(
             {u"generate"_s, folder, qEnvironmentVariable("MILLRACE_RULES", u"4"_s)});
 
-        QJsonArray trials;
-        for (const QJsonValue each : QJsonDocument::fromJson(made).array()) {
-            QJsonObject trial = each.toObject();
-            trial[u"results"] = resultsOf(trial);
-            trials << trial;
+        QJsonArray trials = QJsonDocument::fromJson(made).array();
+        std::vector<QJsonObject> results;
+        std::vector<Search> searches;
+        for (const QJsonValue trial : std::as_const(trials)) {
+            const QJsonObject &own = results.emplace_back(resultsOf(trial.toObject()));
+            searches.push_back(
+                {own[u"rule"][u"label"].toString(), m_editor->document().channel(), m_inputs});
+        }
+
+        runOnEachDatabase(searches);
+        for (size_t at = 0; at < searches.size(); ++at) {
+            for (const auto &[way, outcomes] : searches[at].outcomes.asKeyValueRange())
+                results[at][way] = QJsonObject{{u"label"_s, searches[at].label},
+                                               {u"outcomes"_s, outcomes}};
+            QJsonObject trial = trials.at(qsizetype(at)).toObject();
+            trial[u"results"] = results[at];
+            trials.replace(qsizetype(at), trial);
         }
         QVERIFY(!trials.isEmpty());
 
         const QByteArray problems = askOracle({u"judge"_s}, QJsonDocument(trials).toJson());
         std::fputs(problems.constData(), stdout);
         QVERIFY(problems.isEmpty());
+    }
+
+    // The rule itself is the oracle, so this can include `where`, positions and other formats.
+    void aSearchFindsWhatTheRuleAccepts()
+    {
+        std::vector<Search> searches;
+        std::vector<QJsonArray> accepted;
+        const std::vector<Vocabulary> all = vocabularies();
+        for (int seed = 0; seed < 4 * qEnvironmentVariable("MILLRACE_RULES", u"4"_s).toInt();
+             ++seed) {
+            const Vocabulary &words = all[size_t(seed) % all.size()];
+            std::mt19937 chance{unsigned(seed)};
+            const auto oneOf = [&chance](const QStringList &list) {
+                return list[qsizetype(chance() % size_t(list.size()))];
+            };
+            const auto comparison = [&] {
+                QString text = oneOf({{}, {}, u"any "_s, u"every "_s, u"no "_s});
+                text += oneOf(words.fields);
+                text += oneOf({u" is "_s, u" is not "_s, u" contains "_s, u" does not contain "_s});
+                const bool testsEmptiness = !text.contains(u"contain") && chance() % 3 == 0;
+                return QString(
+                    text + (testsEmptiness ? u"empty"_s : quotedConstant(oneOf(words.values))));
+            };
+            QString text = comparison();
+            for (const QString &joint : {u" where "_s, u" and "_s}) {
+                if (chance() % 2 == 0)
+                    break;
+                text += joint + comparison();
+            }
+
+            m_editor->steps().clearTarget();
+            m_editor->start(filter, words.inputs[1], [&words](PropertyTree &tree) {
+                const auto type = *std::ranges::find(authoring::dataTypes(), words.type,
+                                                     &DataTypeDescription::name);
+                for (const TemplateSide side : {TemplateSide::Inbound, TemplateSide::Outbound})
+                    setTransformerDataType(tree, transformer, side, type);
+            });
+            m_editor->add(StepKind::RuleBuilder);
+            m_editor->typeField(text);
+            QVERIFY2(m_editor->shows("step.findMatches"), qPrintable(text));
+
+            QSignalSpy requests(&m_editor->page(), &Page::navigationRequested);
+            m_editor->find<QAbstractButton>("step.findMatches")->click();
+            const QString label = m_editor->labels().front();
+            QVERIFY(requests.value(0).value(0).value<NavigationTarget>()
+                    == (NavigationTarget{PageId::Messages, m_editor->document().id(),
+                                         MessagesPlace{label}}));
+            searches.push_back({label, m_editor->document().channel(), words.inputs});
+            QJsonArray &outcomes = accepted.emplace_back();
+            for (const ConnectorMessage &source : m_editor->run(words.inputs))
+                outcomes << isAccepted(source);
+        }
+
+        runOnEachDatabase(searches);
+        int wrong = 0;
+        for (size_t at = 0; at < searches.size(); ++at) {
+            for (const auto &[way, outcomes] : searches[at].outcomes.asKeyValueRange()) {
+                if (outcomes == accepted[at])
+                    continue;
+                qInfo() << searches[at].label << way << outcomes << "rule:" << accepted[at];
+                ++wrong;
+                break;
+            }
+        }
+        qInfo("%d of %zu labels find other messages", wrong, searches.size());
+        QCOMPARE(wrong, 0);
+    }
+
+    void aRuleOffersNoSearchUnlessItComparesRawWithConstants()
+    {
+        m_inputs = {"MSH|^~\\&|A\rPID|1"};
+        typeRule(u"PID-8 is ${sex}"_s);
+        QVERIFY(!m_editor->shows("step.findMatches"));
+        typeRule(u"PID-8 is F"_s);
+        QVERIFY(m_editor->shows("step.findMatches"));
+        m_editor->edit(
+            [](PropertyTree &tree) { tree.set("preprocessingScript", "return message.trim();"); });
+        QVERIFY(!m_editor->shows("step.findMatches"));
     }
 };
 
