@@ -79,17 +79,6 @@ QString withoutFieldEscapes(const QString &text, const QString &marks)
     return result;
 }
 
-// A script's XML loses these characters around each text.
-QString withoutOuterBlanks(QStringView text)
-{
-    const QStringView blanks = u" \t\r\n";
-    while (!text.isEmpty() && blanks.contains(text.front()))
-        text = text.sliced(1);
-    while (!text.isEmpty() && blanks.contains(text.back()))
-        text.chop(1);
-    return text.toString();
-}
-
 // Returns a JSON literal as JavaScript prints it, so that 1.50 becomes 1.5.
 QString printedJsonLiteral(const QString &literal)
 {
@@ -189,6 +178,7 @@ private:
         int start = 0;
         int end = 0;
         bool isArray = false;
+        bool isAttribute = false;
         int depth = 0; // Only for HL7.
         std::vector<int> children = {};
         std::vector<int> attributes = {};
@@ -213,6 +203,7 @@ private:
             m_marks = hl7ValueAt(m_content, fields[0]) + hl7ValueAt(m_content, fields[1]);
 
         m_nodes.emplace_back();
+        const qsizetype messageEnd = m_content.trimmed().end() - m_content.begin();
         FieldPath last{{}, 0};
         std::array<int, Subcomponent + 1> open{}; // The last node at each depth.
         for (const FieldRange &range : fields) {
@@ -234,6 +225,12 @@ private:
                 begin(Component, QString::number(path.component));
             begin(Subcomponent, QString::number(path.subcomponent));
             m_nodes.back().value = hl7ValueAt(m_content, range);
+            if (range.end > messageEnd) // The data type trims the message.
+                m_nodes.back().value.chop(range.end - std::max<qsizetype>(messageEnd, range.start));
+            // The outline leaves out the padding of ISA, which a rule compares.
+            for (int end = range.end; segment == u"ISA" && m_content.sliced(end).startsWith(' ');
+                 ++end)
+                m_nodes.back().value += u' ';
             for (const int node : open)
                 m_nodes[size_t(node)].end = range.end;
             last = path;
@@ -255,8 +252,8 @@ private:
                 if (attribute.name.section(u':', 0, 0) == u"xmlns")
                     continue;
                 m_nodes[owner].attributes.push_back(int(m_nodes.size()));
-                m_nodes.push_back(
-                    {attribute.name, attribute.value, node.start, node.end, false, attributeDepth});
+                m_nodes.push_back({attribute.name, attribute.value, node.start, node.end});
+                m_nodes.back().isAttribute = true;
             }
         }
     }
@@ -361,10 +358,8 @@ private:
 
     QString textOfParts(const Node &node) const
     {
-        if (node.children.empty()) {
-            const QString text = withoutOuterBlanks(node.value);
-            return m_isEscaped ? withoutFieldEscapes(text, m_marks) : text;
-        }
+        if (node.children.empty())
+            return m_isEscaped ? withoutFieldEscapes(node.value, m_marks) : node.value;
 
         const QChar separator = node.depth == Component ? betweenSubcomponents : betweenComponents;
         QString text;
@@ -396,12 +391,12 @@ private:
 
     QString textOfElement(const Node &node) const
     {
-        if (node.children.empty())
-            return node.depth == attributeDepth ? node.value : withoutOuterBlanks(node.value);
+        if (node.children.empty() && (!node.value.isEmpty() || node.isAttribute))
+            return node.value;
 
-        // The outline has joined the texts between the children.
+        // The outline has joined the texts between the children, and left out blank ones.
         const auto textBetween = [&](int start, int end) {
-            if (node.value.isEmpty() || end <= start)
+            if (end <= start)
                 return QString();
             static const QRegularExpression markup(
                 uR"((?s)<!\[CDATA\[.*?\]\]>(*SKIP)(*F)|<!--.*?-->|<(?:"[^"]*"|'[^']*'|[^>])*+>)"_s);
@@ -409,6 +404,9 @@ private:
                 QString::fromUtf8(m_content.first(end).sliced(start)).remove(markup).toUtf8();
             return hl7ValueAt(text, {.path = {}, .end = int(text.size()), .outerStart = -1});
         };
+        if (node.children.empty())
+            return textBetween(node.start, node.end);
+
         QStringList texts;
         int start = node.start;
         for (const int child : node.children) {
@@ -422,8 +420,6 @@ private:
         }
         return (texts << textBetween(start, node.end)).join(u' ').simplified();
     }
-
-    static constexpr int attributeDepth = -1;
 
     const FieldCondition &m_condition;
     const Syntax m_syntax;

@@ -140,18 +140,24 @@ struct Vocabulary
     QStringList fields;
     QStringList values;
     QByteArrayList inputs;
+    QStringList rareConditions = {}; ///< These come first, because few seeds would give them.
 };
 
 std::vector<Vocabulary> vocabularies()
 {
     const QByteArray msh = "MSH|^~\\&|A\r";
+    const QByteArray interchange = "ISA*00*          *00*          *ZZ*lab            *ZZ*b        "
+                                   "      *260101*1200*^*00501*000000001*0*P*:~ST*837~";
     const auto words = [](const char *text) { return QString::fromUtf8(text).split(u'|'); };
     return {{u"HL7V2"_s,
              words("OBX-5|OBX-3|OBX-3.1|OBX-5.2|OBX-5[2]|OBX-5.1.2|OBX[2]-5|OBX[2]-3|OBX"),
              words("k|k^x|7|a^b|a&b|x|ab|k^^z"),
              {msh, msh + "OBX\r", msh + "OBX|1||k||7\rOBX", msh + "OBX|||k^x||7~a^b\rOBX|||n||~x",
               msh + "OBX|||k^^z||a\\S\\b\rOBX|||x||a&b^x~^x", msh + "OBX\rOBX|||k&^||\\X61\\b",
-              "MSH|$~!&|A\rOBX|||k$x||a!T!b~!X61!b", msh + "OBX||| k || 7 ^ x\nOBX|||k||^&~"}},
+              "MSH|$~!&|A\rOBX|||k$x||a!T!b~!X61!b", msh + "OBX||| k || 7 ^ x\nOBX|||k||^&~",
+              msh + "OBX|||k|| ", msh + "OBX|||k|| |x", msh + "OBX|||k||7 \rNTE|1",
+              msh + "OBX|||k||7 \r"},
+             {u"OBX-5 is \"7\""_s, u"OBX-5 is empty"_s}},
             {u"JSON"_s,
              words("$.i.v|$.i.k|$.i|$.i[1].v|$.i[0].k|$.i.v[1]|$.n|$.n.a"),
              words("k|1.5|1000|true|k 1.5|y|x"),
@@ -165,12 +171,15 @@ std::vector<Vocabulary> vocabularies()
              {"<p/>", "<p><n u='a'><g>ann</g><f v='lee'/></n></p>",
               "<p><n u='b'><g/></n><m> a </m></p>",
               "<p xmlns='urn:q'><n>x<g>ann</g>z</n><n u='a'><g>b</g><g>a&amp;b</g></n></p>",
-              "<p>\n <n>\n  <g><![CDATA[lee]]></g>\n </n>\n <n/><m>an<!-- c -->n</m>\n</p>"}},
+              "<p>\n <n>\n  <g><![CDATA[lee]]></g>\n </n>\n <n/><m>an<!-- c -->n</m>\n</p>",
+              "<p><m> </m></p>"},
+             {u"/*/m is \"a\""_s, u"/*/m is empty"_s}},
             {u"EDI/X12"_s,
              words("SV1-1|SV1-1.2|SV1-2|SV1[2]-1|SV1-3"),
              words("hc|hc^13|13|40|25"),
-             {"ST*837~SV1*hc:13:25*40~", "ST*837~SV1*hc:14~SV1*:13*25*~", "ST*837~",
-              "ST*837~SV1**40~SV1*hc::~"}}};
+             {"ST*837~SV1*hc:13:25*40~", interchange + "SV1*hc:14~SV1*:13*25*~", "ST*837~",
+              "ST*837~SV1**40~SV1*hc::~", interchange},
+             {u"ISA-6 is \"lab\""_s, u"ISA-6 contains \"lab \""_s}}};
 }
 
 class TestGeneratedConditions : public QObject
@@ -354,6 +363,7 @@ private Q_SLOTS:
                     break;
                 text += joint + comparison();
             }
+            text = words.rareConditions.value(seed / std::ssize(all), text);
 
             m_editor->steps().clearTarget();
             m_editor->start(filter, words.inputs[1], [&words](PropertyTree &tree) {
