@@ -42,7 +42,11 @@ QString peopleSummary(const PeopleFound &people)
     case GivenNames: return PeopleRow::tr("The given names differ");
     case BirthDates: return PeopleRow::tr("The birth dates differ");
     }
-    return people.count == 0 ? PeopleRow::tr("No patient") : PeopleRow::tr("1 patient");
+
+    // One number can belong to two people, so this does not count patients.
+    if (people.count > 1)
+        return PeopleRow::tr("%1 identifiers").arg(grouped(people.count));
+    return people.count == 0 ? PeopleRow::tr("No patient") : PeopleRow::tr("1 identifier");
 }
 
 QString severalPeopleWarning(PeopleFound::Conflict conflict)

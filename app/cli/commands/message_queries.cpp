@@ -186,9 +186,19 @@ Result<void> listPeople(const EngineServices &services, const std::vector<Messag
         return {};
     }
 
-    if (people->conflict != PeopleFound::Conflict::None) {
-        printError(u"warning: these messages may concern several patients, because %1:"_s.arg(
-                       conflictText(people->conflict)),
+    // Another family name may be a new one, or another person who has the number at another
+    // hospital.
+    const auto hasOtherName = [](const Person &person) {
+        return std::ranges::any_of(person.details, [&person](const PersonDetails &details) {
+            return details.name.compare(person.details.front().name, Qt::CaseInsensitive) != 0;
+        });
+    };
+    const bool hasConflict = people->conflict != PeopleFound::Conflict::None;
+    if (hasConflict || people->count > 1 || std::ranges::any_of(people->listed, hasOtherName)) {
+        printError(hasConflict
+                       ? u"warning: these messages may concern several patients, because %1:"_s.arg(
+                             conflictText(people->conflict))
+                       : u"these messages have several names or identifiers:"_s,
                    LogLevel::Warning);
         for (const Person &person : people->listed) {
             printError(

@@ -33,15 +33,22 @@ QString withPlainSeparators(QString text)
     return text.replace(betweenComponents, u'^').replace(betweenSubcomponents, u'&');
 }
 
+// Begins the text of a JSON number, which has lost the zero of 1.50 and must still equal that.
+constexpr QChar numberMark(0xfdd4);
+
 bool passesComparison(const QString &text, const WrittenComparison &comparison)
 {
     using enum ConditionTest;
-    const QString folded = text.toCaseFolded();
+    static const QRegularExpression trailingZeros(uR"(\A-?\d+(?:\.\d*[1-9]\K0+|\K\.0+)\z)"_s);
+    const bool isNumber = text.lastIndexOf(numberMark) == 0;
+    const QString folded = text.toCaseFolded().remove(numberMark);
     const QString whole = withPlainSeparators(folded);
     const bool isFound = std::ranges::any_of(comparison.values, [&](const ComparedValue &value) {
         const QString &wanted = value.text;
         if (comparison.test == Contains || comparison.test == ContainsNone)
             return whole.contains(wanted);
+        if (isNumber)
+            return whole == QString(wanted).remove(trailingZeros);
         return whole == wanted
             || (!wanted.isEmpty() && whole.startsWith(wanted)
                 && isBetweenParts(folded[wanted.size()]));
@@ -79,7 +86,7 @@ QString withoutFieldEscapes(const QString &text, const QString &marks)
     return result;
 }
 
-// Returns a JSON literal as JavaScript prints it, so that 1.50 becomes 1.5.
+// Returns a JSON literal as JavaScript prints it, so that 1.50 becomes numberMark and 1.5.
 QString printedJsonLiteral(const QString &literal)
 {
     bool isNumber = false;
@@ -87,10 +94,11 @@ QString printedJsonLiteral(const QString &literal)
     if (!isNumber)
         return literal == u"null" ? QString() : literal;
     if (number == 0)
-        return u"0"_s;
+        return numberMark + u"0"_s;
     const bool isPlain = std::abs(number) >= 1e-6 && std::abs(number) < 1e21;
-    return QString::number(number, isPlain ? 'f' : 'e', QLocale::FloatingPointShortest)
-        .replace("e-0"_L1, "e-"_L1);
+    return numberMark
+        + QString::number(number, isPlain ? 'f' : 'e', QLocale::FloatingPointShortest)
+              .replace("e-0"_L1, "e-"_L1);
 }
 
 std::vector<FieldSelector::Step> stepsToValuesOf(const FieldSelector &selector)

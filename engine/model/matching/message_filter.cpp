@@ -73,7 +73,12 @@ private:
     const QString &value() const { return m_term->value; }
     StagedField stagedField() const
     {
-        return StagedField::parse(withDashedFields(withDashedX12Element(m_term->key)));
+        // Elsewhere, ICD10 is more likely a column that has been removed. A combinedChannel() has
+        // no ID.
+        const bool mayReadX12 = m_channel.id.isEmpty()
+            || m_channel.source.transformer.inbound.name == u"EDI/X12";
+        return StagedField::parse(
+            withDashedFields(mayReadX12 ? withDashedX12Element(m_term->key) : m_term->key));
     }
     Wanted wanted(bool isNot) const
     {

@@ -75,14 +75,12 @@ QByteArrayList endingsOfName(const QByteArray &word)
     return endings;
 }
 
+// In "Ann B. Lake", the initial is no part of the name that follows it.
 QByteArrayList wordsWithJoinedNames(const QString &text)
 {
-    QByteArrayList words = wordsOfPatient(text);
-    for (qsizetype at = words.size() - 1; at > 0; --at) {
-        if (areHalvesOfName(words[at - 1], words[at]))
-            words += QByteArray(words[at - 1] + words[at]);
-    }
-    return words;
+    static const QRegularExpression joint(
+        uR"((?<![\p{L}\p{N}\p{M}])(?:[A-Za-z]{1,2}\K['’ʼ]|(?i:o|mc)\K )(?=\p{L}{2}))"_s);
+    return wordsOfPatient(text) + wordsOfPatient(QString(text).remove(joint));
 }
 
 QString withoutApostrophes(QString text)

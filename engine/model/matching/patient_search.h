@@ -37,7 +37,7 @@ struct Patient
     std::vector<PatientIdentifier> identifiers = {};
     QString birthDate = {}; ///< Its digits, as in "19440211".
     bool isFormer = false; ///< Whether this is the record that a merge replaces.
-    /// If the message merges this record with others, the shownIdentifier() of each of those.
+    /// If the message merges this record with others, the identifiers that only those have.
     QStringList mergedIdentifiers = {};
     QString resourceId = {}; ///< That of a FHIR resource, by which other messages refer to it.
 

@@ -66,8 +66,15 @@ bool wholeNameAgrees(const Patient &whole, const Patient &other)
     const QByteArrayList otherWords = wordsOfPatient(other.name);
     const QByteArrayList given = wordsOfPatient(other.givenNames);
     const auto isInOther = [&](const QByteArray &word) { return otherWords.contains(word); };
-    return words.size() < 2 || std::ranges::all_of(words, isInOther)
-        || (!given.isEmpty() && words.contains(given.first()));
+    if (words.size() < 2 || std::ranges::all_of(words, isInOther))
+        return true;
+
+    // A newborn's name often contains the mother's, as in "Babygirl Mary Lee".
+    static const QByteArrayList titles{"mr", "mrs", "ms", "miss", "dr"};
+    const auto first = std::ranges::find_if(words, [&](const QByteArray &word) {
+        return given.contains(word) || (!isInOther(word) && !titles.contains(word));
+    });
+    return !given.isEmpty() && first != words.end() && *first == given.first();
 }
 
 PeopleConflict conflictBetween(const Patient &one, const Patient &other)
@@ -87,7 +94,10 @@ PeopleConflict conflictBetween(const Patient &one, const Patient &other)
 // Returns whether a merge says that both records are of one person, and they do not contradict it.
 bool isMergedWith(const Patient &one, const Patient &other)
 {
-    return one.mergedIdentifiers.contains(other.shownIdentifier())
+    const auto isLinked = [&one](const PatientIdentifier &identifier) {
+        return one.mergedIdentifiers.contains(identifier.value);
+    };
+    return std::ranges::any_of(other.identifiers, isLinked)
         && conflictBetween(one, other) == PeopleConflict::None;
 }
 

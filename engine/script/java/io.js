@@ -38,7 +38,7 @@ java.throwables({
 });
 // In an isolated workspace, the user needs to know where the file belongs.
 const notFound = (path, error) => {
-    const local = native.mappedPath(path, true) ?? path;
+    const local = native.isIsolated() ? native.mappedPath(path, true) ?? path : path;
     fail('java.io.FileNotFoundException',
          `${path} (${native.errorText(error)})` + (local === path ? '' : ` (mapped to ${local})`));
 };

@@ -28,7 +28,8 @@ const checked = (result, path) => {
     if (result >= 0)
         return result;
     // In an isolated workspace, the user needs to know where the file belongs.
-    const local = result === -2 ? native.mappedPath(path, true) ?? path : path;
+    const local =
+        result === -2 && native.isIsolated() ? native.mappedPath(path, true) ?? path : path;
     if (local !== path)
         fail('java.nio.file.NoSuchFileException', `${path} (mapped to ${local})`);
     return errors[-result]

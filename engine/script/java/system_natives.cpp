@@ -40,6 +40,11 @@ JSValue mappedPath(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return local ? js::newString(context, *local) : JS_NULL;
 }
 
+JSValue isIsolated(JSContext *context, JSValueConst, int, JSValueConst *)
+{
+    return JS_NewBool(context, Host::of(context).environment().access.pathMap().isConfined());
+}
+
 JSValue environmentAll(JSContext *context, JSValueConst, int, JSValueConst *)
 {
     const QMap<QString, QString> all = readableVariables(context);
@@ -88,6 +93,7 @@ void addSystemNatives(JSContext *context, JSValueConst native)
     addNatives(context, native,
                {{"workingDirectory", workingDirectory, 0},
                 {"mappedPath", mappedPath, 1},
+                {"isIsolated", isIsolated, 0},
                 {"environmentAll", environmentAll, 0},
                 {"nanoTime", nanoTime, 0},
                 {"threadName", threadName, 0},

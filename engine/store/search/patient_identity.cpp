@@ -343,12 +343,17 @@ void connectMergedRecords(Patient &former, Patient &current)
     }
     former.birthDate = current.birthDate;
 
-    const QString from = former.shownIdentifier();
-    const QString to = current.shownIdentifier();
-    if (!from.isEmpty() && !to.isEmpty() && from != to) {
-        former.mergedIdentifiers += to;
-        current.mergedIdentifiers += from;
-    }
+    const auto link = [](Patient &one, const Patient &other) {
+        for (const PatientIdentifier &identifier : other.identifiers) {
+            const bool isOwn = std::ranges::count(one.identifiers, identifier.value,
+                                                  &PatientIdentifier::value)
+                > 0;
+            if (!isOwn && !identifier.isConfidential)
+                one.mergedIdentifiers += identifier.value;
+        }
+    };
+    link(former, current);
+    link(current, former);
 }
 
 Patients patientsInHl7(const std::vector<PatientSegment> &segments)

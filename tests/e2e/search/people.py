@@ -154,5 +154,35 @@ def nobody_is_hidden_and_two_people_are_not_taken_for_one(box):
     assert not faults, f"{len(faults)} faults in {len(stories)} stories: {faults[:10]}"
 
 
+@check
+def what_a_warning_does_not_cover_is_still_shown(box):
+    header = "MSH|^~\\&|A|B|C|D|20260102||ADT^A40|1|P|2.5\rPID|1||"
+
+    def reference(number, name):
+        subject = {"type": "Patient", "identifier": {"value": number}, "display": name}
+        return json.dumps({"resourceType": "Observation", "subject": subject})
+
+    def search(query, code=0):
+        done = box.run("messages", "--channel", "c", "--query", query, "--json", code=code)
+        return len(done.stdout.splitlines()), done.stderr.decode()
+
+    box.serve(box.channel("c"))
+    box.send_all(
+        "c",
+        [
+            header + "100^^^NORTH^MR||Smith^John||19440211",
+            header + "100^^^SOUTH^MR||Brown^John",
+            header + "E1~500||Lee^Ann\rMRG|E1~501",
+            header + "700||Whole^Mary||19500101",
+            reference("700", "Babygirl Mary Whole"),
+            reference("800", "Ann B. Lake"),
+        ],
+    )
+    for query, text in ("100", "Brown"), ("500", 'patient:"501"'), ("700", "given names differ"):
+        assert text in search("patient:" + query)[1], query
+    assert search("patient:Blake")[0] == 0
+    assert "ICD10" in search("ICD10=", code=None)[1] and search("ICD10=", code=None)[0] == 0
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__))

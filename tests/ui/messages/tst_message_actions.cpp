@@ -1352,7 +1352,7 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QTest::mouseClick(shown("person").first(), Qt::LeftButton);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 2);
-    QCOMPARE(texts("peopleCount"), QStringList{u"1 patient"_s});
+    QCOMPARE(texts("peopleCount"), QStringList{u"1 identifier"_s});
     m_browser->messageActions()->action(Command::Export)->trigger();
     QVERIFY(waitForIdle());
     QVERIFY(shown("severalPeople").isEmpty());

@@ -26,6 +26,7 @@ ChannelConfig channel()
 {
     ChannelConfig config;
     config.id = u"c1"_s;
+    config.source.transformer.inbound.name = u"EDI/X12"_s;
     for (const auto &[id, name] : {std::pair{1, "Archive"}, {2, "D2 Lab"}, {3, "Audit, old"}}) {
         ConnectorConfig destination;
         destination.metaDataId = id;
