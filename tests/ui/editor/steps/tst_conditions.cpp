@@ -422,6 +422,19 @@ private Q_SLOTS:
         QVERIFY(output(swap).contains("the message has several"));
     }
 
+    void aWhereOnAnotherSegmentDoesNotClearTheTarget()
+    {
+        const QByteArray charges = header + "PV1|1|I\rFT1|1|own\rFT1|2\rNTE|1|L\r";
+        m_editor->start(transformer, charges);
+        m_editor->typeRow(u"every FT1-2"_s, u"PV1-2 where FT1-2 is empty"_s);
+        QCOMPARE(output(charges), charges);
+        m_editor->steps().clearTarget();
+        m_editor->typeRow(u"every FT1-2"_s, u"PV1-2 only if FT1-2 is empty"_s);
+        m_editor->answer(0);
+        m_editor->typeRow(u"NTE"_s, u"Remove where NTE-2 is L"_s);
+        QCOMPARE(output(charges), header + "PV1|1|I\rFT1|1|own\rFT1|2|I\r");
+    }
+
     void aRuleOnAComponentTestsEachPatient()
     {
         m_editor->start(filter, sample);

@@ -796,10 +796,9 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
         if (field && isWordAsSegment(text, *field, lookup))
             field = notAField(text);
         if (!field && splitOutsideQuotes(text, u" where "_s).size() > 1) {
-            return Error{
-                ErrorCode::Invalid,
-                RowText::tr("Type only the field as the target, and the condition after the "
-                            "source, as in \"H-\" + PID-3.1 where PID-3.5 is MR.")};
+            return Error{ErrorCode::Invalid,
+                         RowText::tr("Type only the field as the target, and the condition after "
+                                     "the source, as in \"U\" only if PID-8 is empty.")};
         }
         if (!field) {
             const QString hint = RowText::tr("To set a variable, type ${name}. The fields of "
@@ -960,7 +959,17 @@ Result<mapping::Qualifier> readQualifier(const QString &text, const Path &field,
                      RowText::tr("A source has one comparison after \"where\". For more, put the "
                                  "row into a loop, and give that the condition.")};
     }
-    return qualifierFrom(selections.front(), field, lookup);
+    ASSIGN_OR_RETURN(const mapping::Qualifier qualifier,
+                     qualifierFrom(selections.front(), field, lookup));
+
+    // Such a "where" reads like a condition of the row, but would clear the target if it fails.
+    const bool hasSegments = lookup.format.kind == FormatKind::Hl7 || mapping::isX12(lookup.format);
+    if (hasSegments && qualifier.up == field.size()) {
+        return Error{ErrorCode::Invalid,
+                     RowText::tr("To test another segment, type \"only if\" instead of \"where\". "
+                                 "\"Where\" chooses among the values of the source.")};
+    }
+    return qualifier;
 }
 
 Error notInSameItem()
@@ -991,6 +1000,11 @@ std::pair<QString, QString> splitOnlyIf(const QString &text)
     const QString words = u" only if "_s;
     if (const QStringList parts = splitOutsideQuotes(text, words); parts.size() > 1)
         return {parts.front(), parts.mid(1).join(words)};
+
+    // A removal has no source to choose from, so its "where" can only be a condition.
+    if (const QStringList parts = splitOutsideQuotes(text, u" where "_s);
+        parts.size() > 1 && parts.front().compare(u"Remove", Qt::CaseInsensitive) == 0)
+        return {parts.front(), parts.mid(1).join(u" where "_s)};
 
     // "If" alone may be part of a text, so it counts only before a field.
     const QStringList parts = splitOutsideQuotes(text, u" if "_s);
