@@ -40,7 +40,9 @@ std::optional<WrittenCondition> wordsForTerm(const FilterTerm &term, const Field
     const bool isNegated = term.isNegated != (term.op == FilterOperator::NotEqual);
     const bool comparesText = term.op == FilterOperator::NotEqual
         || (asksForEquality(term) && term.op != FilterOperator::ExactlyEqual);
-    if (!comparesText || term.value.contains(u'*') || term.value.contains(u'\\'))
+    // A term compares escape sequences as they are written, whereas words compare what they mean.
+    static const QRegularExpression differs(uR"([*\\&~|])"_s);
+    if (!comparesText || term.value.contains(differs))
         return std::nullopt;
 
     const QStringList paths = splitOutsideQuotes(field.toString(), u" where "_s);
@@ -149,6 +151,10 @@ QString inSameSegment(const QString &line, const SearchedField &tested, const Se
         : asksForEquality(key.term) && !key.field.hasQualifier() && !key.term.value.contains(u'*');
     if (!isEquality || codes.size() != 1 || codes.front().isEmpty() || tested.isInWords()
         || tested.field.hasQualifier() || tested.term.isNegated || key.isSegment)
+        return {};
+
+    // That `where` also minds case, so it would miss the code K that the term finds as "k".
+    if (codes.front() != codes.front().toUpper())
         return {};
     const QString typed = line.mid(tested.term.start, tested.term.length);
     return tested.stage
@@ -262,6 +268,8 @@ SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
             continue;
 
         reading.labels << labelInSearch(searched, *searched.words);
+        if (searched.field.hasQualifier())
+            reading.labels.last() += u" (case matters after where)"_s;
         if (hasSeveralValues(searched)) {
             WrittenCondition other = *searched.words;
             other.comparison.quantifier = isEvery ? Quantifier::Any : Quantifier::Every;

@@ -73,8 +73,8 @@ void ReadingRow::showReading()
     if (!m_reading.labels.isEmpty())
         sentences << tr("Read as: %1.").arg(shownSearchText(m_reading.labels.join(u"; "_s)));
     for (const QString &word : std::as_const(m_reading.notFields)) {
-        sentences
-            << tr("%1 is not a field, so this is a search for words.").arg(shownSearchText(word));
+        sentences << tr("A condition cannot name %1, so this is a search for words.")
+                         .arg(shownSearchText(word));
     }
     for (const QString &segment : std::as_const(m_reading.separateSegments))
         sentences << tr("Each term can match a different %1.").arg(segment);

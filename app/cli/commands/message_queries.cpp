@@ -20,7 +20,8 @@ void printReading(const QString &option, const authoring::SearchReading &reading
     for (const QString &label : reading.labels)
         lines << u"%1 is read as: %2"_s.arg(option, label);
     for (const QString &word : reading.notFields)
-        lines << u"%1: %2 is not a field, so this is a search for words"_s.arg(option, word);
+        lines << u"%1: a condition cannot name %2, so this is a search for words"_s.arg(option,
+                                                                                        word);
     for (const QString &segment : reading.separateSegments)
         lines << u"%1: each term can match a different %2"_s.arg(option, segment);
     for (const authoring::SearchOffer &offer : reading.offers)

@@ -4,6 +4,7 @@
 #include "engine/authoring/rule_label.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/scripts/script_text.h"
@@ -300,7 +301,12 @@ QString StepForm::matchingSearch() const
     const std::vector<FilterTerm> terms = splitFilter(label);
     const bool isCondition = terms.size() == 1 && terms.front().op == FilterOperator::Words
         && terms.front().isQuoted && parseMessageFilter(label, m_document.channel()).isValid();
-    return isCondition ? label : QString();
+    if (!isCondition)
+        return {};
+
+    // If Raw lacks these segments, the search reads the responses, which the rule never sees.
+    const QString segment = segmentOfPath(terms.front().key);
+    return segment == u"MSA" || segment == u"ERR" ? QString() : label;
 }
 
 void StepForm::refresh()
