@@ -154,7 +154,7 @@ QString inSameSegment(const QString &line, const SearchedField &tested, const Se
         return {};
 
     // That `where` also minds case, so it would miss the code K that the term finds as "k".
-    if (codes.front() != codes.front().toUpper())
+    if (codes.front().front().isLower())
         return {};
     const QString typed = line.mid(tested.term.start, tested.term.length);
     return tested.stage
@@ -241,6 +241,54 @@ std::optional<SearchOffer> rangeOverMidnight(const QString &line, const QDateTim
     return offerInPlaceOf(line, *after, u"after:\"yesterday %1\""_s.arg(after->value));
 }
 
+// A field may have a time after the date, which an equal value would have to include.
+std::optional<SearchOffer> dateWithAnyTime(const QString &line, const SearchedField &searched)
+{
+    static const QRegularExpression date(uR"(\A(19|20)\d\d(0[1-9]|1[0-2])[0-3]\d\z)"_s);
+    const FilterTerm &term = searched.term;
+    const QStringList values = searched.words ? searched.words->comparison.texts() : term.choices;
+    const bool isEquality = searched.words
+        ? searched.words->comparison.test == ConditionTest::OneOf && searched.words->where.empty()
+        : asksForEquality(term) && !term.isNegated;
+    if (!searched.isHl7() || !isEquality || values.size() != 1 || !values.front().contains(date))
+        return std::nullopt;
+    return offerInPlaceOf(
+        line, term, u"%1%2=%3*"_s.arg(searched.stage, searched.field.toString(), values.front()));
+}
+
+// Systems write Müller as Mueller or Muller. A search ignores only the dots. In Samuel and
+// Jacques, the e stands for none.
+std::optional<SearchOffer> otherSpellingOfName(const QString &line, const FilterTerm &term)
+{
+    static const QRegularExpression withE(uR"((?<![qg])([aou])e(?!l\b)(?=\p{L}))"_s,
+                                          QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression withDots(u"([aouAOU])\u0308"_s);
+    const FilterKeyword *keyword = filterKeyword(term.key);
+    if (!keyword || keyword->key != FilterKey::Patient || term.isNegated)
+        return std::nullopt;
+
+    QString other = term.value.normalized(QString::NormalizationForm_D);
+    if (other.contains(withDots))
+        other.replace(withDots, u"\\1e"_s);
+    else
+        other.replace(withE, u"\\1"_s);
+    other = other.normalized(QString::NormalizationForm_C);
+    if (other == term.value)
+        return std::nullopt;
+    return offerInPlaceOf(line, term, u"patient:"_s + quotedConstant(other));
+}
+
+// The `where` of a path compares from the start of its field, but a code's name is its second part.
+std::optional<SearchOffer> selectionByName(const QString &line, const SearchedField &searched)
+{
+    static const QRegularExpression key(uR"( where \w{3}[-.]\d+\K(?= is ))"_s);
+    const QString typed = line.mid(searched.term.start, searched.term.length);
+    const QString byName = QString(typed).replace(key, u".2"_s);
+    if (!searched.isHl7() || !needsOneValue(searched) || byName == typed)
+        return std::nullopt;
+    return offerInPlaceOf(line, searched.term, byName);
+}
+
 } // namespace
 
 SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
@@ -249,6 +297,8 @@ SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
     for (const FilterTerm &term : splitFilter(line)) {
         if (looksLikeCondition(line, term))
             reading.notFields << line.mid(term.start, term.length);
+        if (const std::optional<SearchOffer> offer = otherSpellingOfName(line, term))
+            reading.offers.push_back(*offer);
     }
 
     const std::vector<SearchedField> fields = searchedFieldsOf(line, channel);
@@ -258,6 +308,8 @@ SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
     }
 
     for (const SearchedField &searched : fields) {
+        if (const std::optional<SearchOffer> offer = dateWithAnyTime(line, searched))
+            reading.offers.push_back(*offer);
         if (!searched.words)
             continue;
         // `OBX-6=` requires all values to be empty, although `OBX-6=mg` requires only one.
@@ -284,6 +336,8 @@ std::vector<SearchOffer> offersForEmptySearch(const QString &line, const Channel
 {
     std::vector<SearchOffer> offers;
     for (const SearchedField &searched : searchedFieldsOf(line, channel)) {
+        if (const std::optional<SearchOffer> offer = selectionByName(line, searched))
+            offers.push_back(*offer);
         if (const QString terms = looserTermFor(searched); !terms.isEmpty())
             offers.push_back(offerInPlaceOf(line, searched.term, terms));
     }

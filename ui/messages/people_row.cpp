@@ -46,7 +46,7 @@ QString peopleSummary(const PeopleFound &people)
     // One number can belong to two people, so this does not count patients.
     if (people.count > 1)
         return PeopleRow::tr("%1 identifiers").arg(grouped(people.count));
-    return people.count == 0 ? PeopleRow::tr("No patient") : PeopleRow::tr("1 identifier");
+    return people.count == 0 ? PeopleRow::tr("No match") : PeopleRow::tr("1 identifier");
 }
 
 QString severalPeopleWarning(PeopleFound::Conflict conflict)

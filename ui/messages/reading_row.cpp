@@ -78,8 +78,11 @@ void ReadingRow::showReading()
     }
     for (const QString &segment : std::as_const(m_reading.separateSegments))
         sentences << tr("Each term can match a different %1.").arg(segment);
-    if (!offers.empty())
-        sentences << (sentences.isEmpty() ? tr("Nothing was found. Try:") : tr("Or try:"));
+    if (!offers.empty() && !sentences.isEmpty())
+        sentences << tr("Or try:");
+    else if (!offers.empty())
+        sentences << (m_found == Found::Nothing ? tr("Nothing was found. Try:")
+                                                : tr("This may find others:"));
     m_label->setText(sentences.join(u' '));
 
     // This can run inside the click of a link.

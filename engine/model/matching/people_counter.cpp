@@ -133,6 +133,19 @@ void PeopleCounter::add(const std::vector<Patient> &patients)
     m_messagesWithOthers += std::ranges::any_of(others, isSomeoneElse) ? 1 : 0;
 }
 
+void PeopleCounter::addMerges(const std::vector<Patient> &patients)
+{
+    for (const Patient &patient : patients) {
+        for (const QString &identifier : listableIdentifiers(patient)) {
+            if (const auto entry = m_entries.find(spellingKey(identifier));
+                entry != m_entries.end()) {
+                entry->second.person.mergedIdentifiers += patient.mergedIdentifiers;
+                entry->second.person.mergedIdentifiers.removeDuplicates();
+            }
+        }
+    }
+}
+
 // A patient counts under each identifier, as in a search for it. But only the one that was searched
 // for, or else the first, gets an entry in the list.
 void PeopleCounter::addMatch(const Patient &patient)

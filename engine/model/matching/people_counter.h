@@ -18,6 +18,9 @@ public:
     void lookFor(const QStringList &terms);
     /// Counts a message that names `patients`.
     void add(const std::vector<Patient> &patients);
+    /// Notes the merges of a message that the other terms of the search have left out. It is not
+    /// counted, and adds no entry.
+    void addMerges(const std::vector<Patient> &patients);
     PeopleFound result() const;
 
 private:

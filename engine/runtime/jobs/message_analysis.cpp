@@ -392,6 +392,31 @@ Result<PeopleFound> findPeople(MessageReader &reader, const std::vector<MessageS
                                            counter.add(patientsIn(raw->data, raw->dataType));
                                    }));
     }
+
+    // A search for a patient's results does not match the merge, but must still point to it.
+    for (const MessageSelection &selection : messages) {
+        MessageQuery ofPatient;
+        ofPatient.channelId = selection.query.channelId;
+        std::ranges::copy_if(selection.query.contents, std::back_inserter(ofPatient.contents),
+                             [](const ContentCondition &condition) {
+                                 return condition.kind == ContentCondition::Kind::Patient;
+                             });
+        if (selection.ids || !searchesPatient(ofPatient))
+            continue;
+
+        ofPatient.contents.push_back({u"MRG"_s, ContentCondition::Kind::Text, {ContentType::Raw}});
+        std::vector<MessageId> ids;
+        RETURN_IF_ERROR(
+            forEachMatch(reader, ofPatient, proceed, [&ids](const MessageSummary &match) {
+                ids.push_back(match.messageId);
+                return true;
+            }));
+        RETURN_IF_ERROR(
+            forEachRaw(reader, ofPatient.channelId, ids, proceed, [&counter](const Content *raw) {
+                if (raw)
+                    counter.addMerges(patientsIn(raw->data, raw->dataType));
+            }));
+    }
     return counter.result();
 }
 

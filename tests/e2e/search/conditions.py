@@ -93,6 +93,9 @@ def other_readings_are_offered_but_not_applied(box):
         ("PID-7=1944-02-11", [], [[1, 2]]),
         ("sampleson,140", [], [[1, 2]]),
         ("OBX-3=K", [1, 2], []),
+        ("OBX-3=k OBX-5>6", [1, 2], []),
+        ("PID-7=19440211 id:1", [], [[1], [1]]),
+        ("OBR-1 where OBR-16 is Sampleson>0", [], [[1]]),
     ]:
         expect((query, ids(box, query), offered(box, query)), (query, found, offers))
     expect(

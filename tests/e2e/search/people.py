@@ -173,6 +173,8 @@ def what_a_warning_does_not_cover_is_still_shown(box):
             header + "100^^^NORTH^MR||Smith^John||19440211",
             header + "100^^^SOUTH^MR||Brown^John",
             header + "E1~500||Lee^Ann\rMRG|E1~501",
+            header + "600||Ray^Bo\rMRG|601",
+            header.replace("ADT^A40", "ORU^R01") + "600||Ray^Bo",
             header + "700||Whole^Mary||19500101",
             reference("700", "Babygirl Mary Whole"),
             reference("800", "Ann B. Lake"),
@@ -180,6 +182,9 @@ def what_a_warning_does_not_cover_is_still_shown(box):
     )
     for query, text in ("100", "Brown"), ("500", 'patient:"501"'), ("700", "given names differ"):
         assert text in search("patient:" + query)[1], query
+    assert 'patient:"601"' in search("patient:600 raw:ORU")[1]
+    assert 'patient:"Muller"' in search("patient:Mueller")[1]
+    assert 'patient:"Mueller"' in search("patient:Müller")[1]
     assert search("patient:Blake")[0] == 0
     assert "ICD10" in search("ICD10=", code=None)[1] and search("ICD10=", code=None)[0] == 0
 
