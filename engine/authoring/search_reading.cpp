@@ -294,12 +294,16 @@ std::optional<SearchOffer> selectionByName(const QString &line, const SearchedFi
 SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
 {
     SearchReading reading;
+    int words = 0;
     for (const FilterTerm &term : splitFilter(line)) {
+        words += term.key.isEmpty() && term.op == FilterOperator::None && !term.isNegated ? 1 : 0;
         if (looksLikeCondition(line, term))
             reading.notFields << line.mid(term.start, term.length);
         if (const std::optional<SearchOffer> offer = otherSpellingOfName(line, term))
             reading.offers.push_back(*offer);
     }
+
+    reading.hasSeveralWords = words > 1;
 
     const std::vector<SearchedField> fields = searchedFieldsOf(line, channel);
     for (size_t second = 1; second < fields.size(); ++second) {
@@ -308,6 +312,11 @@ SearchReading readingOfSearch(const QString &line, const ChannelConfig &channel)
     }
 
     for (const SearchedField &searched : fields) {
+        // In `glucose OBX-8=H`, the flag may be that of another test.
+        const QString &segment = searched.field.field().segment;
+        if (words > 0 && hasSeveralSegments(searched) && needsOneValue(searched)
+            && !reading.separateSegments.contains(segment))
+            reading.separateSegments << segment;
         if (const std::optional<SearchOffer> offer = dateWithAnyTime(line, searched))
             reading.offers.push_back(*offer);
         if (!searched.words)

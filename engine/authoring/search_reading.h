@@ -28,6 +28,8 @@ struct SearchReading
     QStringList labels;
     /// The words that only look like the field of a condition, as in `Sex is "F"`.
     QStringList notFields;
+    /// Whether several plain words are searched for, which may have been meant as a question.
+    bool hasSeveralWords = false;
     /// The repeating segments, such as "OBX", of which each term can match a different one.
     QStringList separateSegments;
     std::vector<SearchOffer> offers;

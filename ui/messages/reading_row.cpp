@@ -76,6 +76,10 @@ void ReadingRow::showReading()
         sentences << tr("A condition cannot name %1, so this is a search for words.")
                          .arg(shownSearchText(word));
     }
+    if (m_reading.hasSeveralWords && sentences.isEmpty() && offers.empty()) {
+        sentences << tr("Each word can be anywhere, even inside a longer one. To test a field, "
+                        "name it, as in PV1-3=ICU or OBX-5<132.");
+    }
     for (const QString &segment : std::as_const(m_reading.separateSegments))
         sentences << tr("Each term can match a different %1.").arg(segment);
     if (!offers.empty() && !sentences.isEmpty())

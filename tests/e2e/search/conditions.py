@@ -102,6 +102,7 @@ def other_readings_are_offered_but_not_applied(box):
         'try: after:"yesterday 22:00" before:06:00' in said(box, "after:22:00 before:06:00"), True
     )
     expect(said(box, "OBX-3=K"), "")
+    expect("a different OBX" in said(box, "mmol OBX-5>6"), True)
     for query in 'Sex is "F"', "sent:PID-8 is empty":
         expect("a search for words" in said(box, query), True)
 
