@@ -20,13 +20,6 @@ if(MILLRACE_COLD_OPTIMIZATION STREQUAL "-O0")
     list(APPEND MILLRACE_COLD_FLAGS -U_FORTIFY_SOURCE) # It needs the optimizer.
 endif()
 
-# Most of Clang's time at -O2 goes into optimizing the copies that inlining makes of Qt's containers.
-# A build that leaves the COLD modules unoptimized therefore also inlines only small functions.
-if(MILLRACE_COLD_OPTIMIZATION AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    add_compile_options(
-        "$<$<COMPILE_LANGUAGE:CXX>:SHELL:-mllvm -inline-threshold=10 -mllvm -inlinehint-threshold=10>")
-endif()
-
 find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # Precompiled headers need the sloppiness. Depend mode saves a preprocessor run on every miss.
