@@ -16,6 +16,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         conflict_notice.cpp
         drop_down_button.cpp
         elided_label.cpp
+        empty_state.cpp
         engine_path.cpp
         error_line.cpp
         filter_edit.cpp
