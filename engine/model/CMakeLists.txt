@@ -66,5 +66,6 @@ millrace_add_module(millrace_model
         workspace/import_review.cpp
         workspace/java_settings.cpp
         workspace/lookup_table.cpp
+        workspace/shown_path.cpp
         workspace/workspace.cpp
 )

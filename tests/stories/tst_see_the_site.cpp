@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An administrator looks at the map of a site, finds a blocked queue there, and saves a report.
+#include "engine/authoring/adt_example.h"
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
@@ -13,6 +14,7 @@
 
 #include <QLabel>
 #include <QScopeGuard>
+#include <QScrollBar>
 
 namespace tst_see_the_site {
 
@@ -92,6 +94,45 @@ private Q_SLOTS:
         QCOMPARE(titles(), QStringList());
     }
 
+    void fillsTheRoomBelowAShortList()
+    {
+        const auto *list = m_person->see<QAbstractItemView>("dashboardTree");
+        QVERIFY(list && m_person->see("mapCanvas") && waitForIdle());
+        QCOMPARE(titles().size(), 5);
+        QCOMPARE(list->verticalScrollBar()->maximum(), 0);
+        QVERIFY(canvas()->height() > list->height());
+
+        for (int number = 0; number < 12; ++number)
+            save({.name = "More " + QByteArray::number(number)});
+        QVERIFY(waitForIdle() && !canvas());
+        QVERIFY(m_person->write("dashboardFilter", u"hub"_s) && waitForIdle() && canvas());
+        QCOMPARE(titles(), QStringList({u"Hub"_s, u"Lab"_s, u"Pharmacy"_s}));
+    }
+
+    void namesAndFindsTheReceivers()
+    {
+        const int labPort = freePort();
+        const QString out = engine().services().dataDir + u"/out"_s;
+        namespace example = authoring::adt_example;
+        need(await(engine().channels().importXml(example::labFile(labPort, out))));
+        need(await(engine().channels().importXml(example::channelFile(
+            freePort(), out, engine().channels().channelConfig(example::labId)))));
+        QVERIFY(openMap());
+        canvas()->zoomBy(0.1);
+
+        const auto *list = m_person->window()->findChild<QAbstractItemView *>(u"dashboardTree"_s);
+        for (const QString &words :
+             {u"ward list"_s, u"out/archive"_s, u"adt 127.0.0.1:%1"_s.arg(labPort)}) {
+            QVERIFY(m_person->write("dashboardFilter", words) && waitForIdle());
+            QCOMPARE(list->model()->rowCount(), 1);
+            QCOMPARE(list->model()->index(0, 0).data(), u"ADT example"_s);
+        }
+        QCOMPARE(node(u"Archive"_s).detail, u"out/archive"_s);
+        QCOMPARE(arrowTo(u"Example lab"_s).name, u"Lab"_s);
+        QVERIFY(!titles().contains(u"Port %1"_s.arg(labPort)));
+        QCOMPARE(canvas()->transform().m11(), 1.0);
+    }
+
     void showsWhatAScriptHasConnectedTo()
     {
         const QString database = u"postgresql://127.0.0.1:%1/orders"_s.arg(freePort());
@@ -117,7 +158,7 @@ private Q_SLOTS:
         QCOMPARE(engine().channels().snapshots().back().state, ChannelState::Started);
         QVERIFY(m_person->clickSegment("dashboardViews", u"List"_s));
         const auto *list = m_person->see<QAbstractItemView>("dashboardTree");
-        QVERIFY(list && !m_person->find("mapCanvas"));
+        QVERIFY(list && !m_person->find("mapSave"));
         QCOMPARE(list->selectionModel()->selectedRows().value(0).data(), u"Pharmacy"_s);
 
         m_person->window()->navigateTo({PageId::Dashboard, {}, ItemPlace{u"Lab"_s}});
@@ -132,6 +173,8 @@ private Q_SLOTS:
         const QByteArray path = qgetenv("PATH");
         const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
         qputenv("PATH", "/nowhere");
+        save({.name = "Pharmacy", .targets = {"Lab"}});
+        QVERIFY(waitForIdle() && !m_person->find("mapView"));
         QVERIFY(m_person->clickSegment("dashboardViews", u"Map"_s));
         const auto *problem = m_person->see<QLabel>("mapProblem");
         QVERIFY(problem && problem->text().contains(u"apt install graphviz"));

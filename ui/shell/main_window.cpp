@@ -130,6 +130,7 @@ MainWindow::MainWindow(const EngineServices &services,
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
     setAcceptDrops(true); // For FileDrops.
+    m_channels.setWorkspaceFolder(services.dataDir);
     if (attached)
         setEngineHost(*this, attached->host);
     if (services.isolation == Isolation::Isolated)

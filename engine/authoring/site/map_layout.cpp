@@ -14,13 +14,19 @@ namespace {
 constexpr double pointsPerInch = 72;
 constexpr double mapMargin = 16;
 constexpr double nodeHeight = 48;
-constexpr QSizeF countsSize(80, 32);
 
 // An estimate, so that the layout depends on no font. A text that does not fit is elided.
 double widthOf(const MapNode &node)
 {
     const qsizetype letters = std::max(node.title.size(), node.detail.size());
     return std::clamp(7.3 * double(letters) + 44, 170.0, 340.0);
+}
+
+// The room for two lines such as "Lab: 20 waiting".
+QSizeF countsSize(const MapRoute &route)
+{
+    const double name = route.name.isEmpty() ? 0 : 7 * double(route.name.size() + 2);
+    return {80 + std::min(name, 120.0), 32};
 }
 
 QByteArray dotSource(const SiteMap &map, MapUse use)
@@ -49,15 +55,14 @@ QByteArray dotSource(const SiteMap &map, MapUse use)
     for (const MapRoute &route : map.routes)
         pairs.emplace(route.from, route.to);
     const QString room = u"label=<<table fixedsize='true' width='%1' height='%2'>"
-                         "<tr><td></td></tr></table>>"_s.arg(countsSize.width())
-                             .arg(countsSize.height());
+                         "<tr><td></td></tr></table>>"_s;
     for (const MapRoute &route : map.routes) {
         QStringList attributes;
         if (!pairs.contains({route.to, route.from})) // The way back would have to circle the boxes.
             attributes << u"tailport=e, headport=w"_s;
         if (use == MapUse::Window && !route.connectors.empty()
             && !route.connectors.contains(sourceMetaDataId))
-            attributes << room;
+            attributes << room.arg(countsSize(route).width()).arg(countsSize(route).height());
         source += u"%1 -> %2 [%3];\n"_s.arg(route.from).arg(route.to).arg(attributes.join(u','));
     }
     return QString(source + u'}').toUtf8();
@@ -99,7 +104,7 @@ void readPositions(const QByteArray &plain, SiteMap &map)
         for (qsizetype at = 4; at < end; at += 2)
             route->second->curve.push_back(point(at));
         if (words.size() > end + 2)
-            route->second->label = boxAt(words.size() - 4, countsSize);
+            route->second->label = boxAt(words.size() - 4, countsSize(*route->second));
     }
 }
 

@@ -5,8 +5,10 @@
 #include "engine/authoring/site/connector_address.h"
 #include "engine/model/config/property_spec.h"
 #include "engine/model/settings/property_values.h"
+#include "engine/model/workspace/shown_path.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace millrace::site {
 
@@ -34,6 +36,23 @@ QString socketKey(const ConnectorAddress &address)
     return isOnThisMachine(address) ? portOf(address) : address.place.toLower();
 }
 
+// Returns false if a listener accepts connections from this machine only.
+bool admitsOtherMachines(const ConnectorAddress &listener)
+{
+    static const QRegularExpression loopback(uR"(\A(localhost:|127\.|\[?::1\]?:))"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    return !listener.place.contains(loopback);
+}
+
+// Leaves out the name that a new destination starts with, which says nothing about its receiver.
+void addReceiverName(QStringList &names, const ConnectorConfig &destination)
+{
+    static const QRegularExpression initial(uR"(\A(Destination( \d+)?)?\z)"_s);
+    const QString name = destination.name.simplified();
+    if (!name.contains(initial) && !names.contains(name, Qt::CaseInsensitive))
+        names << name;
+}
+
 class MapBuilder
 {
 public:
@@ -49,11 +68,14 @@ public:
                 channel.id, {MapNode::Kind::Channel, channel.name, detail, channel.id});
         }
         for (const ChannelConfig &channel : m_site.channels)
+            findSockets(channel);
+        for (const ChannelConfig &channel : m_site.channels)
             addSource(channel);
         for (const ChannelConfig &channel : m_site.channels)
             addOutputs(channel);
         for (const EndpointRow &row : used.rows)
             addScriptUses(row);
+        nameReceivers();
         return std::move(m_map);
     }
 
@@ -82,14 +104,16 @@ private:
         return entry->second;
     }
 
-    void connect(size_t from, size_t to, const ChannelId &channel,
-                 std::optional<MetaDataId> connector)
+    // Returns the index of the route.
+    size_t connect(size_t from, size_t to, const ChannelId &channel,
+                   std::optional<MetaDataId> connector)
     {
         const auto [entry, isNew] = m_routes.try_emplace({from, to}, m_map.routes.size());
         if (isNew)
             m_map.routes.push_back({from, to, channel});
         if (connector)
             m_map.routes[entry->second].connectors.insert(*connector);
+        return entry->second;
     }
 
     QString protocolText(const ConnectorAddress &address) const
@@ -128,16 +152,38 @@ private:
         return node(isOnlyRead ? u"source"_s : QString(), {MapNode::Kind::System, title, detail});
     }
 
+    static bool listensAtKnownPort(const ChannelConfig &channel, const ConnectorAddress &source)
+    {
+        return source.kind == ConnectorAddress::Kind::Listener && !source.isComputed
+            && channel.enabled;
+    }
+
+    static bool isSentToHost(const ConnectorAddress &target)
+    {
+        return target.kind == ConnectorAddress::Kind::Host && !target.place.isEmpty();
+    }
+
+    void findSockets(const ChannelConfig &channel)
+    {
+        if (const ConnectorAddress source = address(channel.source);
+            listensAtKnownPort(channel, source))
+            m_listeners[socketKey(source)].insert(m_byId[channel.id]);
+        for (const ConnectorConfig &destination : channel.destinations) {
+            if (const ConnectorAddress target = address(destination);
+                destination.enabled && isSentToHost(target))
+                m_calledSockets.insert(socketKey(target));
+        }
+    }
+
     void addSource(const ChannelConfig &channel)
     {
         const ConnectorAddress source = address(channel.source);
-        if (source.kind == ConnectorAddress::Kind::None)
+        const bool isOnlyForOwnChannels = listensAtKnownPort(channel, source)
+            && m_calledSockets.contains(socketKey(source)) && !admitsOtherMachines(source);
+        if (source.kind == ConnectorAddress::Kind::None || isOnlyForOwnChannels)
             return;
-        const size_t sender = nodeOf(channel.id, channel.source, source);
-        connect(sender, m_byId[channel.id], channel.id, sourceMetaDataId);
-        if (source.kind == ConnectorAddress::Kind::Listener && !source.isComputed
-            && channel.enabled)
-            m_listeners[socketKey(source)].insert(sender);
+        connect(nodeOf(channel.id, channel.source, source), m_byId[channel.id], channel.id,
+                sourceMetaDataId);
     }
 
     size_t targetOf(const ChannelId &channel, const authoring::ChannelRoute &route)
@@ -177,16 +223,49 @@ private:
             const ConnectorAddress target = address(destination);
             if (!destination.enabled || target.kind == ConnectorAddress::Kind::None)
                 continue;
-            const auto local = target.kind == ConnectorAddress::Kind::Host
-                    && !target.place.isEmpty()
-                ? m_listeners.find(socketKey(target))
-                : m_listeners.end();
-            const std::set<size_t> receivers = local == m_listeners.end()
-                ? std::set{nodeOf(channel.id, destination, target)}
-                : local->second;
-            for (const size_t receiver : receivers)
+            const auto own = isSentToHost(target) ? m_listeners.find(socketKey(target))
+                                                  : m_listeners.end();
+            if (own == m_listeners.end()) {
+                const size_t receiver = nodeOf(channel.id, destination, target);
                 connect(from, receiver, channel.id, destination.metaDataId);
+                if (target.kind != ConnectorAddress::Kind::Unknown) // That has the name already.
+                    addReceiverName(m_receiverNames[receiver], destination);
+                continue;
+            }
+            for (const size_t receiver : own->second) {
+                const size_t route = connect(from, receiver, channel.id, destination.metaDataId);
+                addReceiverName(m_routeNames[route], destination);
+            }
         }
+    }
+
+    // Comes last, because nodes are told apart by their complete addresses.
+    void nameReceivers()
+    {
+        for (MapNode &each : m_map.nodes) {
+            if (each.kind == MapNode::Kind::System)
+                each.title = shownPath(each.title, m_site.folder);
+        }
+        for (const auto &[index, names] : m_receiverNames) {
+            MapNode &receiver = m_map.nodes[index];
+            if (names.isEmpty())
+                continue;
+            if (receiver.kind == MapNode::Kind::System)
+                receiver.detail = addressLine(receiver);
+            receiver.title = names.join(u", "_s);
+        }
+        for (const auto &[index, names] : m_routeNames)
+            m_map.routes[index].name = names.join(u", "_s);
+    }
+
+    // Turns "ehr" over "SFTP /in" into "SFTP ehr/in". A local folder needs no protocol.
+    static QString addressLine(const MapNode &system)
+    {
+        if (system.detail.isEmpty() || system.detail == u"File")
+            return system.title;
+        const qsizetype path = system.detail.indexOf(u" /");
+        const QString protocol = path < 0 ? system.detail : system.detail.first(path);
+        return protocol + u' ' + system.title + system.detail.mid(protocol.size() + 1);
     }
 
     void addScriptUses(const EndpointRow &row)
@@ -214,7 +293,10 @@ private:
     std::map<std::pair<size_t, size_t>, size_t> m_routes;
     std::map<QString, size_t> m_byId;
     std::map<QString, size_t> m_byName;
-    std::map<QString, std::set<size_t>> m_listeners; // By socketKey().
+    std::map<QString, std::set<size_t>> m_listeners; // Channels, by socketKey().
+    std::set<QString> m_calledSockets; // The socketKey() of each host that a destination calls.
+    std::map<size_t, QStringList> m_receiverNames; // By node.
+    std::map<size_t, QStringList> m_routeNames;
 };
 
 } // namespace
@@ -224,7 +306,8 @@ Site readSite(const EngineServices &services)
     Site site{{},
               services.configuration.codeTemplateLibraries(),
               services.configuration.globalScripts(),
-              services.configuration.configurationMap()};
+              services.configuration.configurationMap(),
+              services.dataDir};
     for (const ChannelSnapshot &snapshot : services.channels.snapshots()) {
         if (Result<ChannelConfig> channel = services.channels.channelConfig(snapshot.id))
             site.channels.push_back(std::move(*channel)); // Otherwise it has just been deleted.
@@ -267,7 +350,7 @@ SiteMap partOf(const SiteMap &map, const std::set<ChannelId> &channels)
         if (isChosen(route.from) || isChosen(route.to) || written.contains(route.from)
             || read.contains(route.to))
             part.routes.push_back(
-                {keep(route.from), keep(route.to), route.channel, route.connectors});
+                {keep(route.from), keep(route.to), route.channel, route.connectors, route.name});
     }
     return part;
 }

@@ -18,6 +18,7 @@ struct Site
     std::vector<CodeTemplateLibrary> libraries = {};
     ChannelScripts globalScripts = {};
     ConfigurationMap configuration = {};
+    QString folder = {}; ///< That of the workspace. Paths inside it are shown relative to it.
 };
 
 /// Copies the configuration. For many channels, that is too slow for the UI thread.
@@ -46,6 +47,8 @@ struct MapRoute
     ChannelId channel = {}; ///< The one whose configuration has the route.
     /// The connectors that it stands for. Empty if only steps and scripts take it.
     std::set<MetaDataId> connectors = {};
+    /// The names of those connectors if they reach a channel's listener, where no box has them.
+    QString name = {};
     /// Set by layOut(): the start, and then three points for each cubic Bézier segment.
     std::vector<QPointF> curve = {};
     QRectF label = {}; ///< Set by layOut() if it reserves room for counts.
@@ -69,7 +72,8 @@ enum class MapUse {
 };
 
 /// Returns the map of the enabled connectors and the routes of `site`. It also gets the hosts and
-/// databases in `used` that scripts have connected to.
+/// databases in `used` that scripts have connected to. A receiver has the names of the destinations
+/// that send to it as its title, and its address below that.
 SiteMap mapOf(const Site &site, MapUse use, const EndpointList &used = {});
 
 /// Returns `channels` and what they are connected to, also through a port, folder or queue.

@@ -7,6 +7,7 @@
 #include "engine/authoring/site/map_layout.h"
 #include "engine/authoring/site/map_svg.h"
 #include "engine/authoring/site/step_lines.h"
+#include "engine/model/workspace/shown_path.h"
 
 #include <QDate>
 
@@ -259,7 +260,8 @@ private:
         const ConnectorAddress found = address(connector);
         if (found.kind == ConnectorAddress::Kind::Unknown)
             return u"Unknown"_s;
-        return QString(found.protocol + u' ' + found.place + found.path).trimmed();
+        const QString place = shownPath(found.place, m_site.folder);
+        return QString(found.protocol + u' ' + place + found.path).trimmed();
     }
 
     void addConnectors(const ChannelConfig &channel)

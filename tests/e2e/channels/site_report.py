@@ -119,12 +119,14 @@ def the_map_has_each_route(box):
         var msg = 0;
         (function (g) { g.forward = function (m) { router.routeMessage('lost', m); }; })(this);
         function inner() { router['routeMessageByChannelId']('end', msg); }"""
+    for file in files:  # With its initial name, a destination does not name its receiver.
+        file.write_text(file.read_text().replace("<name>none<", "<name>Destination 1<"))
     box.run("import", "--replace", backup(box, files, template))
     expect(
         arrows(report(box)),
         {
             ("Port 7001 MLLP", "hub"),
-            ("hub", "Port 7002 MLLP"),
+            ("hub", "local"),
             ("Port 7002 MLLP", "local"),
             ("local", "/x File"),
             ("/x File", "files"),
@@ -142,6 +144,39 @@ def the_map_has_each_route(box):
             ("host", "Unknown address MLLP ${where}:1"),
         },
     )
+
+
+@check
+def receivers_have_the_names_of_their_destinations(box):
+    def named(channel, name, destination, source=None):
+        return box.channel(channel, source, destination, settings={DESTINATION + "name": name})
+
+    def folder(path):
+        return "File Writer", "FileDispatcher", {"host": str(path)}
+
+    own = "TCP Listener", "TcpReceiver", {"host": "127.0.0.1", "port": 7002}
+    box.run(
+        "import",
+        named("a", "EHR", sender("ehr", 7001)),
+        named("b", "Results", sender("ehr", 7001)),
+        named("c", "Destination 2", sender("ris", 7001)),
+        named("d", "Lab", sender("localhost", 7002)),
+        named("e", "Archive", folder(box.data / "out/archive"), own),
+        named("f", "Beside", folder(f"{box.data}-old")),
+    )
+    page = report(box)
+    expect(
+        arrows(page),
+        {
+            ("a", "EHR, Results MLLP ehr:7001"),
+            ("b", "EHR, Results MLLP ehr:7001"),
+            ("c", "ris:7001 MLLP"),
+            ("d", "e"),
+            ("e", "Archive out/archive"),
+            ("f", f"Beside {box.data}-old"),
+        },
+    )
+    assert "<td>File out/archive</td>" in page
 
 
 @check
@@ -290,7 +325,7 @@ def markup_stays_text(box):
     names = {"name": markup, DESTINATION + "name": markup, SOURCE + "transformer//name": markup}
     box.run("import", box.channel("a", None, sender("<img src=x>", 1), settings=names))
     page = report(box)
-    expect(arrows(page), {(markup, "<img src=x>:1 MLLP")})
+    expect(arrows(page), {(markup, markup + " MLLP <img src=x>:1")})
     expect(re.findall(r"<img|<script|<link|url\(|href=\"[^#]", page), [])
 
 

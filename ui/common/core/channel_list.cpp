@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/workspace/shown_path.h"
 
 #include <algorithm>
 
@@ -51,6 +52,11 @@ QString ChannelList::name(const ChannelId &id) const
 {
     const ChannelSnapshot *channel = find(id);
     return channel ? channel->name : QString();
+}
+
+QString ChannelList::shownAddress(const QString &address) const
+{
+    return shownPath(address, m_workspaceFolder);
 }
 
 ChannelId ChannelList::idOf(const QString &name) const

@@ -47,6 +47,13 @@ public:
     /// Rereads the channels without waiting for the next notification.
     void reload();
 
+    /// Sets the folder to which shownAddress() makes paths relative.
+    void setWorkspaceFolder(const QString &folder) { m_workspaceFolder = folder; }
+    /// Returns a connector's address for display; see shownPath().
+    QString shownAddress(const QString &address) const;
+    /// Returns the values that variables in addresses can stand for.
+    ConfigurationMap configurationMap() const { return m_configurationService.configurationMap(); }
+
 Q_SIGNALS:
     /// Emitted after the whole list has been reread.
     void listChanged();
@@ -69,6 +76,7 @@ private:
     int m_saving = 0; ///< The number of saves in progress.
     std::vector<ChannelGroup> m_groups;
     std::vector<ChannelTag> m_tags;
+    QString m_workspaceFolder;
 };
 
 } // namespace millrace::ui

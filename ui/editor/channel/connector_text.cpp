@@ -28,7 +28,7 @@ QString endpointText(const std::vector<ConnectorTypeInfo> &types, const Connecto
         return {};
     const QString summary = type->summary(connector.properties);
     if (type->summaryKind != PropertyKind::Channel)
-        return summary;
+        return channels.shownAddress(summary);
     if (const QString name = channels.name(summary); !name.isEmpty())
         return name;
     return summary == u"none"_s ? ConnectorTextTr::tr("no channel") : summary;

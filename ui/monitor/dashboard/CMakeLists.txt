@@ -3,6 +3,7 @@ millrace_add_module(millrace_ui_dashboard AUTOMOC COLD
     DEPENDS
         millrace_model
         millrace_authoring
+        millrace_site
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core

@@ -99,7 +99,7 @@ QString addressText(const ConnectorSnapshot &connector, const ChannelList &chann
 {
     if (const ChannelSnapshot *target = channels.find(connector.endpoint))
         return u"→ "_s + target->name;
-    return connector.endpoint == u"none"_s ? QString() : connector.endpoint;
+    return connector.endpoint == u"none"_s ? QString() : channels.shownAddress(connector.endpoint);
 }
 
 QString endpointText(const ConnectorSnapshot &connector, const ChannelList &channels)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/monitor/dashboard/dashboard_model.h"
 
+#include "engine/authoring/site/connector_address.h"
 #include "engine/base/literals.h"
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/theme/tokens.h"
@@ -661,6 +662,10 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
             return u"%1, %2"_s.arg(channelStateLabel(channel.state), connectorProblemText(channel));
         return connector ? QString() : channel.problem;
     case Endpoint:
+        if (const ConnectorSnapshot *each = node.endpoint();
+            each && m_list.shownAddress(each->endpoint) != each->endpoint)
+            return QString(each->transportName + u' ' + each->endpoint);
+        return display(node, column);
     case Id:
     case Description: return display(node, column);
     case LastMessage:
@@ -699,6 +704,15 @@ QString DashboardModel::filterText(const Node &channel) const
         texts << channel.parent->group.name;
     for (const ChannelTag &tag : tagsOf(m_list.tags(), channel.snapshot.id))
         texts << tag.name;
+    for (const ConnectorSnapshot &connector : channel.snapshot.connectors) {
+        if (connector.transportName == u"Channel Writer") // Its receiver has a row of its own.
+            continue;
+        if (connector.metaDataId != sourceMetaDataId)
+            texts << connector.name;
+        texts << addressText(connector, m_list);
+        if (connector.endpoint.contains(u'$')) // The map shows the values.
+            texts << site::withConfiguration(connector.endpoint, m_list.configurationMap());
+    }
     return texts.join(QLatin1Char(' '));
 }
 

@@ -41,6 +41,9 @@ const QString foldedKey = u"dashboard/foldedGroups"_s;
 const QString showsMapKey = u"dashboard/showsMap"_s;
 const QString periodKey = u"dashboard/period"_s;
 
+constexpr double leastMapHeight = 200;
+constexpr int maxChannelsBelowList = 20; // Closed groups can make a short list of a large site.
+
 // QItemSelectionModel::selectedRows() takes quadratic time if the selection has many ranges.
 QModelIndexList selectedRowsOf(const QTreeView *view)
 {
@@ -93,10 +96,10 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
     : Page(parent), m_channels(channels), m_commands(commands),
       m_history(new VolumeFeed(monitor, channels, this)),
       m_model(new DashboardModel(channels, *m_history, this)), m_proxy(new DashboardProxy(this)),
-      m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, state, port…"), this)),
-      m_attention(new AttentionList(channels, commands, this)), m_view(new DashboardView(this)),
-      m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
-      m_emptyLink(new LinkButton({}, m_empty))
+      m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, receiver, port…"), this)),
+      m_attention(new AttentionList(channels, commands, this)), m_room(new QWidget(this)),
+      m_view(new DashboardView(m_room)), m_empty(new QWidget(this)),
+      m_emptyText(new QLabel(m_empty)), m_emptyLink(new LinkButton({}, m_empty))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -115,13 +118,18 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
     m_empty->setBackgroundRole(QPalette::Base);
     m_empty->setAutoFillBackground(true);
 
+    auto *roomLayout = new QVBoxLayout(m_room);
+    roomLayout->setContentsMargins(0, 0, 0, 0);
+    roomLayout->setSpacing(0);
+    roomLayout->addWidget(m_view, 1);
+
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeHeader());
     layout->addWidget(m_attention);
     layout->addWidget(m_empty);
-    layout->addWidget(m_view, 1);
+    layout->addWidget(m_room, 1);
     layout->addWidget(m_chartPane);
 
     connect(m_emptyLink, &LinkButton::clicked, this, [this] {
@@ -171,8 +179,12 @@ void DashboardPage::addMap(const EngineServices &services)
         },
         [this](const ChannelId &id) { return totalVolume(m_history->volume(id)).messages; }};
     m_map = new MapView(services, m_channels, m_commands, list, this);
-    auto *column = static_cast<QBoxLayout *>(layout());
-    column->insertWidget(column->indexOf(m_view), m_map, 1);
+    m_room->layout()->addWidget(m_map);
+    m_room->installEventFilter(this);
+    connect(m_view, &DashboardView::rowsLaidOut, this, &DashboardPage::shareRoom,
+            Qt::QueuedConnection);
+    connect(m_map, &MapView::drawn, this, &DashboardPage::shareRoom);
+    connect(m_filter, &QLineEdit::textChanged, m_map->canvas(), &MapCanvas::resetZoom);
     connect(m_map->canvas(), &MapCanvas::navigationRequested, this, &Page::navigationRequested);
     connect(m_history, &VolumeFeed::changed, m_map->canvas()->viewport(),
             qOverload<>(&QWidget::update));
@@ -199,12 +211,44 @@ void DashboardPage::addMap(const EngineServices &services)
         m_view->setFocusProxy(isOn ? m_map : nullptr);
         m_chartPane->hide();
         findChild<QWidget *>(u"dashboardColumns"_s)->setEnabled(!isOn);
-        showEmptyState();
+        m_map->setPlace(isOn ? MapView::Place::Alone : MapView::Place::BelowList);
+        shareRoom();
         if (isVisible())
             m_view->setFocus();
     });
     m_map->hide();
     showMap->setChecked(QSettings().value(showsMapKey).toBool());
+}
+
+// The map takes what the rows leave, unless that is too little or it cannot be drawn.
+void DashboardPage::shareRoom()
+{
+    const int limit = m_room->height() - scaled(leastMapHeight, this);
+    const int listHeight = m_view->heightOfRows(limit) + scaled(12, this);
+    const int channels = shownChannelCount();
+    const bool isShared = !m_showsMap && listHeight <= limit && channels > 0
+        && channels <= maxChannelsBelowList && !m_map->hasProblem();
+    m_view->setMaximumHeight(isShared ? listHeight : QWIDGETSIZE_MAX);
+    m_view->setVisible(!m_showsMap);
+    m_map->setVisible(m_showsMap || isShared);
+}
+
+int DashboardPage::shownChannelCount() const
+{
+    int count = 0;
+    for (int row = 0; row < m_proxy->rowCount() && count <= maxChannelsBelowList; ++row) {
+        const QModelIndex index = m_proxy->index(row, 0);
+        const bool isGroup = dashboardRowKind(index) == DashboardModel::Kind::Group;
+        count += isGroup ? m_proxy->rowCount(index) : 1;
+    }
+    return count;
+}
+
+bool DashboardPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_room && event->type() == QEvent::Resize)
+        shareRoom();
+    return Page::eventFilter(watched, event);
 }
 
 void DashboardPage::setNewChannelMenu(QMenu *menu)
@@ -599,9 +643,7 @@ void DashboardPage::showEmptyState()
     const qint64 total = qint64(m_channels.all().size());
     m_empty->setVisible(m_proxy->rowCount() == 0 || total == 0);
     const bool hasRows = m_proxy->rowCount() > 0 || total > 0;
-    m_view->setVisible(hasRows && !m_showsMap);
-    if (m_map)
-        m_map->setVisible(hasRows && m_showsMap);
+    m_room->setVisible(hasRows);
     m_empty->setSizePolicy(QSizePolicy::Preferred,
                            hasRows ? QSizePolicy::Maximum : QSizePolicy::Expanding);
     m_emptyText->setText(filtered ? tr("No channel matches: all %1 are hidden by “%2”.")

@@ -54,7 +54,8 @@ public:
     /// Expands the channel's row to show its connectors.
     void expandChannel(const ChannelId &id);
     QTreeView *view() const;
-    /// Adds the view Map, and the switch to it. The services must outlive this object.
+    /// Adds the map, which fills the room below a short list, and the switch that gives it the
+    /// whole page. The services must outlive this object.
     void addMap(const EngineServices &services);
     /// Sets the menu of the button New channel.
     void setNewChannelMenu(QMenu *menu);
@@ -70,6 +71,7 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     QWidget *makeHeader();
@@ -85,6 +87,8 @@ private:
     void selectRowOf(const AttentionItem &item);
     void deselectChildren(const QModelIndex &parent);
     void showEmptyState();
+    void shareRoom();
+    int shownChannelCount() const;
     void openCell(const QModelIndex &proxyIndex);
     void expandGroups();
     void rememberFolded(const QModelIndex &group, bool isFolded);
@@ -97,6 +101,7 @@ private:
     QPushButton *m_new = nullptr;
     FilterEdit *m_filter;
     AttentionList *m_attention;
+    QWidget *m_room; ///< Holds m_view and m_map.
     DashboardView *m_view;
     MapView *m_map = nullptr; ///< Takes the place of m_view if m_showsMap.
     bool m_showsMap = false;

@@ -17,24 +17,26 @@
 #include <QMouseEvent>
 #include <QPainter>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 
 namespace millrace::ui {
 
 namespace {
 
 constexpr double minNameWidth = 160; // The view scrolls rather than go below this.
+constexpr double roomyNameWidth = 220; // Short names get this much before the address gets more.
 constexpr double usualNameWidth = 310; // Columns are left out for names up to this width.
 constexpr double maxNameClaim = 400; // Longer names take no more from other columns.
 
 // Increment the number when the columns change. The widths depend on the language.
 QString headerKey()
 {
-    return u"dashboard/header5-"_s + QLocale().bcp47Name();
+    return u"dashboard/header6-"_s + QLocale().bcp47Name();
 }
 
 int defaultColumnWidth(const QHeaderView *header, int column)
 {
-    constexpr double widths[] = {240, 150, 200, 84, 76,  76,  76,  72, 304,
+    constexpr double widths[] = {240, 150, 200, 84, 76,  76,  76,  72, 120,
                                  84,  84,  72,  76, 128, 128, 300, 280};
     static_assert(std::size(widths) == DashboardModel::ColumnCount);
     const int width = titledColumnWidth(widths[column], header, column);
@@ -63,6 +65,19 @@ protected:
     }
 };
 
+// Joins neighboring intervals, so that the bars of a small chart are wide enough to be read. The
+// line of a deployment would hide such a bar.
+std::vector<VolumeInterval> coarseVolume(const std::vector<VolumeInterval> &volume, size_t maxBars)
+{
+    const size_t joined = (volume.size() + maxBars - 1) / maxBars;
+    std::vector<VolumeInterval> bars;
+    for (size_t end = volume.size(); end > 0; end -= std::min(end, joined)) {
+        bars.insert(bars.begin(), totalVolume(volume, end - std::min(end, joined), end - 1));
+        bars.front().deployments = 0;
+    }
+    return bars;
+}
+
 // The base class paints the background and reports clicks.
 class HistoryDelegate : public CountDelegate
 {
@@ -73,15 +88,18 @@ public:
                const QModelIndex &index) const override
     {
         CountDelegate::paint(painter, option, index);
-        const auto volume =
-            index.data(DashboardModel::VolumeRole).value<std::vector<VolumeInterval>>();
+        const int x = scaled(8, option.font);
+        const int y = scaled(6, option.font);
+        const QRect plot = option.rect.adjusted(x, y, -x, -y);
+        const auto volume = coarseVolume(
+            index.data(DashboardModel::VolumeRole).value<std::vector<VolumeInterval>>(),
+            size_t(std::max(1, plot.width() / scaled(6, option.font))));
         if (volume.empty())
             return;
-        const int x = scaled(8, option.font);
-        const int y = scaled(5, option.font);
-        paintVolumeBars(painter, option.rect.adjusted(x, y, -x, -y), volume,
-                        std::ranges::max(volume, {}, &VolumeInterval::messages).messages,
-                        Tokens::of(option.palette));
+        const Tokens &tokens = Tokens::of(option.palette);
+        painter->fillRect(plot.left(), plot.bottom() + 1, plot.width(), 1, tokens[Token::Line]);
+        paintVolumeBars(painter, plot, volume,
+                        std::ranges::max(volume, {}, &VolumeInterval::messages).messages, tokens);
     }
 };
 
@@ -264,8 +282,8 @@ void DashboardView::namesChanged()
     fitColumns();
 }
 
-// Gives the remaining width to the names, and what they cannot use to the history. If names need
-// more, narrows the history and address columns, and then leaves out the less important ones.
+// Gives the remaining width to the names, and what they cannot use to the address. If names need
+// more, narrows the address column, and then leaves out the less important ones.
 // Showing the view updates its geometries, so a hidden one can wait.
 void DashboardView::fitColumns()
 {
@@ -281,17 +299,16 @@ void DashboardView::fitColumns()
         name -= isWanted(column) ? widths[size_t(column)] : 0;
     const int least = scaled(minNameWidth, this);
     const int wanted = std::clamp(*m_nameWidth, least, scaled(maxNameClaim, this));
-    constexpr std::pair<int, double> leastWidths[] = {{DashboardModel::History, 160},
-                                                      {DashboardModel::Endpoint, 124}};
-    for (const auto &[column, leastWidth] : leastWidths) {
-        // The user's width is kept. A default width may be off a little after a change of scale.
-        if (!isWanted(column)
-            || std::abs(widths[size_t(column)] - defaultColumnWidth(header(), column)) > 4)
-            continue;
-        const int spare = widths[size_t(column)] - scaled(leastWidth, this);
-        const int taken = std::max(0, std::min(wanted - name, spare));
-        widths[size_t(column)] -= taken;
-        name += taken;
+
+    // The user's width is kept. A default width may be off a little after a change of scale.
+    int &address = widths[DashboardModel::Endpoint];
+    const bool isAddressElastic = isWanted(DashboardModel::Endpoint)
+        && std::abs(address - defaultColumnWidth(header(), DashboardModel::Endpoint)) <= 4;
+    if (isAddressElastic) {
+        const int missing = std::clamp(wanted - name, 0, std::max(0, address - scaled(124, this)));
+        const int spare = std::max(0, name - std::max(*m_nameWidth, scaled(roomyNameWidth, this)));
+        address += spare - missing;
+        name -= spare - missing;
     }
 
     QList<int> crowdedOut;
@@ -301,15 +318,6 @@ void DashboardView::fitColumns()
             crowdedOut << column;
             name += widths[size_t(column)];
         }
-    }
-
-    // Names that are far from their numbers are hard to follow, and the charts can use the room.
-    int &history = widths[DashboardModel::History];
-    if (isWanted(DashboardModel::History) && crowdedOut.isEmpty()
-        && std::abs(history - defaultColumnWidth(header(), DashboardModel::History)) <= 4) {
-        const int spare = std::max(0, name - std::max(*m_nameWidth, scaled(maxNameClaim, this)));
-        history += spare;
-        name -= spare;
     }
 
     name = std::max(name, least);
@@ -342,6 +350,18 @@ void DashboardView::updateGeometries()
 {
     QTreeView::updateGeometries();
     fitColumns();
+    Q_EMIT rowsLaidOut();
+}
+
+int DashboardView::heightOfRows(int limit) const
+{
+    int height = header()->sizeHint().height();
+    if (horizontalScrollBar()->maximum() > 0)
+        height += horizontalScrollBar()->sizeHint().height();
+    for (QModelIndex row = model()->index(0, 0); row.isValid() && height <= limit;
+         row = indexBelow(row))
+        height += rowHeight(row);
+    return height;
 }
 
 void DashboardView::fillColumnsMenu(QMenu *menu)

@@ -74,8 +74,12 @@ public:
     void namesChanged();
     /// Adds a checkable action for each column but the first.
     void fillColumnsMenu(QMenu *menu);
+    /// Returns the height at which no row needs scrolling, or more than `limit` if it exceeds that.
+    int heightOfRows(int limit) const;
 
 Q_SIGNALS:
+    /// Emitted when heightOfRows() may have changed.
+    void rowsLaidOut();
     /// Emitted for a click on a link, a double click or Enter.
     void cellActivated(const QModelIndex &index);
     /// Emitted when F2 is pressed on a channel.

@@ -46,7 +46,7 @@ MapCanvas::MapCanvas(const ChannelList &channels, ChannelCommands &commands, Rec
     setScene(new QGraphicsScene(this)); // It stays empty; the view scrolls and zooms.
     setFrameShape(QFrame::NoFrame);
     setRenderHint(QPainter::Antialiasing);
-    setAlignment(Qt::AlignTop | Qt::AlignHCenter);
+    setAlignment(Qt::AlignCenter);
     setDragMode(ScrollHandDrag);
     connect(&channels, &ChannelList::channelsChanged, this, [this] { viewport()->update(); });
     connect(&commands, &ChannelCommands::selectionChanged, this, &MapCanvas::showSelection);
@@ -61,7 +61,7 @@ void MapCanvas::setMap(site::SiteMap map)
             m_countedRoutes.emplace(m_map.routes[at].channel, at);
     }
     setSceneRect({QPointF(), m_map.size.expandedTo({1, 1})});
-    fitWidth();
+    fitReadably();
     showSelection();
 }
 
@@ -76,13 +76,21 @@ void MapCanvas::setZoom(double zoom)
     setTransform(QTransform::fromScale(zoom, zoom));
 }
 
-void MapCanvas::fitWidth()
+void MapCanvas::fitReadably()
 {
     if (m_isZoomed)
         return;
     const double natural = scaled(100, this) / 100.0;
     const int room = width() - verticalScrollBar()->sizeHint().width() - 4;
-    setZoom(std::clamp(room / sceneRect().width(), 0.75 * natural, natural));
+    const double fitting = std::min(room / sceneRect().width(),
+                                    (height() - 4) / sceneRect().height());
+    setZoom(std::clamp(fitting, 0.7 * natural, natural));
+}
+
+void MapCanvas::resetZoom()
+{
+    m_isZoomed = false;
+    fitReadably();
 }
 
 void MapCanvas::zoomBy(double factor)
@@ -107,10 +115,12 @@ QFont MapCanvas::mapFont() const
 }
 
 std::vector<MapCanvas::Count> MapCanvas::counts(const ChannelId &channel, const QString &term,
-                                                qint64 waiting, qint64 failed) const
+                                                qint64 waiting, qint64 failed,
+                                                const QString &prefix) const
 {
     std::vector<Count> found;
-    const auto add = [&](const QString &text, Token color, const QString &search) {
+    const auto add = [&](const QString &count, Token color, const QString &search) {
+        const QString text = found.empty() ? prefix + count : count;
         const QSizeF size(QFontMetricsF(semibold(mapFont())).horizontalAdvance(text) + 2,
                           mapLineHeight);
         found.push_back({text,
@@ -139,8 +149,12 @@ std::vector<MapCanvas::Count> MapCanvas::countsOf(const MapRoute &route) const
             term = u' ' + connectorTerm(connector, QString());
     }
 
+    QString prefix;
+    if (!route.name.isEmpty())
+        prefix = QFontMetricsF(mapFont()).elidedText(route.name, Qt::ElideRight, 110) + u": "_s;
+
     // Dot puts the room for a label above its arrow.
-    std::vector<Count> found = counts(route.channel, term, waiting, failed);
+    std::vector<Count> found = counts(route.channel, term, waiting, failed, prefix);
     double bottom = route.label.bottom() - 1 - mapLineHeight * double(found.size());
     for (Count &count : found) {
         count.box.moveCenter(route.label.center());
@@ -192,7 +206,7 @@ bool MapCanvas::isSelected(const ChannelId &channel) const
 
 void MapCanvas::drawBackground(QPainter *painter, const QRectF &exposed)
 {
-    painter->fillRect(exposed, Tokens::of(palette())[Token::Base]);
+    painter->fillRect(exposed, Tokens::of(palette())[Token::Alternate]);
     painter->setRenderHint(QPainter::Antialiasing, transform().m11() >= leastZoomWithText);
     const QRectF area = exposed.adjusted(-100, -50, 100, 50); // Labels stick out of their arrows.
     for (const MapRoute &route : m_map.routes) {
@@ -275,7 +289,7 @@ void MapCanvas::paintNode(QPainter *painter, const MapNode &node) const
     };
     const QRectF second = secondLineOf(node);
     const QRectF first = second.translated(0, isChannel || !node.detail.isEmpty() ? -18 : -9);
-    write(first, node.title, isChannel && !node.isNeighbor ? semibold(mapFont()) : mapFont(),
+    write(first, node.title, node.isNeighbor ? mapFont() : semibold(mapFont()),
           node.isNeighbor ? Token::Text2 : Token::Text);
     if (found.empty())
         write(second, detailOf(node), mapFont(), Token::Text2);
@@ -349,7 +363,7 @@ bool MapCanvas::viewportEvent(QEvent *event)
 void MapCanvas::resizeEvent(QResizeEvent *event)
 {
     QGraphicsView::resizeEvent(event);
-    fitWidth();
+    fitReadably();
 }
 
 void MapCanvas::wheelEvent(QWheelEvent *event)

@@ -37,6 +37,8 @@ public:
     void zoomBy(double factor);
     /// Shows the whole map, at no more than its natural size.
     void zoomToFit();
+    /// Lets the size follow the view again, as far as the texts stay readable.
+    void resetZoom();
 
     /// A number of undelivered messages, such as "3 failed", and the search that lists them.
     struct Count
@@ -66,7 +68,7 @@ protected:
 
 private:
     std::vector<Count> counts(const ChannelId &channel, const QString &term, qint64 waiting,
-                              qint64 failed) const;
+                              qint64 failed, const QString &prefix = {}) const;
     QFont mapFont() const;
     bool isSelected(const ChannelId &channel) const;
     void paintRoute(QPainter *painter, const site::MapRoute &route) const;
@@ -80,7 +82,7 @@ private:
     void showSelection();
     void selectNext(int step);
     void setZoom(double zoom);
-    void fitWidth();
+    void fitReadably();
 
     const ChannelList &m_channels;
     ChannelCommands &m_commands;
@@ -88,7 +90,7 @@ private:
     site::SiteMap m_map;
     std::multimap<ChannelId, size_t> m_countedRoutes; ///< Those with a label, as indexes.
     Attention m_attention;
-    bool m_isZoomed = false; ///< Until the user zooms, the size follows the width of the view.
+    bool m_isZoomed = false; ///< Until the user zooms, the size follows that of the view.
 };
 
 } // namespace millrace::ui

@@ -68,7 +68,9 @@ MapView::MapView(const EngineServices &services, const ChannelList &channels,
     layout->addWidget(line);
     layout->addWidget(m_canvas, 1);
     layout->addWidget(m_problem, 1);
-    layout->addWidget(makeButtons());
+    m_buttons = makeButtons();
+    layout->addWidget(m_buttons);
+    m_buttons->hide();
 
     m_pause->setSingleShot(true);
     m_pause->setInterval(100);
@@ -83,6 +85,18 @@ MapView::~MapView()
     m_stopDrawing.request_stop();
     m_stopReports.request_stop();
     m_pool.waitForDone();
+}
+
+void MapView::setPlace(Place place)
+{
+    m_buttons->setVisible(place == Place::Alone);
+    m_canvas->resetZoom();
+    reload();
+}
+
+bool MapView::hasProblem() const
+{
+    return !m_problem->isHidden();
 }
 
 QWidget *MapView::makeButtons()
@@ -235,14 +249,19 @@ void MapView::take(const Drawing &drawing)
     m_problem->setVisible(!map.ok());
     m_canvas->setMap(map ? *map : site::SiteMap());
     m_part = map ? std::optional(drawing.part) : std::nullopt;
-    if (map)
-        return;
+    if (!map)
+        showProblem(map.error());
+    Q_EMIT drawn();
+}
+
+void MapView::showProblem(const Error &error)
+{
     m_problem->setText(
-        map.error().code == ErrorCode::NotFound
+        error.code == ErrorCode::NotFound
             ? tr("The map needs Graphviz. Install it on this computer, for example with “sudo apt "
                  "install graphviz”, and then open the map again.")
             : tr("The map cannot be drawn. If it is very large, filter the channels.") + u'\n'
-                + map.error().message);
+                + error.message);
 }
 
 } // namespace millrace::ui

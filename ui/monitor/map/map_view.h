@@ -30,6 +30,9 @@ public:
         MapCanvas::ReceivedCount received;
     };
 
+    /// Below the list, the map has no buttons.
+    enum class Place { BelowList, Alone };
+
     /// The services, `channels` and `commands` must outlive this object. `page` is its parent, and
     /// gets the commands that save a report.
     MapView(const EngineServices &services, const ChannelList &channels, ChannelCommands &commands,
@@ -38,11 +41,18 @@ public:
     ~MapView() override;
 
     MapCanvas *canvas() const { return m_canvas; }
+    void setPlace(Place place);
+    /// Returns whether the last attempt to draw the map failed.
+    bool hasProblem() const;
     void setAttention(const Attention &attention);
     /// Asks List::isShown again soon.
     void filterChanged();
     /// Writes the report of the whole workspace in the background, and then shows a notice.
     void saveReport(const QString &fileName, site::RuleValues values);
+
+Q_SIGNALS:
+    /// Emitted after each attempt to draw another map.
+    void drawn();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -55,6 +65,7 @@ private:
     void reload();
     void draw();
     void take(const Drawing &drawing);
+    void showProblem(const Error &error);
     void showState();
 
     const EngineServices m_services;
@@ -63,6 +74,7 @@ private:
     MapCanvas *m_canvas;
     QLabel *m_problem; ///< Takes the place of the canvas.
     QLabel *m_state;
+    QWidget *m_buttons = nullptr;
     MessageBar *m_notice;
     QTimer *m_pause; ///< Collects changes before the map is made.
 

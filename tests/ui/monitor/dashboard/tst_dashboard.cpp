@@ -740,11 +740,13 @@ void tst_Dashboard::namesGetTheSpaceFirst()
     const int history = view->columnWidth(DashboardModel::History);
     resize(1900);
     QCOMPARE(view->columnWidth(DashboardModel::Name), name);
-    QCOMPARE(view->columnWidth(DashboardModel::History), history + 300);
+    QCOMPARE(view->columnWidth(DashboardModel::History), history);
+    QCOMPARE(view->columnWidth(DashboardModel::Endpoint), endpoint + 300);
 
-    for (int width = 1600; width > 400 && view->columnWidth(DashboardModel::Endpoint) == endpoint;
-         width -= 40)
+    for (int width = 1600; width > 400 && view->columnWidth(DashboardModel::Endpoint) >= 180;
+         width -= 20)
         resize(width);
+    QVERIFY(!view->isColumnHidden(DashboardModel::Endpoint));
     QVERIFY(view->columnWidth(DashboardModel::Name) >= needed);
     QVERIFY(view->columnWidth(DashboardModel::Endpoint) < endpoint);
     QCOMPARE(view->header()->length(), view->viewport()->width());
