@@ -153,7 +153,7 @@ const std::vector<Module> modules = {
     uiModule("editor/preview",
              "theme widgets hl7 core document channel_commands code_editor problems viewer "
              "effects"),
-    uiModule("editor/send", "theme widgets core channel_commands preview"),
+    uiModule("editor/send", "theme widgets core channel_commands viewer preview"),
     uiModule("editor/shared_code", "theme widgets core diff document code_editor forms preview"),
     uiModule("editor/steps",
              "theme widgets hl7 core document channel_commands code_editor forms problems "

@@ -41,6 +41,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         changes/changes_page.cpp
         content_editor.cpp
         content_header.cpp
+        content_highlighter.cpp
         content_menu.cpp
         content_pane.cpp
         content_text.cpp

@@ -3,10 +3,20 @@
 
 #include "engine/authoring/content/outline.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/viewer/content_highlighter.h"
+#include "ui/common/viewer/content_text.h"
 
 #include <QPlainTextEdit>
 
 namespace millrace::ui {
+
+void showAsContent(QPlainTextEdit &editor)
+{
+    wrapBetweenValues(editor, TextKind::Plain, {});
+    editor.setFont(editorFont());
+    editor.setTabChangesFocus(true);
+    new ContentHighlighter(editor);
+}
 
 QPlainTextEdit *makeContentEditor(const QString &name, const QString &label, QWidget *parent)
 {
@@ -14,9 +24,7 @@ QPlainTextEdit *makeContentEditor(const QString &name, const QString &label, QWi
     editor->setObjectName(name);
     editor->setAccessibleName(label);
     editor->setPlaceholderText(label);
-    editor->setFont(editorFont());
-    editor->setLineWrapMode(QPlainTextEdit::NoWrap);
-    editor->setTabChangesFocus(true);
+    showAsContent(*editor);
     return editor;
 }
 

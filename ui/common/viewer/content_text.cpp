@@ -65,7 +65,9 @@ public:
         // own rows can be told from those of wrap() because they are not indented.
         ensureBlockLayout(block);
         const QTextLayout *rows = block.isValid() ? block.layout() : nullptr;
-        if (rows && rows->lineCount() > 1 && rows->lineAt(1).x() == rows->lineAt(0).x())
+        const bool isTooLong = block.length() > sliceSize; // Only an editor has such lines.
+        if (rows && !isTooLong && rows->lineCount() > 1
+            && rows->lineAt(1).x() == rows->lineAt(0).x())
             wrap(block);
         QRectF rect = QPlainTextDocumentLayout::blockBoundingRect(block);
         if (!rect.isEmpty())
@@ -209,11 +211,19 @@ void wrapBetweenValues(QPlainTextEdit &editor, TextKind kind, const QString &del
 {
     auto *document = new QTextDocument(&editor);
     auto *layout = new SpacedLayout(document);
-    layout->kind = kind;
-    layout->delimiters = delimiters;
     document->setDocumentLayout(layout);
+    document->setDefaultFont(editor.font());
+    setWrapPlaces(*document, kind, delimiters);
     editor.setDocument(document);
     editor.setWordWrapMode(QTextOption::WrapAnywhere);
+}
+
+void setWrapPlaces(QTextDocument &document, TextKind kind, const QString &delimiters)
+{
+    if (auto *layout = dynamic_cast<SpacedLayout *>(document.documentLayout())) {
+        layout->kind = kind;
+        layout->delimiters = delimiters;
+    }
 }
 
 PreparedText PreparedText::of(DisplayText text, const TextFormat &format)
@@ -558,15 +568,8 @@ void ContentText::highlightVisibleLines()
                                &spans);
         QList<QTextLayout::FormatRange> formats;
         formats.reserve(qsizetype(spans.size()));
-        for (const SyntaxSpan &span : spans) {
-            QTextLayout::FormatRange range{span.start, span.length, {}};
-            range.format.setForeground(tokens[spanColor(span)]);
-            if (spanColor(span) == Token::CodeKeyword)
-                range.format.setFontWeight(QFont::DemiBold);
-            if (spanColor(span) == Token::CodeComment)
-                range.format.setFontItalic(true);
-            formats.append(range);
-        }
+        for (const SyntaxSpan &span : spans)
+            formats.append({span.start, span.length, spanFormat(span, tokens)});
         block.layout()->setFormats(formats);
         document()->markContentsDirty(block.position(), block.length());
     }

@@ -192,5 +192,7 @@ private:
 /// Gives `editor` a new, empty document whose lines wrap as those of a ContentText do. See
 /// valueDelimiters() for `delimiters`.
 void wrapBetweenValues(QPlainTextEdit &editor, TextKind kind, const QString &delimiters);
+/// Changes the arguments of wrapBetweenValues() for its document. Does nothing to another one.
+void setWrapPlaces(QTextDocument &document, TextKind kind, const QString &delimiters);
 
 } // namespace millrace::ui

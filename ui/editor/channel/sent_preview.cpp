@@ -10,6 +10,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/viewer/stage_content.h"
 #include "ui/common/viewer/text/code_spans.h"
+#include "ui/common/viewer/text/value_wrap.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/pane_header.h"
@@ -32,11 +33,17 @@ namespace millrace::ui {
 class RequestHighlighter : public QSyntaxHighlighter
 {
 public:
-    explicit RequestHighlighter(QPlainTextEdit &view)
-        : QSyntaxHighlighter(view.document()), m_view(view)
-    {}
+    explicit RequestHighlighter(QPlainTextEdit &view) : QSyntaxHighlighter(&view), m_view(view)
+    {
+        wrapBetweenValues(view, TextKind::Plain, {});
+        setDocument(view.document());
+    }
 
-    void setNotice() { m_isNotice = true; }
+    void setNotice()
+    {
+        m_isNotice = true;
+        setWrapPlaces(*document(), TextKind::Plain, {});
+    }
     void setRequest(int headLines, const PreparedText &content)
     {
         m_isNotice = false;
@@ -44,6 +51,7 @@ public:
         m_kind = content.format.kind;
         m_states = content.states;
         m_delimiters = Hl7Delimiters::of(content.text.text);
+        setWrapPlaces(*document(), m_kind, valueDelimiters(content.text, content.format));
     }
 
 protected:
@@ -60,7 +68,7 @@ protected:
         std::vector<SyntaxSpan> spans;
         authoring::syntaxSpans(line, m_kind, m_states[size_t(number)], m_delimiters, &spans);
         for (const SyntaxSpan &span : spans)
-            setFormat(span.start, span.length, tokens[spanColor(span)]);
+            setFormat(span.start, span.length, spanFormat(span, tokens));
     }
 
 private:
@@ -171,7 +179,6 @@ SentPreview::SentPreview(Previews &previews, const ChannelId &channel, const Cha
     m_text->setTabChangesFocus(true);
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(editorFont());
-    m_text->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->document()->setDocumentMargin(scaled(6, this));
     auto *layout = new QVBoxLayout(this);

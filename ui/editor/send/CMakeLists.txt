@@ -8,6 +8,7 @@ millrace_add_module(millrace_ui_send AUTOMOC COLD
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_channel_commands
+        millrace_ui_viewer
         millrace_ui_preview
     SOURCES
         send_dialog.cpp

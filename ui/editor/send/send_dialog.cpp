@@ -12,6 +12,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/status_chip.h"
+#include "ui/common/viewer/content_editor.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
@@ -135,10 +136,8 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     m_channel->setMinimumWidth(scaled(240, this));
     m_editor->setObjectName(u"sendText"_s);
     m_editor->setAccessibleName(tr("Message"));
-    m_editor->setFont(editorFont());
-    m_editor->setLineWrapMode(QPlainTextEdit::NoWrap);
+    showAsContent(*m_editor);
     m_editor->setPlaceholderText(tr("Paste a message, open a file or choose a sample"));
-    m_editor->setTabChangesFocus(true);
     m_carriageReturns->setObjectName(u"sendCarriageReturns"_s);
     m_carriageReturns->setChecked(true);
     m_description->setForegroundRole(QPalette::PlaceholderText);
@@ -152,8 +151,7 @@ SendDialog::SendDialog(ChannelService &channelService, MessageService &messageSe
     m_response->setObjectName(u"sendResponse"_s);
     m_response->setAccessibleName(tr("Response"));
     m_response->setReadOnly(true);
-    m_response->setFont(editorFont());
-    m_response->setLineWrapMode(QPlainTextEdit::NoWrap);
+    showAsContent(*m_response);
     m_response->setFixedHeight(scaled(96, this));
     m_response->hide();
     m_outcome->setObjectName(u"sendOutcome"_s);

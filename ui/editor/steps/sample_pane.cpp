@@ -10,8 +10,8 @@
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/viewer/content_highlighter.h"
 #include "ui/common/viewer/patient_mask.h"
-#include "ui/common/viewer/text/code_spans.h"
 #include "ui/common/widgets/drop_down_button.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/link_button.h"
@@ -42,7 +42,6 @@
 #include <QScrollBar>
 #include <QSortFilterProxyModel>
 #include <QSplitter>
-#include <QSyntaxHighlighter>
 #include <QTextBlock>
 #include <QToolButton>
 #include <QTreeView>
@@ -50,44 +49,6 @@
 #include <QtConcurrentRun>
 
 namespace millrace::ui {
-
-// Highlights the sample with the colors of the message viewer.
-class SampleHighlighter : public QSyntaxHighlighter
-{
-public:
-    explicit SampleHighlighter(QPlainTextEdit &text)
-        : QSyntaxHighlighter(text.document()), m_text(text)
-    {}
-
-    void setKind(TextKind kind, const QString &start)
-    {
-        const bool isSame = kind == m_kind && start == m_start;
-        m_kind = kind;
-        m_start = start;
-        m_delimiters = Hl7Delimiters::of(m_start);
-        if (!isSame)
-            rehighlight();
-    }
-
-protected:
-    void highlightBlock(const QString &line) override
-    {
-        std::vector<SyntaxSpan> spans;
-        const LineState before = previousBlockState() < 0 ? LineState::Normal
-                                                          : LineState(previousBlockState());
-        setCurrentBlockState(
-            int(authoring::syntaxSpans(line, m_kind, before, m_delimiters, &spans)));
-        const Tokens &tokens = Tokens::of(m_text.palette());
-        for (const SyntaxSpan &span : spans)
-            setFormat(span.start, span.length, tokens[spanColor(span)]);
-    }
-
-private:
-    QPlainTextEdit &m_text;
-    TextKind m_kind = TextKind::Plain;
-    QString m_start;
-    Hl7Delimiters m_delimiters;
-};
 
 namespace {
 
@@ -156,7 +117,7 @@ SamplePane::SamplePane(TemplateSide side, Previews &previews, ChannelDocument &d
     m_text->setTabChangesFocus(true);
     m_text->setUndoRedoEnabled(false); // The document has the undo stack.
     m_text->installEventFilter(this);
-    m_highlighter = new SampleHighlighter(*m_text);
+    m_highlighter = new ContentHighlighter(*m_text);
     auto *textPart = new QWidget(this);
     m_textTitle = new QLabel(textPart);
     m_textTitle->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
@@ -469,7 +430,7 @@ void SamplePane::refresh()
     m_isReading = true;
     if (m_text->toPlainText() != text)
         m_text->setPlainText(text);
-    m_highlighter->setKind(authoring::textKindOf(m_commands->content(), type), text.left(200));
+    m_highlighter->setKind(authoring::textKindOf(m_commands->content(), type));
     m_isReading = false;
     const TreeOptions options = treeOptions();
     const QString by = u"%1/%2/%3/%4/%5/"_s.arg(type)
@@ -558,8 +519,6 @@ bool SamplePane::eventFilter(QObject *watched, QEvent *event)
         m_document.endMerging();
     }
 
-    if (watched == m_text && event->type() == QEvent::PaletteChange)
-        m_highlighter->rehighlight();
     // Undo shortcuts apply to the document's undo stack.
     if (watched == m_text && forwardUndoShortcut(event)) {
         flush();

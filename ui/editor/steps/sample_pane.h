@@ -27,7 +27,7 @@ class DropDownButton;
 class FilterEdit;
 class LinkButton;
 class MessageBar;
-class SampleHighlighter;
+class ContentHighlighter;
 class Previews;
 
 /// Shows the inbound or the outbound message of a filter or transformer as a tree, from which
@@ -169,7 +169,7 @@ private:
     QLabel *m_stateText = nullptr;
     QLabel *m_textTitle = nullptr;
     QPlainTextEdit *m_text;
-    SampleHighlighter *m_highlighter = nullptr;
+    ContentHighlighter *m_highlighter = nullptr;
     QSplitter *m_splitter;
     MessageBar *m_notice;
     MessageBar *m_treeWarning;

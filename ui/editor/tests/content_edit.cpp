@@ -2,7 +2,7 @@
 #include "ui/editor/tests/content_edit.h"
 
 #include "ui/common/core/inline_or_async.h"
-#include "ui/common/theme/fonts.h"
+#include "ui/common/viewer/content_editor.h"
 #include "ui/common/viewer/patient_mask.h"
 
 namespace millrace::ui {
@@ -11,9 +11,7 @@ ContentEdit::ContentEdit(const QString &name, const QString &title)
 {
     setObjectName(name);
     setAccessibleName(title);
-    setFont(editorFont());
-    setTabChangesFocus(true);
-    setWordWrapMode(QTextOption::WrapAnywhere);
+    showAsContent(*this);
     connect(this, &QPlainTextEdit::textChanged, this, [this] {
         if (!m_isLoading)
             Q_EMIT edited();

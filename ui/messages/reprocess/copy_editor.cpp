@@ -6,17 +6,16 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/viewer/changes/field_differences.h"
 #include "ui/common/viewer/changes/value_origins.h"
+#include "ui/common/viewer/content_highlighter.h"
 #include "ui/common/viewer/content_text.h"
 #include "ui/common/viewer/sent_properties.h"
 #include "ui/common/viewer/stage_content.h"
-#include "ui/common/viewer/text/code_spans.h"
 #include "ui/common/viewer/text/named_places.h"
 #include "ui/common/viewer/text/value_wrap.h"
 #include "ui/common/widgets/link_button.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>
-#include <QSyntaxHighlighter>
 #include <QVBoxLayout>
 
 namespace millrace::ui {
@@ -25,12 +24,11 @@ namespace {
 
 constexpr qsizetype maxAnalyzedCopyBytes = 256 << 10; // More would stall the window.
 
-class CopyHighlighter : public QSyntaxHighlighter
+class CopyHighlighter : public ContentHighlighter
 {
 public:
-    CopyHighlighter(QPlainTextEdit &editor, TextKind kind)
-        : QSyntaxHighlighter(editor.document()), m_editor(editor), m_kind(kind),
-          m_delimiters(Hl7Delimiters::of(editor.toPlainText())),
+    explicit CopyHighlighter(QPlainTextEdit &editor)
+        : ContentHighlighter(editor),
           m_original(editor.document()->toRawText().split(QChar::ParagraphSeparator)),
           m_originalLines(m_original.begin(), m_original.end())
     {}
@@ -38,12 +36,7 @@ public:
 protected:
     void highlightBlock(const QString &line) override
     {
-        std::vector<SyntaxSpan> spans;
-        const auto state = LineState(std::max(0, previousBlockState()));
-        setCurrentBlockState(
-            int(authoring::syntaxSpans(line, m_kind, state, m_delimiters, &spans)));
-        for (const SyntaxSpan &span : spans)
-            setFormat(span.start, span.length, Tokens::of(m_editor.palette())[spanColor(span)]);
+        ContentHighlighter::highlightBlock(line);
         if (!m_originalLines.contains(line))
             markEdit(line);
     }
@@ -66,14 +59,11 @@ private:
 
         for (auto at = int(start); at < end; ++at) {
             QTextCharFormat marked = format(at);
-            marked.setBackground(Tokens::of(m_editor.palette())[Token::WarningFill]);
+            marked.setBackground(Tokens::of(editor().palette())[Token::WarningFill]);
             setFormat(at, 1, marked);
         }
     }
 
-    const QPlainTextEdit &m_editor;
-    const TextKind m_kind;
-    const Hl7Delimiters m_delimiters;
     const QStringList m_original;
     const QSet<QString> m_originalLines;
 };
@@ -135,14 +125,16 @@ CopyEditor::CopyEditor(MessageId original, const ConnectorMessage &source, QWidg
     m_text->setAccessibleName(tr("Raw content"));
     const TextKind kind = authoring::textKindOf(m_stored, source.raw->dataType);
     const QByteArrayView start = startOfText(m_stored, maxAnalyzedCopyBytes);
-    wrapBetweenValues(*m_text, kind, valueDelimiters(displayText(start, kind, Indent::Off), kind));
+    wrapBetweenValues(*m_text, kind, {});
     m_text->setFont(editorFont());
     m_text->setTabChangesFocus(true);
     m_text->setPlainText(
         text.value_or(tr("The content is not UTF-8 text. It is sent byte for byte.")));
     m_text->setReadOnly(!text);
     if (text && m_stored.size() <= maxAnalyzedCopyBytes)
-        (new CopyHighlighter(*m_text, kind))->rehighlight();
+        (new CopyHighlighter(*m_text))->setKind(kind);
+    setWrapPlaces(*m_text->document(), kind,
+                  valueDelimiters(displayText(start, kind, Indent::Off), kind));
     m_text->document()->setModified(false);
     m_carriageReturns->setHidden(m_lineEnds.areAllCr());
     setFocusProxy(m_text);

@@ -6,6 +6,7 @@
 #include "ui/common/core/value_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/status_chip.h"
+#include "ui/common/viewer/content_editor.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/viewer/text/display_text.h"
 #include "ui/common/widgets/text.h"
@@ -44,8 +45,7 @@ MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService 
     m_value->setObjectName(u"mapsValue"_s);
     m_value->setAccessibleName(tr("Selected value"));
     m_value->setReadOnly(true);
-    m_value->setFont(editorFont());
-    m_value->setLineWrapMode(QPlainTextEdit::NoWrap);
+    showAsContent(*m_value);
     m_value->setPlaceholderText(tr("Select a row to view its value."));
     m_value->setFrameShape(QFrame::NoFrame);
     auto *line = new QWidget(body());

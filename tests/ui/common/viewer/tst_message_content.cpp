@@ -438,8 +438,9 @@ void tst_MessageContent::colours()
     authoring::syntaxSpans(u"PID|1^2"_s, TextKind::Hl7, LineState::Normal, {}, &spans);
     QCOMPARE(spans.size(), size_t(3));
     QCOMPARE(spans[0].length, 3);
-    QCOMPARE(int(spanColor(spans[0])), int(Token::CodeKeyword));
-    QCOMPARE(int(spanColor(spans[1])), int(Token::Text2));
+    const Tokens &tokens = Tokens::of(QPalette());
+    QCOMPARE(spanFormat(spans[0], tokens).foreground().color(), tokens[Token::CodeKeyword]);
+    QCOMPARE(spanFormat(spans[1], tokens).foreground().color(), tokens[Token::Text2]);
     QCOMPARE(spans[2].start, 5);
     spans.clear();
     authoring::syntaxSpans(u"PID|1"_s, TextKind::Hl7, LineState::Continued, {}, &spans);

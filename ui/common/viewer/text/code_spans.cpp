@@ -3,7 +3,7 @@
 
 namespace millrace::ui {
 
-Token spanColor(const SyntaxSpan &span)
+static Token spanColor(const SyntaxSpan &span)
 {
     switch (span.role) {
     case SyntaxSpan::Role::Keyword: return Token::CodeKeyword;
@@ -15,6 +15,17 @@ Token spanColor(const SyntaxSpan &span)
     case SyntaxSpan::Role::Comment: return Token::CodeComment;
     }
     return Token::Text;
+}
+
+QTextCharFormat spanFormat(const SyntaxSpan &span, const Tokens &tokens)
+{
+    QTextCharFormat format;
+    format.setForeground(tokens[spanColor(span)]);
+    if (span.role == SyntaxSpan::Role::Keyword)
+        format.setFontWeight(QFont::DemiBold);
+    if (span.role == SyntaxSpan::Role::Comment)
+        format.setFontItalic(true);
+    return format;
 }
 
 std::vector<LineState> lineStates(const DisplayText &text, TextKind kind)

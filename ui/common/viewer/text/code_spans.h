@@ -9,10 +9,12 @@
 #include "ui/common/theme/tokens.h"
 #include "ui/common/viewer/text/display_text.h"
 
+#include <QTextCharFormat>
+
 namespace millrace::ui {
 
-/// Returns the theme color of `span`.
-Token spanColor(const SyntaxSpan &span);
+/// Returns the color, weight and slant of `span`.
+QTextCharFormat spanFormat(const SyntaxSpan &span, const Tokens &tokens);
 
 /// Returns the state in which each line of `text` starts, so that lines can be highlighted in any
 /// order as they become visible.
