@@ -8,6 +8,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/widgets/engine_path.h"
+#include "ui/common/widgets/field_width.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -15,6 +16,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QToolButton>
 
@@ -24,7 +26,6 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double numberWidth = 96;
 constexpr int minVisibleLines = 3;
 constexpr int maxVisibleLines = 14;
 
@@ -32,6 +33,22 @@ bool isNumeric(PropertyKind kind)
 {
     return kind == PropertyKind::Number || kind == PropertyKind::Port
         || kind == PropertyKind::Duration;
+}
+
+FieldWidth widthOfLine(const PropertySpec &spec)
+{
+    // OIE's keys tell which settings hold only a few characters, or one name.
+    static const QRegularExpression few(
+        u"(Delimiter|Bytes|quote(Escape)?Token|ACKCode|statusCode|page(Width|Height))$"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression name(u"(user(name)?|realm|clientId|serviceName)$"_s,
+                                         QRegularExpression::CaseInsensitiveOption);
+    const QString key = QString::fromUtf8(spec.key);
+    if (isNumeric(spec.kind) || key.contains(few))
+        return FieldWidth::Short;
+    const bool isName = spec.kind == PropertyKind::HostName || spec.kind == PropertyKind::Password
+        || key.contains(name);
+    return isName ? FieldWidth::Medium : FieldWidth::Full;
 }
 
 // A text pane with the border of a field: red while it is invalid, accent while it has the focus.
@@ -85,12 +102,11 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(8, this));
-    layout->addWidget(m_line);
+    layout->addWidget(m_line, 1);
     const PropertyKind kind = spec().kind;
     if (kind == PropertyKind::Password)
         m_line->setEchoMode(QLineEdit::PasswordEchoOnEdit);
-    if (isNumeric(kind))
-        m_line->setFixedWidth(scaled(numberWidth, this));
+    setFieldWidth(m_line, widthOfLine(spec()));
     adopt(m_line);
     if (!isNumeric(kind) && !spec().choices.empty())
         m_line->setPlaceholderText(specText(spec().choices.front().label));
@@ -114,8 +130,7 @@ LineField::LineField(PropertySpec fieldSpec, QWidget *parent)
         layout->addWidget(choose);
     }
 
-    if (isNumeric(kind))
-        layout->addStretch();
+    layout->addStretch();
     connect(m_line, &QLineEdit::textEdited, this, &PropertyField::edited);
 }
 

@@ -5,6 +5,7 @@
 #include "ui/common/core/channel_list.h"
 #include "ui/common/forms/property_text.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/field_width.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/segmented_switch.h"
 
@@ -20,9 +21,6 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double boxWidth = 264;
-constexpr double editableBoxWidth = 340;
-
 QHBoxLayout *rowLayout(QWidget *field)
 {
     auto *layout = new QHBoxLayout(field);
@@ -30,14 +28,15 @@ QHBoxLayout *rowLayout(QWidget *field)
     return layout;
 }
 
-// The box is as wide as its longest item, and needs that width only up to `boxWidth`.
+// The box is as wide as its longest item, and needs that width only up to the medium one.
 void addBox(QHBoxLayout *layout, QComboBox *box)
 {
     box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     box->setMinimumContentsLength(8);
-    box->setMinimumWidth(std::min(box->sizeHint().width(), scaled(boxWidth, box)));
+    const int medium = pixelsOf(FieldWidth::Medium, box);
+    box->setMinimumWidth(std::min(box->sizeHint().width(), medium));
     if (box->isEditable()) // What is typed may be longer.
-        box->setMaximumWidth(std::max(box->sizeHint().width(), scaled(editableBoxWidth, box)));
+        box->setMaximumWidth(std::max(box->sizeHint().width(), medium));
     layout->addWidget(box, box->isEditable() ? 1 : 0);
     layout->addStretch();
 }

@@ -4,6 +4,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "ui/common/document/channel_documents.h"
+#include "ui/common/widgets/field_width.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/channel/storage_table_model.h"
 
@@ -26,6 +27,7 @@ QSpinBox *makeDaysBox(const QString &name, QWidget *parent)
     box->setObjectName(name);
     box->setRange(unchangedDays, 36500);
     box->setSpecialValueText(BulkStorageDialog::tr("Unchanged"));
+    setFieldWidth(box, FieldWidth::Short);
     return box;
 }
 

@@ -6,6 +6,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
+#include "ui/common/widgets/field_width.h"
 #include "ui/common/widgets/small_rows.h"
 #include "ui/common/widgets/undo_keys.h"
 #include "ui/editor/steps/typed_values.h"
@@ -31,7 +32,6 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr double fieldWidth = 264; // For name fields and combo boxes.
 constexpr int maxVisibleRows = 10;
 
 QHBoxLayout *rowOf(QWidget *widget)
@@ -115,7 +115,7 @@ LineInput::LineInput(StepField stepField, QWidget *parent)
         layout->addWidget(choose);
         connect(choose, &QToolButton::clicked, this, &LineInput::chooseFile);
     } else {
-        m_line->setMaximumWidth(scaled(fieldWidth, this));
+        setFieldWidth(m_line, FieldWidth::Medium);
         layout->addStretch();
     }
     connect(m_line, &QLineEdit::textEdited, this, &StepInput::edited);
@@ -311,7 +311,7 @@ DestinationsInput::DestinationsInput(StepField stepField, QWidget *parent)
 {
     adopt(m_list);
     m_list->setItemDelegate(new SmallRowDelegate(m_list));
-    m_list->setMaximumWidth(scaled(2 * fieldWidth, this));
+    m_list->setMaximumWidth(2 * pixelsOf(FieldWidth::Medium, this));
     QHBoxLayout *layout = rowOf(this);
     layout->addWidget(m_list);
     layout->addStretch();

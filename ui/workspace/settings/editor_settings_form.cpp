@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/common/code_editor/editor_settings.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/field_width.h"
 
 #include <QCheckBox>
 #include <QFormLayout>
@@ -42,7 +43,7 @@ EditorSettingsForm::EditorSettingsForm(QWidget *parent)
     const auto addSpin = [&](QSpinBox *spin, const QString &name, const QString &text) {
         spin->setObjectName(name);
         spin->setAccessibleName(text);
-        spin->setFixedWidth(scaled(150, this));
+        setFieldWidth(spin, FieldWidth::Short);
         form->addRow(text, spin);
         form->labelForField(spin)->setMinimumWidth(scaled(160, this));
     };

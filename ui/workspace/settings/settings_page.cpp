@@ -17,6 +17,7 @@
 #include "ui/common/widgets/color_label.h"
 #include "ui/common/widgets/conflict_notice.h"
 #include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/field_width.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/focus_target.h"
 #include "ui/common/widgets/link_button.h"
@@ -448,7 +449,7 @@ QSpinBox *SettingsPage::addSpin(QFormLayout *form, const QString &name, const QS
     spin->setAccessibleName(label);
     spin->setRange(minValue, maxValue);
     spin->setSuffix(suffix);
-    spin->setFixedWidth(scaled(150, this));
+    setFieldWidth(spin, FieldWidth::Short);
     connect(spin, &QSpinBox::valueChanged, this, &SettingsPage::edited);
     form->addRow(fieldLabel(label, spin), spin);
     return spin;
@@ -459,7 +460,7 @@ QLineEdit *SettingsPage::addLine(QFormLayout *form, const QString &name, const Q
     auto *line = new QLineEdit(this);
     line->setObjectName(name);
     line->setAccessibleName(label);
-    line->setMinimumWidth(scaled(280, this));
+    line->setFixedWidth(pixelsOf(FieldWidth::Medium, line));
     connect(line, &QLineEdit::textChanged, this, &SettingsPage::edited);
     form->addRow(fieldLabel(label, line), line);
     return line;
