@@ -214,7 +214,6 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
     m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_fold->setFocusPolicy(Qt::TabFocus);
     m_fold->setCheckable(true);
-    m_fold->setChecked(true);
     m_sentence->setObjectName(u"storageSentence"_s);
     m_sentence->setWordWrap(true);
     m_measured->setForegroundRole(QPalette::PlaceholderText);
@@ -256,21 +255,12 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
             m_slider->setValue(stop);
     });
     connect(m_fold, &QToolButton::toggled, this, &StorageView::applyFolding);
-    connect(m_fold, &QToolButton::clicked, this, [this] {
-        m_isFoldingChosen = true;
-        Q_EMIT foldingChosen();
-    });
+    connect(m_fold, &QToolButton::toggled, this, &StorageView::foldingChosen);
     connect(m_meter, &StorageMeter::measured, this, &StorageView::showCost);
     connect(m_meter, &StorageMeter::measured, this, &StorageView::layOutColumns);
     connect(&document, &ChannelDocument::changed, this, &StorageView::syncWithDocument);
     syncWithDocument();
     applyFolding();
-}
-
-void StorageView::suggestFolded(bool isFolded)
-{
-    if (!m_isFoldingChosen)
-        m_fold->setChecked(!isFolded);
 }
 
 bool StorageView::isFolded() const

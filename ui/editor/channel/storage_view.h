@@ -33,8 +33,7 @@ public:
                 QWidget *parent = nullptr);
 
     void focusSlider();
-    /// Folds or unfolds the table, unless the user has done so.
-    void suggestFolded(bool isFolded);
+    /// Returns whether the table of what each mode keeps is closed, as it is at first.
     bool isFolded() const;
     /// Returns the width from which the table's labels are readable.
     int preferredWidth() const;
@@ -70,7 +69,6 @@ private:
     StopSlider *m_slider;
     QTableView *m_table;
     QToolButton *m_fold;
-    bool m_isFoldingChosen = false;
     QLabel *m_sentence;
     MessageBar *m_bar;
     QCheckBox *m_removals[3]; ///< Content, attachments, filtered only.

@@ -653,14 +653,12 @@ void SummaryView::resizeEvent(QResizeEvent *event)
     arrange();
 }
 
-// The table of storage modes is folded first. If that is not enough, or the user wants the table,
-// the storage goes above the other fields.
+// If there is no room beside the other fields, the storage goes above them.
 void SummaryView::arrange()
 {
     const int available = width() - m_scroll->verticalScrollBar()->sizeHint().width();
     const int left = std::max(scaled(leftWidth, this), m_left->minimumSizeHint().width());
     const int open = m_storage->preferredWidth();
-    m_storage->suggestFolded(available < left + open);
     m_storage->layout()->activate(); // Its minimum width may just have changed.
     const int storage = std::max(m_storage->isFolded() ? 0 : open,
                                  m_storage->parentWidget()->minimumSizeHint().width());

@@ -135,6 +135,8 @@ NavigationTarget ProblemList::targetFor(const ChannelId &id, const ChannelProble
     const ProblemLocation &location = problem.location;
     if (problem.isAboutPruner())
         return {PageId::Settings};
+    if (problem.is("no-destination"_code) && !location.connector)
+        return {PageId::Channel, id, ConnectorPlace()};
 
     switch (location.part) {
     case ProblemPart::CodeTemplate:
