@@ -2,6 +2,7 @@
 #include "ui/editor/preview/script_workbench.h"
 
 #include "engine/base/when_ready.h"
+#include "ui/common/code_editor/code_area.h"
 #include "ui/common/code_editor/reference_list.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/document/channel_document.h"
@@ -16,6 +17,7 @@
 #include "ui/editor/problems/problem_list.h"
 
 #include <QInputDialog>
+#include <QResizeEvent>
 #include <QSettings>
 #include <QSplitter>
 #include <QToolTip>
@@ -26,6 +28,8 @@ namespace millrace::ui {
 namespace {
 
 const QString workbenchRowsKey = u"preview/split"_s;
+constexpr int maxPanePercentage = 55;
+constexpr int spareScriptLines = 6; // Room to type, so that the divider seldom moves.
 
 // Returns the place of a code template or global script, if `text` is its saved version.
 std::optional<ProblemLocation> placeOfSavedCode(const ConfigurationService &saved,
@@ -126,9 +130,41 @@ ScriptWorkbench::~ScriptWorkbench()
 
 void ScriptWorkbench::setPanePercentage(int percentage)
 {
-    if (std::exchange(m_panePercentage, percentage) != percentage
-        && !QSettings().contains(workbenchRowsKey))
-        m_rows->setSizes({(100 - percentage) * 100, percentage * 100}); // Proportions.
+    if (std::exchange(m_panePercentage, percentage) == percentage
+        || QSettings().contains(workbenchRowsKey))
+        return;
+    m_rows->setSizes({(100 - percentage) * 100, percentage * 100}); // Proportions.
+    shareHeightLater();
+}
+
+// The script's room only grows, so that the panes stay in place while the user goes through steps.
+void ScriptWorkbench::followScriptLength()
+{
+    const int lines = m_editor ? m_editor->findChild<CodeArea *>()->lines() : 0;
+    if (lines == 0 || lines < m_reservedLines)
+        return;
+    m_reservedLines = lines + spareScriptLines;
+    shareHeightLater();
+}
+
+// Waits until the editor has its text and its size.
+void ScriptWorkbench::shareHeightLater()
+{
+    QMetaObject::invokeMethod(this, &ScriptWorkbench::shareHeight, Qt::QueuedConnection);
+}
+
+void ScriptWorkbench::shareHeight()
+{
+    if (!m_editor || !m_editor->isVisible() || isScriptMaximized()
+        || QSettings().contains(workbenchRowsKey))
+        return;
+    auto *area = m_editor->findChild<CodeArea *>();
+    const int total = m_columns->height() + m_pane->height();
+    const int wanted = m_columns->height() - area->viewport()->height()
+        + m_reservedLines * area->textHeight(0);
+    const int pane = std::clamp(total - wanted, total * m_panePercentage / 100,
+                                total * maxPanePercentage / 100);
+    m_rows->setSizes({total - pane, pane});
 }
 
 void ScriptWorkbench::connectCommands()
@@ -213,9 +249,15 @@ void ScriptWorkbench::setScript(const EditedScript &script, ScriptEditor *editor
 {
     const bool isSame = m_script && isSameScript(m_script->position, script.position)
         && m_script->linesBefore == script.linesBefore && editor == m_editor;
+    const bool isSameList = m_script && m_script->position.connector == script.position.connector
+        && m_script->position.location.context == script.position.location.context
+        && script.position.location.kind != SourceLocation::Kind::CodeTemplate;
     m_script = script;
     if (isSame)
         return;
+    if (!isSameList)
+        m_reservedLines = 0;
+    QMetaObject::invokeMethod(this, &ScriptWorkbench::followScriptLength, Qt::QueuedConnection);
     restorePage();
     setEditor(editor);
     // The content may hold tall forms that are not shown, which must not push the preview out.
@@ -228,6 +270,7 @@ void ScriptWorkbench::setScript(const EditedScript &script, ScriptEditor *editor
 
 void ScriptWorkbench::reloadMarks()
 {
+    followScriptLength();
     showBreakpoints();
     showMarks();
 }
@@ -264,6 +307,7 @@ void ScriptWorkbench::setEditor(ScriptEditor *editor)
     if (!editor)
         return;
     connect(editor, &ScriptEditor::textEdited, this, [this] {
+        followScriptLength();
         if (m_session)
             m_session->noteTyping();
     });
@@ -334,6 +378,14 @@ void ScriptWorkbench::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     chooseSession();
+    shareHeightLater();
+}
+
+void ScriptWorkbench::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    if (event->size().height() != event->oldSize().height())
+        shareHeightLater();
 }
 
 void ScriptWorkbench::hideEvent(QHideEvent *event)

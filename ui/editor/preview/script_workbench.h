@@ -50,7 +50,8 @@ public:
     /// Makes the reference appear in the layout of `holder`, instead of beside the content.
     void setReferenceHolder(QWidget *holder) { m_referenceHolder = holder; }
     static constexpr int usualPanePercentage = 30;
-    /// Sets the preview's share of the height, unless the user has chosen one.
+    /// Sets the preview's least share of the height. It also gets what a short script leaves.
+    /// Neither applies once the user has chosen a share.
     void setPanePercentage(int percentage);
 
     /// Returns whether the script has the whole page. That ends when another script is set.
@@ -70,10 +71,14 @@ Q_SIGNALS:
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void connectCommands();
     void updateCommands();
+    void followScriptLength();
+    void shareHeight();
+    void shareHeightLater();
     void chooseSession();
     ChannelId sharedChannel() const;
     void setViewing(PreviewSession *session);
@@ -102,6 +107,7 @@ private:
     bool m_showsContinue = false; ///< Whether the command that starts debugging has that icon.
     QSplitter *m_rows;
     int m_panePercentage = 0;
+    int m_reservedLines = 0; ///< For the longest script that has been shown of the current list.
     QSplitter *m_columns;
     PreviewPane *m_pane;
     QWidget *m_referenceHolder = nullptr;
