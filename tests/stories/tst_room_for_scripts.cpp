@@ -161,6 +161,23 @@ private Q_SLOTS:
         QCOMPARE(m_person->editor()->width(), m_person->page()->width());
     }
 
+    void theOutputGetsWhatAShortScriptLeaves()
+    {
+        start(threeSteps("var id = msg['PID']['PID.3'][0]['PID.3.1'].toString();\n"
+                         "channelMap.put('mrn', id);\n"
+                         "$c(\"visit\", id + '-1');"));
+        QCOMPARE(m_person->note(2), u"mrn = \"4711\""_s);
+        QCOMPARE(m_person->note(3), u"visit = \"4711-1\""_s);
+        m_person->keepScreen("room-7-short");
+        const auto *output = m_person->see<ContentText>("previewText");
+        QCOMPARE_GE(output->viewport()->height() / output->rowHeight(), 10);
+        QCOMPARE_GE(textArea().height(), 8);
+
+        m_person->editor()->insertLines(u"// more\n"_s.repeated(30));
+        QVERIFY(waitForIdle());
+        QCOMPARE_GE(textArea().height(), 16);
+    }
+
     void oneKeyGivesEachScriptThePage()
     {
         QVERIFY(await(m_workspace->engine().configuration().saveCodeTemplateLibraries(

@@ -1275,9 +1275,17 @@ void ScriptParser::call(const Expression &callee)
                        {callee.start, isMethod ? callee.objectEnd : callee.start,
                         isMethod ? callee.end - callee.memberName.size() : callee.start,
                         callee.end});
+    QByteArrayView name = isMethod ? callee.memberName : callee.name;
+    // What is put into a map is named by its key. The quotes tell that from a variable.
+    const bool mayPut = isMethod ? name == "put" : name.startsWith('$') && name.size() <= 4;
+    if (m_probeOptions.values && mayPut) {
+        if (const Token key = peek();
+            key.kind == TokenKind::String && m_lexer.next(key.end).is(","))
+            name = key.text;
+    }
     std::optional<Expression> argument = arguments(argumentsOf(callee));
     if (m_probeOptions.values)
-        m_probedCall = {m_lastEnd, isMethod ? callee.memberName : callee.name, std::move(argument)};
+        m_probedCall = {m_lastEnd, name, std::move(argument)};
     m_lastCall = open;
 }
 

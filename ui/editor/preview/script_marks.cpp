@@ -56,9 +56,11 @@ QString valuesText(const LineValues &line, const PreviewMask &mask, QStringView 
         values << ScriptMarks::tr("… %1 times").arg(grouped(line.count));
     const QString text = values.join(separator);
     constexpr qsizetype longestName = 16; // A longer one would leave no room for the value.
-    return line.name.isEmpty() || line.name.size() > longestName
+    const bool isKey = line.name.size() > 1 && (line.name[0] == u'\'' || line.name[0] == u'"');
+    const QString name = isKey ? line.name.sliced(1).chopped(1) : line.name;
+    return name.isEmpty() || name.size() > longestName
         ? text
-        : line.name + (keywords.contains(line.name) ? u" "_s : u" = "_s) + text;
+        : name + (keywords.contains(line.name) ? u" "_s : u" = "_s) + text;
 }
 
 } // namespace
