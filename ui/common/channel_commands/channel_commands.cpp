@@ -117,6 +117,14 @@ void ChannelCommands::addTo(QMenu *menu)
     Q_EMIT menuFilled(menu);
 }
 
+void ChannelCommands::addStateCommandsTo(QMenu *menu) const
+{
+    using enum Command;
+    menu->addActions({action(Start), action(Pause), action(Stop), action(Halt)});
+    menu->addSeparator();
+    menu->addActions({action(Deploy), action(Undeploy)});
+}
+
 void ChannelCommands::setSelection(std::vector<ChannelId> selection,
                                    std::vector<SelectedConnector> connectors)
 {

@@ -94,6 +94,8 @@ public:
     QAction *action(Command command) const { return m_actions[size_t(command)]; }
     /// Adds the actions for the selection to `menu`, as in a channel's context menu.
     void addTo(QMenu *menu);
+    /// Adds only the commands that change the state of a channel.
+    void addStateCommandsTo(QMenu *menu) const;
     /// Returns the channels that are selected as a whole.
     const std::vector<ChannelId> &selection() const { return m_selection; }
     const std::vector<SelectedConnector> &selectedConnectors() const { return m_connectors; }

@@ -112,7 +112,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     m_name->setFont(titleFont(font()));
     m_name->setToolTip(tr("Switch to another channel"));
     m_state->setObjectName(u"channelState"_s);
-    m_state->setToolTip(tr("Start, stop and other commands"));
+    m_state->setToolTip(tr("Start, stop or deploy the channel"));
     // Both have no text until the channel is listed.
     m_name->setAccessibleName(m_name->toolTip());
     m_state->setAccessibleName(m_state->toolTip());
@@ -154,16 +154,13 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     connect(m_name, &QToolButton::clicked, this, [this] {
         Q_EMIT channelListRequested(m_name->mapToGlobal(QPoint(0, m_name->height())));
     });
-    connect(m_state->menu(), &QMenu::aboutToShow, &commands,
-            [this, menu = m_state->menu(), &commands, channel] {
-                // In a split view, the focus would otherwise return to the other side before the
-                // chosen command runs, and the command would act on that side's channel.
-                m_state->setFocus(Qt::PopupFocusReason);
-                commands.setSelection({channel});
-                qDeleteAll(menu->findChildren<QMenu *>(Qt::FindDirectChildrenOnly));
-                menu->clear();
-                commands.addTo(menu);
-            });
+    commands.addStateCommandsTo(m_state->menu());
+    connect(m_state->menu(), &QMenu::aboutToShow, &commands, [this, &commands, channel] {
+        // In a split view, the focus would otherwise return to the other side before the
+        // chosen command runs, and the command would act on that side's channel.
+        m_state->setFocus(Qt::PopupFocusReason);
+        commands.setSelection({channel});
+    });
     connect(m_send, &QPushButton::clicked, &commands,
             [&commands, channel] { Q_EMIT commands.sendRequested(channel); });
     connect(m_save, &QPushButton::clicked, this, [this] {
