@@ -221,7 +221,12 @@ private Q_SLOTS:
         session().samples().invalidate();
         session().run();
         QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
-        QCOMPARE(summary(), u"2 of 2 samples ran"_s);
+        QVERIFY(waitForIdle() && !m_user->find("sampleStatus"));
+        QCOMPARE(std::ranges::count_if(session().samples().entries(),
+                                       [](const SampleEntry &each) {
+                                           return each.result && !each.result->isUnchecked();
+                                       }),
+                 2);
         QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{u"Shown"_s});
         QCOMPARE(QFileInfo(folder.filePath(u"Shown"_s)).size(), 1);
     }

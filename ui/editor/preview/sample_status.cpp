@@ -159,6 +159,7 @@ void SampleStatus::showSamples()
     int rejected = 0;
     int warning = 0;
     int checked = 0;
+    int unchecked = 0;
     bool isOutdated = false;
     for (const SampleEntry &entry : entries) {
         if (!entry.result)
@@ -167,12 +168,12 @@ void SampleStatus::showSamples()
         expectingOther += entry.result->expectsOther();
         rejected += reachesNoDestination(*entry.result, channel);
         warning += entry.result->warns();
-        checked += !entry.result->isUnchecked();
+        ++(entry.result->isUnchecked() ? unchecked : checked);
         isOutdated |= !entry.isCurrent;
     }
 
-    QString text = tr("%1 of %n sample(s) ran", nullptr, total).arg(checked);
-    Token color = checked < total ? Token::Text2 : Token::Good;
+    QString text = unchecked > 0 ? tr("%1 of %2 not checked").arg(unchecked).arg(total) : QString();
+    Token color = Token::Text2;
     bool isToldByCount = false;
     if (failing > 0) {
         text = tr("%n of %1 would fail", nullptr, failing).arg(total);
@@ -193,7 +194,7 @@ void SampleStatus::showSamples()
 
     setStatusText(m_button, text, isOutdated ? Token::Text2 : color);
     m_button->setAccessibleName(tr("Samples: %1").arg(text));
-    m_button->setVisible(!isToldByCount
+    m_button->setVisible(!text.isEmpty() && !isToldByCount
                          && !std::ranges::all_of(entries, &SampleEntry::isTemporary));
 }
 
