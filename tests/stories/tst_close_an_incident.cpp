@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && m_person->click("process-again") && waitForIdle()); // 8
         QVERIFY2(plan().startsWith(u"Sends 150 to “Feed 57 / EHR”, oldest first"_s),
                  qPrintable(plan()));
-        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150"_s);
+        QCOMPARE(m_person->see<QPushButton>("jobStart")->text(), u"Reprocess 150 messages"_s);
         m_person->keepScreen("incident-2-plan");
         QVERIFY(m_person->click("jobStart")); // 9
         QTRY_COMPARE_WITH_TIMEOUT(browser()->messageActions()->bar()->text().trimmed(),

@@ -114,7 +114,7 @@ private Q_SLOTS:
         const auto *start = person.see<QPushButton>("jobStart");
         QVERIFY(start);
         person.keepScreen("deployment-2-plan");
-        QCOMPARE(start->text(), u"Reprocess %1"_s.arg(wrong.size()));
+        QCOMPARE(start->text(), u"Reprocess %1 messages"_s.arg(wrong.size()));
         QVERIFY(person.click("jobStart"));
         QTRY_COMPARE_WITH_TIMEOUT(browser->messageActions()->bar()->text().section(u'.', 0, 0),
                                   u"%1 messages reprocessed and delivered"_s.arg(wrong.size()),

@@ -284,7 +284,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 4."_s);
-    QCOMPARE(startText(), u"Reprocess 2"_s);
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     ui::test::keepScreen(*m_browser, u"messages-reprocess"_s);
     QVERIFY2(meaning().contains(u"2 to “to nothing”"_s), qPrintable(meaning()));
     toggle("destination2");
@@ -345,7 +345,7 @@ void tst_MessageActions::reprocessesInPlace()
     QVERIFY(!find<QAction>("overwrite")->isChecked());
     choose("group-delivered");
     toggle("overwrite");
-    QCOMPARE(startText(), u"Reprocess 2"_s);
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"2 messages reprocessed and delivered."_s);
@@ -528,17 +528,17 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
     press(Qt::Key_R, Qt::ControlModifier);
     QVERIFY(waitForIdle());
     QCOMPARE(find<QLabel>("count-possibly-replaced")->text(), u"2"_s);
-    QCOMPARE(startText(), u"Reprocess 1"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
     QVERIFY(find<QLabel>("note-possibly-replaced")
                 ->text()
                 .contains(u"Message 2 came again as 3, which has not been sent"_s));
     ui::test::keepScreen(*m_browser, u"messages-possibly-replaced"_s);
     choose("group-possibly-replaced");
-    QCOMPARE(startText(), u"Reprocess 3"_s);
+    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
 
     choose("resolvePossiblyReplaced");
     QCOMPARE(barText().trimmed(), u"2 messages resolved."_s);
-    QCOMPARE(startText(), u"Reprocess 1"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
     QVERIFY(!find<QCheckBox>("group-possibly-replaced")->isVisible());
 }
 
@@ -591,7 +591,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
         return waitForIdle() ? startText() : QString();
     };
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 3"_s);
+    QCOMPARE(startText(), u"Reprocess 3 messages"_s);
     QCOMPARE(find<QLabel>("count-may-have-arrived")->text(), u"2"_s);
     QVERIFY(!find<QCheckBox>("group-accepted")->isVisible());
 
@@ -608,16 +608,16 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
         u"For 2 of the chosen messages, a newer one with the same PAT was sent or queued since."_s);
     QVERIFY(find<QLabel>("newerUnchecked")->isHidden());
     ui::test::keepScreen(*m_browser, u"messages-repair-groups"_s);
-    QCOMPARE(startAfter("showOutdated"), u"Reprocess 3"_s);
+    QCOMPARE(startAfter("showOutdated"), u"Reprocess 3 messages"_s);
     QCOMPARE(m_browser->filterText(), u"id:1,3,5"_s); // The last is the newer message.
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1"_s);
-    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3"_s);
-    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 1 message"_s);
+    QCOMPARE(startAfter("leaveOutOutdated"), u"Reprocess 3 messages"_s);
+    QCOMPARE(startAfter("group-may-have-arrived"), u"Reprocess 5 messages"_s);
     QCOMPARE(find<QLabel>("jobWarning")->text(), u"Certain or possible duplicates: 2."_s);
-    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3"_s);
+    QCOMPARE(startAfter("group-not-sent"), u"Reprocess 3 messages"_s);
 
     // Looking at a group does not change what is sent.
-    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3"_s);
+    QCOMPARE(startAfter("show-may-have-arrived"), u"Reprocess 3 messages"_s);
     QCOMPARE(m_browser->filterText(), u"id:2,4"_s);
     QCOMPARE(model()->rowCount(), 2);
     click("jobStart");
@@ -817,11 +817,11 @@ void tst_MessageActions::jobsShowTheirProgressAndAreCancelled()
     choose("reprocess");
     chooseAllMatches();
     choose("group-delivered");
-    QCOMPARE(startText(), u"Reprocess %1"_s.arg(40 - stored));
+    QCOMPARE(startText(), u"Reprocess %1 messages"_s.arg(40 - stored));
     QVERIFY(find<QLabel>("resentWarning")->isVisible());
     click("leaveOutResent");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 20"_s);
+    QCOMPARE(startText(), u"Reprocess 20 messages"_s);
     toggle("messages.jobs");
     QCOMPARE(find<QLabel>("progressOfJob1")->text(), canceled);
     ui::test::keepScreen(*m_browser, u"messages-earlier-jobs"_s);
@@ -861,12 +861,12 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
     QVERIFY(waitForIdle());
     click("reprocess");
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 2"_s);
+    QCOMPARE(startText(), u"Reprocess 2 messages"_s);
     auto *groups = find<QAbstractItemView>("errorGroups");
     groups->setFocus();
     groups->setCurrentIndex(groups->model()->index(1, 0));
     QVERIFY(waitForIdle());
-    QCOMPARE(startText(), u"Reprocess 1"_s);
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
 }
 
 void tst_MessageActions::sendWithWarning()

@@ -108,6 +108,7 @@ QVBoxLayout *ReprocessForm::createBody()
     m_body->addLayout(createScopeRows());
     m_body->addWidget(m_groups);
     m_body->addWidget(m_ways);
+    m_body->addWidget(createOptions(), 0, Qt::AlignLeft);
     m_body->addStretch();
     return m_body;
 }
@@ -164,7 +165,6 @@ QLayout *ReprocessForm::createFooter()
     buttons->addWidget(m_start);
     buttons->addWidget(m_startFirst);
     buttons->addWidget(cancel);
-    buttons->addWidget(createOptions());
     buttons->addStretch(); // The corner is for notices.
 
     QVBoxLayout *footer = createPanelLayout(this);
@@ -768,7 +768,8 @@ QString ReprocessForm::startText() const
     // A message with several destinations can count as both.
     if (failures > 0 && copies > 0)
         return tr("Reprocess %1 + %2").arg(grouped(failures), grouped(copies));
-    return tr("Reprocess %1").arg(grouped(failures + copies));
+    return failures + copies == 1 ? tr("Reprocess 1 message")
+                                  : tr("Reprocess %1 messages").arg(grouped(failures + copies));
 }
 
 void ReprocessForm::submit(ReprocessRequest::Extent extent)
