@@ -384,7 +384,7 @@ QVariant MessageListModel::messageText(int row, int column) const
     case Column::Size: return message.rawSize < 0 ? u"–"_s : byteSize(message.rawSize);
     case Column::Field: return fieldText(row, column);
     case Column::Channel: return m_channelNames.value(channelAt(row));
-    case Column::Outcome: return outcomeLabel(message.outcome());
+    case Column::Outcome: return outcomeLabel(message);
     case Column::Note: {
         QStringList parts{noteText(row),
                           message.hasAttachments ? tr("With attachments") : QString()};

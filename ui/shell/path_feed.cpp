@@ -75,7 +75,7 @@ PathStep channelStep(const MessageTrace &trace, int index)
         : form.arg(failed->connectorName, sendResultLabel(failed->sendResult));
     return {message.channelName + state + failure, ownChipOf(trace, index),
             PathFeedTr::tr("Message %1: %2")
-                .arg(QString::number(message.summary.messageId), outcomeLabel(outcome)),
+                .arg(QString::number(message.summary.messageId), outcomeLabel(message.summary)),
             targetForMessage(message.channelId, message.summary.messageId)};
 }
 

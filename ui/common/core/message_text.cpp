@@ -128,6 +128,30 @@ QString outcomeLabel(MessageOutcome outcome)
     Q_UNREACHABLE();
 }
 
+// Such a message is not among the filtered ones of the statistics.
+static bool hasEndedAtSource(const auto &connectors, MessageOutcome outcome)
+{
+    return outcome == MessageOutcome::Filtered && connectors.size() == 1
+        && connectors.front().metaDataId == sourceMetaDataId
+        && connectors.front().status == MessageStatus::Transformed;
+}
+
+static QString labelOfOutcome(const auto &connectors, MessageOutcome outcome)
+{
+    return hasEndedAtSource(connectors, outcome) ? messageStatusLabel(MessageStatus::Received)
+                                                 : outcomeLabel(outcome);
+}
+
+QString outcomeLabel(const MessageSummary &message)
+{
+    return labelOfOutcome(message.connectors, message.outcome());
+}
+
+QString outcomeLabel(const Message &message)
+{
+    return labelOfOutcome(message.connectorMessages, message.outcome());
+}
+
 Token outcomeToken(MessageOutcome outcome)
 {
     switch (outcome) {
@@ -365,6 +389,8 @@ QString messageNote(const MessageSummary &message)
             return warningsNote(connector);
     }
 
+    if (hasEndedAtSource(message.connectors, message.outcome()))
+        return MessageTextTr::tr("No destination was to get it");
     if (hasSentNothing(message))
         return MessageTextTr::tr("No destination has sent anything");
 

@@ -35,6 +35,10 @@ QString destinationsText(const MessageSummary &message);
 QString messageNote(const MessageSummary &message);
 /// Returns the translated name of `outcome`, such as "Delivered".
 QString outcomeLabel(MessageOutcome outcome);
+/// Like that for the message's outcome, but says "Received" instead of "Filtered" if it has passed
+/// the source's filter and reached no destination.
+QString outcomeLabel(const MessageSummary &message);
+QString outcomeLabel(const Message &message);
 Token outcomeToken(MessageOutcome outcome);
 /// Says why a message is Unconfirmed. Empty for UnconfirmedReason::None.
 QString unconfirmedReasonText(UnconfirmedReason reason);

@@ -565,7 +565,7 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
                                          : MessageBar::Kind::Info;
     const QString lead = tr("Message %1: %2.")
                              .arg(QString::number(messageId),
-                                  result ? outcomeLabel(*result)
+                                  stored ? outcomeLabel(*stored)
                                          : messageStatusLabel(outcome.status));
     QString text = tr("The channel makes no reply.");
     if (outcome.response) {
