@@ -381,7 +381,7 @@ private Q_SLOTS:
         QCOMPARE(
             names.join(u", "_s),
             u"ADT example, AS4 hospital: receipts, Example lab, HL7 to Database, HL7 to FHIR copy, "
-            "Publish admissions, Receive admissions, Tutorial"_s);
+            "Tutorial"_s); // The broker example has only received what its links send.
         QCOMPARE(filesIn(u"fhir"_s), 5);
         QCOMPARE(answerTo(admission("A01", "1", "19440211")), "MSA|AA");
     }

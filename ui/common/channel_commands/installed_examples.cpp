@@ -16,17 +16,20 @@ struct ExampleParts
 {
     std::vector<ChannelId> channels;
     qint64 firstMessages; // What each of them gets when the example is opened.
+    QString laterText = {}; // Occurs in each message that a link of the example sends.
 };
 
 std::vector<ExampleParts> allExampleParts()
 {
     using namespace authoring;
-    return {{{exampleChannelId(), exampleLabId()}, adt_example::sampleCount},
-            {{exampleChannelId(Example::Fhir)}, adt_example::sampleCount},
-            {{exampleChannelId(Example::Database)}, adt_example::sampleCount},
-            {{broker_example::publisherId, broker_example::subscriberId},
-             broker_example::documentCount},
-            {{as4_example::senderId, as4_example::receiverId, as4_example::receiptsId}, 1}};
+    return {
+        {{exampleChannelId(), exampleLabId()}, adt_example::sampleCount, u"EVN|A08|2026030211"_s},
+        {{exampleChannelId(Example::Fhir)}, adt_example::sampleCount},
+        {{exampleChannelId(Example::Database)}, adt_example::sampleCount},
+        {{broker_example::publisherId, broker_example::subscriberId},
+         broker_example::documentCount,
+         u"</ward><bed>"_s},
+        {{as4_example::senderId, as4_example::receiverId, as4_example::receiptsId}, 1}};
 }
 
 bool sendsTo(const ChannelSnapshot &sender, const ChannelSnapshot &receiver)
@@ -41,7 +44,7 @@ bool sendsTo(const ChannelSnapshot &sender, const ChannelSnapshot &receiver)
 
 InstalledExample examine(const ChannelSnapshot &channel, const ExampleParts &parts,
                          const std::vector<ChannelSnapshot> &channels, const Attention &attention,
-                         const std::set<ChannelId> &edited)
+                         const std::set<ChannelId> &edited, qint64 laterMessages)
 {
     using enum InstalledExample::Use;
     InstalledExample example{channel.id, channel.name, None, channel.statistics.lifetime.received,
@@ -51,7 +54,7 @@ InstalledExample examine(const ChannelSnapshot &channel, const ExampleParts &par
     });
     if (edited.contains(channel.id)) {
         example.use = Edited;
-    } else if (example.received > parts.firstMessages || example.undelivered > 0
+    } else if (example.received > parts.firstMessages + laterMessages || example.undelivered > 0
                || !channel.areStatisticsKnown) {
         example.use = Messages;
     } else if (sender != channels.end()) {
@@ -63,9 +66,25 @@ InstalledExample examine(const ChannelSnapshot &channel, const ExampleParts &par
 
 } // namespace
 
+std::optional<MessageQuery> laterExampleMessages(const ChannelId &id)
+{
+    for (const ExampleParts &parts : allExampleParts()) {
+        if (parts.laterText.isEmpty() || std::ranges::count(parts.channels, id) == 0)
+            continue;
+        MessageQuery query;
+        query.channelId = id;
+        query.since = parts.firstMessages + 1;
+        query.contents = {{.text = parts.laterText, .types = {ContentType::Raw}}};
+        query.limit = 1000;
+        return query;
+    }
+    return std::nullopt;
+}
+
 std::vector<InstalledExample> installedExamples(const std::vector<ChannelSnapshot> &channels,
                                                 const Attention &attention,
-                                                const std::set<ChannelId> &edited)
+                                                const std::set<ChannelId> &edited,
+                                                const std::map<ChannelId, qint64> &later)
 {
     using enum InstalledExample::Use;
     std::vector<InstalledExample> all;
@@ -76,7 +95,8 @@ std::vector<InstalledExample> installedExamples(const std::vector<ChannelSnapsho
             const auto channel = std::ranges::find(channels, id, &ChannelSnapshot::id);
             if (channel == channels.end())
                 continue;
-            found.push_back(examine(*channel, parts, channels, attention, edited));
+            found.push_back(examine(*channel, parts, channels, attention, edited,
+                                    later.contains(id) ? later.at(id) : 0));
             if (kept.isEmpty() && found.back().use != None)
                 kept = channel->name;
         }

@@ -6,7 +6,9 @@
 
 #include "engine/model/monitoring/attention.h"
 #include "engine/model/monitoring/channel_state.h"
+#include "engine/model/queries/message_query.h"
 
+#include <map>
 #include <set>
 
 namespace millrace::ui {
@@ -18,7 +20,7 @@ struct InstalledExample
     enum class Use {
         None,
         Edited,
-        Messages, ///< It has received more than the example sends at first, or has undelivered
+        Messages, ///< It has received more than the example itself has sent, or has undelivered
                   ///< ones.
         Needed, ///< Another channel sends to it, or a part of the same example is kept.
     };
@@ -31,10 +33,15 @@ struct InstalledExample
     QString neededBy = {}; ///< The name of a channel, for Needed.
 };
 
+/// Returns the search for the messages that the links of an example have sent to its channel `id`
+/// after the first ones, if it has such links.
+std::optional<MessageQuery> laterExampleMessages(const ChannelId &id);
+
 /// Returns the examples among `channels`, each sender before its receivers. `edited` has the
-/// channels that the user has changed.
+/// channels that the user has changed, and `later` the numbers of their laterExampleMessages().
 std::vector<InstalledExample> installedExamples(const std::vector<ChannelSnapshot> &channels,
                                                 const Attention &attention,
-                                                const std::set<ChannelId> &edited = {});
+                                                const std::set<ChannelId> &edited = {},
+                                                const std::map<ChannelId, qint64> &later = {});
 
 } // namespace millrace::ui

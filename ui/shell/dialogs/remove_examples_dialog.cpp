@@ -40,8 +40,8 @@ bool hasBeenUsed(const InstalledExample &before, const InstalledExample &now)
 RemoveExamplesDialog::RemoveExamplesDialog(const EngineServices &services,
                                            const ChannelDocuments &documents, QWidget *parent)
     : QDialog(parent), m_channels(services.channels), m_history(services.history),
-      m_monitor(services.monitor), m_tests(services.tests), m_documents(documents),
-      m_list(new QTreeWidget(this)), m_error(new ErrorLine(this))
+      m_messages(services.messages), m_monitor(services.monitor), m_tests(services.tests),
+      m_documents(documents), m_list(new QTreeWidget(this)), m_error(new ErrorLine(this))
 {
     setObjectName(u"removeExamples"_s);
     setWindowTitle(tr("Remove the examples"));
@@ -98,7 +98,7 @@ void RemoveExamplesDialog::findUntouched(std::vector<InstalledExample> remaining
                   [this, id, remaining, revision](const Result<std::vector<ChannelTest>> &tests) {
                       if (tests && std::ranges::all_of(*tests, isExampleTest))
                           m_untouched[id] = revision;
-                      findUntouched(remaining);
+                      countLaterMessages(id, [this, remaining] { findUntouched(remaining); });
                   });
     };
     whenReady(this, m_history.document({HistorySubject::Kind::Channel, id}, 1),
@@ -107,6 +107,20 @@ void RemoveExamplesDialog::findUntouched(std::vector<InstalledExample> remaining
                   const bool isAsAtFirst = first && now
                       && withoutRevision(*first) == withoutRevision(now->document);
                   checkTests(isAsAtFirst ? now->revision : 1);
+              });
+}
+
+// If they cannot be found, they count as the user's, and the channel is not checked.
+void RemoveExamplesDialog::countLaterMessages(const ChannelId &id,
+                                              const std::function<void()> &then)
+{
+    const std::optional<MessageQuery> query = laterExampleMessages(id);
+    if (!query)
+        return then();
+    whenReady(this, m_messages.findMessages(*query),
+              [this, id, then](const Result<MessagePage> &page) {
+                  m_laterMessages[id] = page ? std::ssize(page->messages) : 0;
+                  then();
               });
 }
 
@@ -129,7 +143,7 @@ void RemoveExamplesDialog::examine(const WithExamples &then)
             if (document->isModified())
                 edited.insert(document->id());
         }
-        then(installedExamples(channels, *attention, edited));
+        then(installedExamples(channels, *attention, edited, m_laterMessages));
     });
 }
 

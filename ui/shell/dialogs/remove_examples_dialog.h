@@ -32,6 +32,7 @@ public:
 private:
     void findUntouched(std::vector<InstalledExample> remaining);
     using WithExamples = std::function<void(const std::vector<InstalledExample> &)>;
+    void countLaterMessages(const ChannelId &id, const std::function<void()> &then);
     void examine(const WithExamples &then);
     QString useText(const InstalledExample &example) const;
     void list(const std::vector<InstalledExample> &examples);
@@ -42,6 +43,7 @@ private:
 
     ChannelService &m_channels;
     HistoryService &m_history;
+    MessageService &m_messages;
     MonitorService &m_monitor;
     TestService &m_tests;
     const ChannelDocuments &m_documents;
@@ -49,6 +51,7 @@ private:
     std::map<ChannelId, qint64> m_untouched;
     std::vector<InstalledExample> m_listed;
     bool m_isRemoving = false;
+    std::map<ChannelId, qint64> m_laterMessages; ///< See laterExampleMessages().
     QTreeWidget *m_list;
     ErrorLine *m_error;
     QPushButton *m_remove = nullptr;
