@@ -396,7 +396,7 @@ void MainWindow::makeCommands()
     const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
     addExample(u"help.admissionsExample"_s, Example::Admissions, tr("ADT example"), output);
     addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), output);
-    addExample(u"help.databaseExample"_s, Example::Database, tr("Database example"), output);
+    addExample(u"help.databaseExample"_s, Example::Database, tr("HL7 to Database example"), output);
     addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
     // The example's notice lasts, so its owner is visible only on the pages that it concerns.
     auto *as4Scope = new QWidget(centralWidget());

@@ -22,7 +22,7 @@ std::vector<ChannelTest> exampleTests()
     return {
         {.name = ExampleTestsTr::tr("An admission reaches all destinations"), .input = admission},
         {.name = ExampleTestsTr::tr("The ward list gets no updates"), .input = samples[1].content},
-        {.name = ExampleTestsTr::tr("The archive fails"),
+        {.name = ExampleTestsTr::tr("The ward list needs no archive"),
          .input = admission,
          .replies = {{2, {SimulatedReply::Kind::Nack}}}},
     };

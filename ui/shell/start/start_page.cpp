@@ -221,7 +221,7 @@ QBoxLayout *StartPage::makeExampleButtons()
 
     add(Example::Admissions, tr("ADT example"), outputFolder());
     add(Example::Fhir, tr("HL7 to FHIR"), outputFolder());
-    add(Example::Database, tr("HL7 into a database"), outputFolder());
+    add(Example::Database, tr("HL7 to Database"), outputFolder());
     add(Example::Broker, tr("Broker"), outputFolder());
     connect(addButton(u"exampleAs4"_s, tr("AS4")), &QPushButton::clicked, this,
             &StartPage::as4ExampleRequested);
