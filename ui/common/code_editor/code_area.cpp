@@ -457,6 +457,7 @@ bool CodeArea::handlesKey(const QKeyEvent &event) const
     switch (event.key()) {
     case Qt::Key_F2: return !modifiers && !isReadOnly();
     case Qt::Key_D: return (modifiers & ~Qt::ShiftModifier) == Qt::ControlModifier && !isReadOnly();
+    case Qt::Key_Y:
     case Qt::Key_Slash: return modifiers == Qt::ControlModifier && !isReadOnly();
     case Qt::Key_I: return modifiers == (Qt::ControlModifier | Qt::ShiftModifier) && !isReadOnly();
     case Qt::Key_Up:
@@ -481,7 +482,8 @@ bool CodeArea::event(QEvent *event)
         auto *key = static_cast<QKeyEvent *>(event);
         // With nothing left to undo or redo here, let the main window handle the shortcut.
         const bool isUndo = key->matches(QKeySequence::Undo) && !isUndoAvailable();
-        const bool isRedo = key->matches(QKeySequence::Redo) && !isRedoAvailable();
+        const bool isRedo = key->matches(QKeySequence::Redo) && !isRedoAvailable()
+            && !handlesKey(*key);
         if (isUndo || isRedo) {
             event->ignore();
             return false;
@@ -512,6 +514,12 @@ void CodeArea::keyPressEvent(QKeyEvent *event)
 
     switch (event->key()) {
     case Qt::Key_Slash: toggleComment(); break;
+    case Qt::Key_Y: // The keys of Qt and Scintilla include this one only on Windows.
+        if (isRedoAvailable())
+            redo();
+        else if (QAction *command = findCommand(u"edit.redo"_s))
+            command->trigger();
+        break;
     case Qt::Key_F2: Q_EMIT renameRequested(); break;
     case Qt::Key_D:
         if (event->modifiers() & Qt::ShiftModifier)
