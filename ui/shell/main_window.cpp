@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
+#include "ui/common/widgets/popups.h"
 #include "ui/messaging/as4/as4_example.h"
 
 #include "engine/base/literals.h"
@@ -130,6 +131,7 @@ MainWindow::MainWindow(const EngineServices &services,
     setIconSize({}); // Use the style's size for that font.
     setObjectName(u"mainWindow"_s);
     setAcceptDrops(true); // For FileDrops.
+    closeCompletionsOnFocusChange(this);
     m_channels.setWorkspaceFolder(services.dataDir);
     if (attached)
         setEngineHost(*this, attached->host);

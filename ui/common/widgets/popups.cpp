@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widgets/popups.h"
 
+#include <QAbstractItemView>
 #include <QAbstractScrollArea>
+#include <QApplication>
 #include <QDialog>
 #include <QMenu>
 #include <QThread>
@@ -29,6 +31,15 @@ void showActionsInContextMenu(QWidget *widget)
                          menu->addActions(widget->actions());
                          menu->popup((area ? area->viewport() : widget)->mapToGlobal(position));
                      });
+}
+
+void closeCompletionsOnFocusChange(QWidget *owner)
+{
+    QObject::connect(qApp, &QApplication::focusChanged, owner, [](QWidget *, const QWidget *now) {
+        auto *list = qobject_cast<QAbstractItemView *>(QApplication::activePopupWidget());
+        if (list && list->focusProxy() && now && now != list->focusProxy() && now != list)
+            list->hide();
+    });
 }
 
 void deleteAfterItsPopups(QWidget *widget)

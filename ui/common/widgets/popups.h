@@ -20,6 +20,10 @@ QMenu *newContextMenu(QWidget *owner);
 /// Makes the context menu of `widget` show its QWidget::actions().
 void showActionsInContextMenu(QWidget *widget);
 
+/// Closes the list of a QCompleter when a shortcut moves the focus elsewhere, for as long as
+/// `owner` lives. Otherwise that list would pass the next key to the field that has lost the focus.
+void closeCompletionsOnFocusChange(QWidget *owner);
+
 /// Closes the menus and dialogs of `widget`, and deletes it once no function waits for one, such as
 /// QFileDialog::getOpenFileName().
 void deleteAfterItsPopups(QWidget *widget);
