@@ -584,12 +584,9 @@ QString ConnectorPane::statusText() const
         }
     }
     const PropertyField *field = m_form->currentField();
-    if (!field)
-        return title;
-    const QString text = tr("%1 · %2").arg(title, specText(field->spec().label));
-    return field->spec().use == PropertyUse::Template && !connector->isSource()
-        ? tr("%1 · Type ${ to insert a variable").arg(text)
-        : text;
+    const bool takesVariables = field && field->spec().use == PropertyUse::Template
+        && !connector->isSource();
+    return takesVariables ? tr("Type ${ to insert a variable") : QString();
 }
 
 // The type has the focus when the page opens. A key that was meant to move or to scroll must not
