@@ -245,8 +245,11 @@ void MessageBrowser::followChanges()
                 if (ReprocessForm *form = m_actions->form())
                     form->followDeployments(changed);
             });
-    connect(&m_channelService, &ChannelService::channelListChanged, this,
-            &MessageBrowser::loadChannel);
+    connect(&m_channelService, &ChannelService::channelListChanged, this, [this] {
+        m_channelsWait = true;
+        if (isVisible())
+            catchUp();
+    });
 }
 
 MessageBrowser::~MessageBrowser()
@@ -261,8 +264,25 @@ MessageBrowser::~MessageBrowser()
     saveLayout();
 }
 
+void MessageBrowser::followChannels(const std::vector<ChannelId> &ids)
+{
+    m_waitingIds = ids;
+    if (isVisible())
+        catchUp();
+}
+
+// Reading all channels at each change would keep the window busy during a large import.
+void MessageBrowser::catchUp()
+{
+    if (m_waitingIds)
+        setChannels(std::vector(*m_waitingIds));
+    else if (m_channelsWait)
+        loadChannel();
+}
+
 void MessageBrowser::setChannels(const std::vector<ChannelId> &ids)
 {
+    m_waitingIds.reset();
     if (std::exchange(m_searchedIds, ids) != ids) {
         m_actions->panel()->dismiss();
         closeForm();
@@ -1230,6 +1250,7 @@ void MessageBrowser::connectTable()
 
 void MessageBrowser::loadChannel()
 {
+    m_channelsWait = false;
     std::vector<ChannelConfig> searched;
     for (const ChannelId &id : m_searchedIds) {
         const Result<ChannelConfig> config = m_channelService.channelConfig(id);
@@ -1345,6 +1366,7 @@ void MessageBrowser::refresh()
 void MessageBrowser::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
+    catchUp();
     if (ReprocessForm *form = m_actions->form()) // The channel may have been edited meanwhile.
         form->plan();
     if (m_refreshWaits)

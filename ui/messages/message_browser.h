@@ -70,6 +70,10 @@ public:
     bool hasSeveralChannels() const { return m_hasSeveralChannels; }
     /// Sets the channels to search, and runs the filter. Requires hasSeveralChannels().
     void setChannels(const std::vector<ChannelId> &ids);
+    /// Like setChannels(), but a hidden browser waits for catchUp().
+    void followChannels(const std::vector<ChannelId> &ids);
+    /// Reads the changes of channels that were put off while hidden. Showing it does that too.
+    void catchUp();
     /// Puts `widget` in front of the filter, and takes ownership of it.
     void addScopeWidget(QWidget *widget);
     /// Lets the table of changes name steps, by replaying messages. `service` must outlive this.
@@ -192,6 +196,8 @@ private:
     PendingSelection m_pendingSelection;
     bool m_owesFiveStages = false; ///< Whether a form has switched the panes to Raw and Sent.
     int m_tableHeight = 0; ///< The most that the user wants it to take, or 0.
+    std::optional<std::vector<ChannelId>> m_waitingIds; ///< From followChannels().
+    bool m_channelsWait = false; ///< Whether channels have changed while hidden.
     bool m_refreshWaits = false;
     bool m_mayHaveOutdatedRows = false;
     QString m_formLine; ///< The filter with which the Reprocess form was opened.

@@ -102,7 +102,7 @@ MessagesPage::MessagesPage(ChannelService &channelService, DeploymentService &de
     m_scope = scope;
     m_browser->setChannels(m_scope->channelIds());
     connect(m_scope, &SearchScopeButton::channelsChanged, this,
-            [this] { m_browser->setChannels(m_scope->channelIds()); });
+            [this] { m_browser->followChannels(m_scope->channelIds()); });
 }
 
 SearchScopeButton *MessagesPage::addScopeButton(const ChannelId &channel)
@@ -212,14 +212,17 @@ void MessagesPage::goTo(const NavigationTarget &location)
     const auto *place = location.at<MessagesPlace>();
     if (!place)
         return;
+    m_browser->catchUp();
     if (place->filter && *place->filter != m_browser->filterText())
         m_browser->setFilterText(*place->filter);
     if (place->opensReprocess)
         m_browser->reprocessMatches();
     if (place->resumedJob > 0)
         m_browser->messageActions()->resumeJob(place->resumedJob);
-    if (place->scope && m_scope)
+    if (place->scope && m_scope) {
         m_scope->setScope(*place->scope);
+        m_browser->catchUp();
+    }
     if (place->message > 0 && !m_scope && place->message != m_browser->shownMessage()) {
         m_wanted = place->message;
         m_browser->showMessage(m_wanted);
