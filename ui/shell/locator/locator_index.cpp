@@ -56,13 +56,21 @@ constexpr std::pair<const char *, const char *> administratorCommands[] = {
     {"Export Channel", "channel.export"},
     {"Assign To Group", "channel.moveToGroup"},
     {"New Destination", "channel.addDestination"},
+    {"Clone Destination", "page.duplicateDestination"},
+    {"Destination Mappings", "page.fieldHelp"},
+    {"Ports in Use", "tools.endpoints"},
+    {"User API", "help.scriptReference"},
+    {"Import Messages", "channel.messages"},
+    {"Lifetime Statistics", "view.dashboard"},
     {"Save Changes", "file.save"}};
 
 // Returns the items that only a search for the Administrator's name finds.
-std::vector<LocatorItem> administratorItems(const QString &typed, const CommandRegistry &registry)
+std::vector<LocatorItem> administratorItems(const QString &typed, const CommandRegistry &registry,
+                                            const NavigationTarget &here)
 {
     const auto isNamed = [&typed](const QString &name) {
-        return typed.contains(u' ') && matchPhrase(typed, name, PhraseLetters::Together);
+        return typed.contains(u' ') ? matchPhrase(typed, name, PhraseLetters::Together).has_value()
+                                    : typed.compare(name, Qt::CaseInsensitive) == 0;
     };
     const auto detailOf = [](const QString &name) {
         return LocatorIndex::tr("%1 in the Administrator").arg(name);
@@ -75,12 +83,28 @@ std::vector<LocatorItem> administratorItems(const QString &typed, const CommandR
         if (action && action->isVisible())
             items.push_back({action->text().remove(u'&'), detailOf(name), {}, action, {}});
     }
-    if (const QString name = u"Backup Config"_s; isNamed(name)) {
+    for (const QString &name : {u"Backup Config"_s, u"Export All Channels"_s}) {
+        if (!isNamed(name))
+            continue;
         items.push_back({LocatorIndex::tr("Export workspace…"),
                          detailOf(name),
                          u"settings"_s,
                          {},
                          {PageId::Settings, {}, ItemPlace{u"exportWorkspace"_s}}});
+    }
+
+    const auto *place = here.at<ConnectorPlace>();
+    const MetaDataId connector = place ? place->connector.value_or(sourceMetaDataId)
+                                       : sourceMetaDataId;
+    for (const QString &name : {u"Message Templates"_s, u"Message Trees"_s, u"Iterator"_s}) {
+        if (here.page != PageId::Channel || !isNamed(name))
+            continue;
+        items.push_back(
+            {LocatorIndex::tr("Transformer"),
+             detailOf(name),
+             u"code"_s,
+             {},
+             {PageId::Steps, here.subject, StepPlace{connector, StepPart::Transformer}}});
     }
     return items;
 }
@@ -222,7 +246,9 @@ std::vector<LocatorItem> LocatorIndex::find(const QString &typed)
     const Items commandItems = commands();
     const Items recentItems = recent();
     const Items fieldItems = shownConnectorSettings(m_pages);
-    const Items renamedItems = administratorItems(pattern.trimmed(), m_registry);
+    const Items renamedItems = administratorItems(pattern.trimmed(), m_registry,
+                                                  m_pages.current() ? m_pages.current()->location()
+                                                                    : NavigationTarget());
     search(commandItems, 0);
     search(renamedItems, 2 * textBonus);
     if (!isCommandSearch) {
