@@ -17,6 +17,8 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QToolButton>
 #include <QUuid>
@@ -179,7 +181,7 @@ void WorkspacePane::fillGroupMenu(QMenu *menu, const QString &id)
 {
     menu->addAction(tr("Rename group"), this, [this, id] { askForGroupName(id); });
     menu->addAction(tr("Export group…"), this, [this, id] { Q_EMIT groupExportRequested(id); });
-    menu->addAction(tr("Delete group, keep its channels"), this, [this, id] { removeGroup(id); });
+    menu->addAction(tr("Delete group…"), this, [this, id] { askToRemoveGroup(id); });
 }
 
 void WorkspacePane::addGroupMenu(QMenu *menu)
@@ -277,6 +279,25 @@ void WorkspacePane::renameGroup(const QString &id, const QString &name)
         return;
     group->name = name;
     m_channels.saveGroups(groups);
+}
+
+void WorkspacePane::askToRemoveGroup(const QString &id)
+{
+    const auto group = std::ranges::find(m_channels.groups(), id, &ChannelGroup::id);
+    if (group == m_channels.groups().end())
+        return;
+    auto *box = new QMessageBox(
+        QMessageBox::Question, tr("Delete group"),
+        tr("Delete the group “%1”? Its channels are kept.").arg(group->name), QMessageBox::Cancel,
+        window());
+    box->setObjectName(u"deleteGroupQuestion"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    QPushButton *confirm = box->addButton(tr("Delete group"), QMessageBox::AcceptRole);
+    confirm->setObjectName(u"confirmDeleteGroup"_s);
+    box->setDefaultButton(QMessageBox::Cancel);
+    connect(confirm, &QPushButton::clicked, this, [this, id] { removeGroup(id); });
+    box->open();
 }
 
 void WorkspacePane::removeGroup(const QString &id)

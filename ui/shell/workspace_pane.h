@@ -62,6 +62,7 @@ private:
     void newGroup(const std::vector<ChannelId> &channels);
     void askForGroupName(const QString &id);
     void renameGroup(const QString &id, const QString &name);
+    void askToRemoveGroup(const QString &id);
     void removeGroup(const QString &id);
     void moveTo(const QString &groupId, const std::vector<ChannelId> &channels);
     void setTag(const QString &tagId, const std::vector<ChannelId> &channels, bool isOn);

@@ -14,6 +14,7 @@
 #include "ui/shell/workspace_pane.h"
 #include "ui/shell/workspace_tree.h"
 
+#include <QAbstractButton>
 #include <QAbstractItemModelTester>
 #include <QDropEvent>
 #include <QInputDialog>
@@ -459,7 +460,9 @@ void tst_WorkspacePane::aGroupIsDeletedWithoutItsChannels()
     QSignalSpy exports(m_pane.get(), &WorkspacePane::groupExportRequested);
     menuAction(&menu, u"Export group…"_s)->trigger();
     QCOMPARE(exports.first().first().toString(), u"g"_s);
-    menuAction(&menu, u"Delete group, keep its channels"_s)->trigger();
+    menuAction(&menu, u"Delete group…"_s)->trigger();
+    QVERIFY(waitForIdle() && row(u"Group"_s).isValid());
+    m_pane->findChild<QAbstractButton *>(u"confirmDeleteGroup"_s)->click();
     QVERIFY(!row(u"Group"_s).isValid());
     QVERIFY(row(u"One"_s).isValid());
     QVERIFY(waitForIdle());
