@@ -23,15 +23,29 @@ void showButtonText(QAbstractButton *button, const QString &text)
 
 void CompactRow::addCompactable(QAbstractButton *button)
 {
-    m_entries.push_back({button, {}, 0});
+    const auto apply = [button, text = QString()](Room room) mutable {
+        if (room == Room::Enough)
+            return showButtonText(button, text);
+        text = button->text();
+        if (button->toolTip().isEmpty())
+            button->setToolTip(button->accessibleName());
+        showButtonText(button, {});
+    };
+    m_entries.push_back({button, apply});
     updateGeometry();
+}
+
+void CompactRow::addCompactStep(std::function<void(Room)> apply)
+{
+    m_entries.push_back({nullptr, std::move(apply)});
 }
 
 QSize CompactRow::minimumSizeHint() const
 {
     QSize size = QWidget::minimumSizeHint();
     for (size_t at = m_compactCount; at < m_entries.size(); ++at) {
-        if (const QAbstractButton *button = m_entries[at].button; button->isVisibleTo(this))
+        if (const QAbstractButton *button = m_entries[at].button;
+            button && button->isVisibleTo(this))
             size.rwidth() -= button->fontMetrics().horizontalAdvance(button->text());
     }
     return size;
@@ -48,17 +62,12 @@ bool CompactRow::event(QEvent *event)
 void CompactRow::fit()
 {
     const auto needed = [this] { return layout()->minimumSize().width(); };
-    while (m_compactCount > 0 && needed() + m_entries[m_compactCount - 1].savedWidth <= width()) {
-        const Entry &entry = m_entries[--m_compactCount];
-        showButtonText(entry.button, entry.text);
-    }
+    while (m_compactCount > 0 && needed() + m_entries[m_compactCount - 1].savedWidth <= width())
+        m_entries[--m_compactCount].apply(Room::Enough);
     while (m_compactCount < m_entries.size() && needed() > width()) {
         Entry &entry = m_entries[m_compactCount++];
         const int before = needed();
-        entry.text = entry.button->text();
-        if (entry.button->toolTip().isEmpty())
-            entry.button->setToolTip(entry.button->accessibleName());
-        showButtonText(entry.button, {});
+        entry.apply(Room::Short);
         entry.savedWidth = before - needed();
     }
 }

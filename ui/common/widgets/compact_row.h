@@ -3,6 +3,7 @@
 
 #include <QWidget>
 
+#include <functional>
 #include <vector>
 
 class QAbstractButton;
@@ -20,6 +21,10 @@ public:
     /// Buttons do so in the order in which they were added.
     void addCompactable(QAbstractButton *button);
 
+    enum class Room { Enough, Short };
+    /// Adds another way to save space, which takes its turn among the buttons.
+    void addCompactStep(std::function<void(Room)> apply);
+
     QSize minimumSizeHint() const override;
 
 protected:
@@ -28,15 +33,15 @@ protected:
 private:
     struct Entry
     {
-        QAbstractButton *button = nullptr;
-        QString text;
+        QAbstractButton *button = nullptr; ///< Null for addCompactStep().
+        std::function<void(Room)> apply;
         int savedWidth = 0;
     };
 
     void fit();
 
     std::vector<Entry> m_entries;
-    size_t m_compactCount = 0; ///< The number of leading entries that show only their icon.
+    size_t m_compactCount = 0; ///< The number of leading entries that save space.
 };
 
 } // namespace millrace::ui

@@ -150,6 +150,7 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
     }
     addCompactable(m_send);
     addCompactable(m_deploy);
+    addCompactSteps();
 
     connect(m_name, &QToolButton::clicked, this, [this] {
         Q_EMIT channelListRequested(m_name->mapToGlobal(QPoint(0, m_name->height())));
@@ -178,6 +179,23 @@ ChannelHeader::ChannelHeader(const EditedChannel::Sources &sources, ChannelComma
             [&commands, channel] { Q_EMIT commands.discardRequested(channel); });
     connect(&m_channel, &EditedChannel::changed, this, &ChannelHeader::refresh);
     addConflictNotice(commands);
+}
+
+// In half of a window, what the outline and the File menu also offer gives way.
+void ChannelHeader::addCompactSteps()
+{
+    addCompactStep([this](Room room) {
+        m_roomForDiscard = room;
+        refresh();
+    });
+    addCompactStep([this](Room room) {
+        m_roomForStatus = room;
+        refresh();
+    });
+    addCompactStep([this](Room room) {
+        m_name->setMinimumWidth(room == Room::Short ? scaled(64, this) : 0);
+        m_state->setMinimumWidth(room == Room::Short ? scaled(44, this) : 0);
+    });
 }
 
 void ChannelHeader::addConflictNotice(ChannelCommands &commands)
@@ -257,8 +275,6 @@ void ChannelHeader::setPage(PageId page)
     m_send->setVisible(!showsMessages);
     if (m_sampleChooser)
         m_sampleChooser->setVisible(!showsMessages);
-    if (m_sampleStatus)
-        m_sampleStatus->setVisible(!showsMessages);
     m_showsMessages = showsMessages;
     refresh();
 }
@@ -279,6 +295,8 @@ void ChannelHeader::changeEvent(QEvent *event)
 
 void ChannelHeader::refresh()
 {
+    if (m_sampleStatus)
+        m_sampleStatus->setVisible(!m_showsMessages && m_roomForStatus == Room::Enough);
     const ChannelSnapshot *snapshot = m_channel.snapshot();
     if (!isVisible() || !snapshot)
         return;
@@ -309,7 +327,7 @@ void ChannelHeader::showState(const ChannelSnapshot &snapshot)
     m_state->setIcon(channelStateIcon(snapshot.state, *this));
     const bool isModified = m_channel.document() && m_channel.document()->isModified();
     const bool isEdited = snapshot.isEditedSinceDeployed() || isModified;
-    m_discard->setVisible(isModified);
+    m_discard->setVisible(isModified && m_roomForDiscard == Room::Enough);
     // The count of the edit's effect needs the room.
     const bool isBrief = m_sampleStatus && !m_showsMessages;
     if (snapshot.deployedRevision > 0 && isEdited)

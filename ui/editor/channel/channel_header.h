@@ -56,6 +56,7 @@ protected:
 
 private:
     void addConflictNotice(ChannelCommands &commands);
+    void addCompactSteps();
     void saveAndPush();
     void refresh();
     void showState(const ChannelSnapshot &snapshot);
@@ -71,6 +72,8 @@ private:
     QWidget *m_sampleStatus = nullptr;
     QPushButton *m_save;
     bool m_showsMessages = false;
+    Room m_roomForStatus = Room::Enough;
+    Room m_roomForDiscard = Room::Enough;
     CellTyping *m_typing = nullptr;
     QPushButton *m_deploy;
     QPushButton *m_push;
