@@ -7,10 +7,16 @@
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/window_fixture.h"
+#include "ui/common/code_editor/code_area.h"
+#include "ui/common/core/message_text.h"
 #include "ui/common/document/channel_edits.h"
+#include "ui/common/widgets/field_width.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/channel/channel_page.h"
 #include "ui/editor/channel/connector_pane.h"
+#include "ui/editor/problems/problem_list.h"
+#include "ui/messages/message_browser.h"
+#include "ui/messages/messages_page.h"
 #include "ui/monitor/dashboard/dashboard_model.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/page_outline.h"
@@ -26,17 +32,20 @@
 #include <QListView>
 #include <QListWidget>
 #include <QMenu>
+#include <QMenuBar>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QSignalSpy>
 #include <QSlider>
 #include <QSpinBox>
 #include <QStatusBar>
 #include <QTabBar>
 #include <QTableView>
+#include <QTextBlock>
 #include <QToolBar>
 #include <QToolButton>
 #include <QTreeView>
@@ -282,6 +291,188 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(window.snapshot(other).state, ChannelState::Stopped);
         QCOMPARE(window.snapshot().state, ChannelState::Started);
+    }
+
+    void theHeaderFitsHalfOfASmallWindow()
+    {
+        ExampleWindow window({1200, 720});
+        QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, window.id())));
+        QVERIFY(window.open(u"channel"_s) && window.run(u"window.split"_s));
+        QVERIFY(editExample(window, [](PropertyTree &tree) { tree.set("description", "Mine"); }));
+        keepScreen(*window, u"header-split"_s);
+        const QWidget *header = window.find("channelHeader");
+        QCOMPARE_LE(header->layout()->minimumSize().width(), header->width());
+
+        window->pages()->panes()->join();
+        QVERIFY(window.open(u"channel"_s));
+        QVERIFY(window.find("editorDiscard") && window.find("reviewCount"));
+    }
+
+    void theStateButtonHasOnlyWhatChangesTheState()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s));
+        QStringList names;
+        for (const QAction *action : window.find<QToolButton>("channelState")->menu()->actions())
+            names << action->objectName().section(u'.', 1);
+        QCOMPARE(names.join(u' ').simplified(), u"start pause stop halt deploy undeploy"_s);
+
+        QList<QAction *> inMenuBar;
+        for (const QMenu *menu : window->menuBar()->findChildren<QMenu *>())
+            inMenuBar += menu->actions();
+        for (QAction *action : window->registry()->all()) {
+            if (action->objectName().startsWith(u"channel."))
+                QVERIFY2(inMenuBar.contains(action), qPrintable(action->objectName()));
+        }
+    }
+
+    void aNewChannelOpensCalmly()
+    {
+        ExampleWindow window({1920, 1080});
+        QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
+        QVERIFY(!window.find<QToolButton>("storageDetails")->isChecked());
+        keepScreen(*window, u"summary-large"_s);
+
+        QVERIFY(editExample(window, [](PropertyTree &tree) {
+            tree.find("destinationConnectors")->children.clear();
+        }));
+        QVERIFY(window.run(u"file.save"_s));
+        const std::vector<ChannelProblem> problems = window->problems().problemsOf(window.id());
+        const auto none = std::ranges::find_if(
+            problems, [](const ChannelProblem &each) { return each.is("no-destination"_code); });
+        QVERIFY(none != problems.end());
+        QVERIFY(ProblemList::targetFor(window.id(), *none).place == Place(ConnectorPlace()));
+
+        // No filter has rejected its message, so the counter Filtered stays at 0.
+        QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, window.id())));
+        QVERIFY(await(window.engine().messages().send(
+            window.id(), {sampleMessages().front().content, ContentForm::Text, {}, {}})));
+        MessageQuery query;
+        query.channelId = window.id();
+        const Result<MessagePage> found = await(window.engine().messages().findMessages(query));
+        QCOMPARE(outcomeLabel(found->messages.at(0)), u"Received"_s);
+    }
+
+    void fieldsHaveThreeWidths()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s, {u"source"_s}));
+        const auto widthOf = [&window](const QString &key) {
+            const QWidget *field = window.page()->findChild<QLineEdit *>(u"field.properties/"_s
+                                                                         + key);
+            return field ? field->maximumWidth() : -1;
+        };
+        keepScreen(*window, u"field-widths"_s);
+        QCOMPARE(widthOf(u"listenerConnectorProperties/host"_s),
+                 pixelsOf(FieldWidth::Medium, &*window));
+        QCOMPARE(widthOf(u"listenerConnectorProperties/port"_s),
+                 pixelsOf(FieldWidth::Short, &*window));
+        QCOMPARE(widthOf(u"transmissionModeProperties/startOfMessageBytes"_s),
+                 pixelsOf(FieldWidth::Short, &*window));
+        QCOMPARE(window.page()->statusText(), QString());
+    }
+
+    void everyEditorOfAMessageColorsIt()
+    {
+        const auto isColored = [](const QPlainTextEdit *editor, int line) {
+            const auto formats = editor->document()->findBlockByNumber(line).layout()->formats();
+            return !formats.isEmpty() && formats.front().length == 3
+                && formats.front().format.foreground().color()
+                == Tokens::of(editor->palette())[Token::CodeKeyword];
+        };
+        ExampleWindow window;
+        QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, window.id())));
+        QVERIFY(window.open(u"testPeer"_s));
+        auto *sender = window.find<QPlainTextEdit>("senderContent");
+        sender->setPlainText(u"MSH|^~\\&|A\nPID|1||4711"_s);
+        QVERIFY(isColored(sender, 0) && isColored(sender, 1));
+        keepScreen(*window, u"colors-sender"_s);
+        sender->setPlainText(u"POST / HTTP/1.1\n\nMSH|^~\\&|A"_s);
+        QVERIFY(!isColored(sender, 0) && isColored(sender, 2));
+
+        // New colors are no edit.
+        const QSignalSpy edits(sender, &QPlainTextEdit::textChanged);
+        QVERIFY(window.run(u"view.theme.dark"_s));
+        const bool isRenewed = isColored(sender, 2);
+        QVERIFY(window.run(u"view.theme.light"_s) && isRenewed && edits.isEmpty());
+
+        QVERIFY(window.open(u"steps"_s, {u"0"_s, u"transformer"_s}));
+        QVERIFY(window.run(u"preview.saveAsTest"_s));
+        QVERIFY(isColored(window.find<QPlainTextEdit>("testInput"), 1));
+        keepScreen(*window.find("testInput")->window(), u"colors-test"_s);
+        window.find("testInput")->window()->close();
+        QVERIFY(window.click(window.find("editorSend")));
+        QVERIFY(isColored(window.find<QPlainTextEdit>("sendText"), 1));
+        keepScreen(*window.find("sendText")->window(), u"colors-send"_s);
+    }
+
+    void theLocatorGetsEveryKeyAfterAListOfCompletions()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"messages"_s));
+        auto *filter = window.find<QLineEdit>("filterLine");
+        filter->setFocus();
+        QVERIFY(window.press(Qt::Key_Down) && QApplication::activePopupWidget());
+        QVERIFY(window.run(u"go.locator"_s));
+        for (const char letter : {'B', 'i', 'g'})
+            QTest::keyClick(window->windowHandle(), letter);
+        QCOMPARE(window->findChild<Locator *>()->text(), u"Big"_s);
+        QCOMPARE(filter->text(), QString());
+    }
+
+    void theLocatorKnowsTheAdministratorsNamesOfADestination()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s, {u"destinations"_s, u"1"_s}));
+        auto *locator = window->findChild<Locator *>();
+        for (const char *name : {"message templates", "destination mappings", "ports in use",
+                                 "export all channels", "user api", "iterator", "import messages",
+                                 "lifetime statistics", "clone destination"}) {
+            locator->open(QLatin1String(name));
+            const QString first =
+                locator->list()->model()->index(0, 0).data(Qt::AccessibleTextRole).toString();
+            QVERIFY2(first.endsWith(QLatin1String(name) + u" in the Administrator"_s,
+                                    Qt::CaseInsensitive),
+                     qPrintable(QLatin1String(name) + u": "_s + first));
+        }
+    }
+
+    void controlYRedoesInAScript()
+    {
+        ExampleWindow window;
+        for (const auto &[page, path] : {std::pair(u"channel"_s, u"scripts/deploy/1"_s),
+                                         {u"globalScripts"_s, u"deploy/1"_s}}) {
+            QVERIFY(window.open(page, path.split(u'/')));
+            auto *area = qobject_cast<CodeArea *>(QApplication::focusWidget());
+            QVERIFY(area);
+            const QString before = area->text();
+            QTest::keyClicks(area, u";"_s);
+            QVERIFY(waitForIdle() && window.press(Qt::Key_Z, Qt::ControlModifier));
+            QCOMPARE(area->text(), before);
+            QVERIFY(window.press(Qt::Key_Y, Qt::ControlModifier));
+            QCOMPARE(area->text(), u';' + before);
+        }
+    }
+
+    void hiddenMessagesWaitWithNewChannels()
+    {
+        ExampleWindow window;
+        window->navigateTo({PageId::Messages});
+        QVERIFY(waitForIdle());
+        MessageBrowser *browser = qobject_cast<MessagesPage *>(window.page())->browser();
+        QVERIFY(window.open(u"dashboard"_s));
+        const QSignalSpy searches(browser, &MessageBrowser::searchStarted);
+        const ChannelId other = window.import(
+            fillTemplate(channelTemplates()[1], {u"Other"_s, freePort(), {}}));
+        QVERIFY(await(window.engine().deployment().apply(ChannelAction::Deploy, other)));
+        QVERIFY(await(window.engine().messages().send(
+            other, {sampleMessages().front().content, ContentForm::Text, {}, {}})));
+        QVERIFY(waitForIdle() && searches.isEmpty());
+
+        window->navigateTo({PageId::Messages});
+        QVERIFY(waitForIdle());
+        QCOMPARE(browser->channelId(), other);
+        QCOMPARE(browser->shownMessage(), 1);
     }
 
     void messagesTakeTheOutlinesRoomInASmallWindow()
