@@ -4,6 +4,8 @@ millrace_add_module(millrace_connector_support
         millrace_channel
         millrace_net
         millrace_settings
+    PRIVATE_DEPENDS
+        PkgConfig::libcrypto
     SOURCES
         attachment_entries.cpp
         http_authentication_properties.cpp

@@ -10,6 +10,8 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <openssl/x509.h>
+
 #include <algorithm>
 
 namespace millrace {
@@ -327,6 +329,15 @@ Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role)
                       {"connector", QString::number(context.config().metaDataId)}});
     }
     return tls;
+}
+
+QByteArray trustedCertificatesOf(const TlsConfig &tls)
+{
+    QFile system(qEnvironmentVariable(X509_get_default_cert_file_env(),
+                                      QFile::decodeName(X509_get_default_cert_file())));
+    if (!tls.trustsSystemAuthorities || !system.open(QIODevice::ReadOnly))
+        return tls.trustedCertificates;
+    return tls.trustedCertificates + '\n' + system.readAll();
 }
 
 Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,

@@ -36,6 +36,9 @@ Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits 
 /// certificate is about to expire.
 Result<SharedTls> loadTls(const ConnectorContext &context, TlsRole role);
 
+/// Returns all that `tls` trusts as PEM, for a library that cannot add the system's authorities.
+QByteArray trustedCertificatesOf(const TlsConfig &tls);
+
 /// Reads a PEM, DER, PKCS #12 or JKS file that a setting names. Fails with Io or Invalid.
 Result<CertificateBundle> readKeyStore(const ConnectorLimits &limits, const QString &path,
                                        const KeyStoreAccess &access);

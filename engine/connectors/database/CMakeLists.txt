@@ -4,7 +4,6 @@ millrace_add_module(millrace_connector_database
         millrace_connector_support
     PRIVATE_DEPENDS
         millrace_script_database
-        PkgConfig::libcrypto
     SOURCES
         database_connection.cpp
         database_reader.cpp

@@ -6,10 +6,6 @@
 #include "engine/db/jdbc_url.h"
 #include "engine/script/database/sql_script_databases.h"
 
-#include <QFile>
-
-#include <openssl/x509.h>
-
 namespace millrace {
 
 namespace {
@@ -18,15 +14,6 @@ namespace {
 // time it is replaced, because the test would hang if a firewall has dropped it.
 constexpr std::chrono::milliseconds idleTimeUntilCheck{500};
 constexpr std::chrono::milliseconds idleTimeUntilStale = std::chrono::minutes(5);
-
-QByteArray trustedCertificatesOf(const TlsConfig &tls)
-{
-    QFile system(qEnvironmentVariable(X509_get_default_cert_file_env(),
-                                      QFile::decodeName(X509_get_default_cert_file())));
-    if (!tls.trustsSystemAuthorities || !system.open(QIODevice::ReadOnly))
-        return tls.trustedCertificates;
-    return tls.trustedCertificates + '\n' + system.readAll();
-}
 
 Error tlsNotSupported()
 {
