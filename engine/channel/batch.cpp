@@ -190,35 +190,6 @@ void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage
         reply(refusal);
 }
 
-// The message has no Raw content, so it can be resolved but not reprocessed. No script runs for it.
-Result<void> storeBatchFailure(const CompiledChannel &compiled, const RawMessage &envelope,
-                               const QString &reason)
-{
-    ConnectorMessage rest;
-    ASSIGN_OR_RETURN(rest.messageId, compiled.store->nextMessageId(compiled.config.id));
-    rest.channelId = compiled.config.id;
-    rest.channelName = compiled.config.name;
-    rest.connectorName = u"Source"_s;
-    rest.revision = compiled.config.revision;
-    rest.receivedDate = QDateTime::currentMSecsSinceEpoch();
-    rest.sourceMap = envelope.sourceMap;
-    rest.sourceMap.insert(MapKey::batchId, envelope.batch->firstId.value_or(rest.messageId));
-    rest.sourceMap.insert(MapKey::batchSequenceId, qint32(envelope.batch->sequenceId));
-    rest.sourceMap.insert(MapKey::batchComplete, false);
-
-    WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Receive);
-    batch.insertMessage(rest.messageId, rest.receivedDate, std::nullopt, std::nullopt);
-    batch.insertConnectorMessage(rest);
-    batch.storeSourceMap(rest);
-
-    const MessageStatus previous = std::exchange(rest.status, MessageStatus::Error);
-    rest.setError(ErrorKind::Processing, reason);
-    batch.storeErrors(rest, ErrorKind::Processing);
-    batch.updateStatus(rest, previous);
-    batch.markProcessed(rest.messageId);
-    return compiled.store->commit(std::move(batch), Durability::Durable);
-}
-
 // Without a failure that stands for the rest, everything stored of the batch would look delivered.
 void reportBrokenBatch(const CompiledChannel &compiled, const RawMessage &envelope,
                        const Error &error)
@@ -226,12 +197,15 @@ void reportBrokenBatch(const CompiledChannel &compiled, const RawMessage &envelo
     if (!compiled.storage.enabled)
         return;
 
-    const QString reason =
+    RawMessage rest;
+    rest.sourceMap = envelope.sourceMap;
+    rest.batch = envelope.batch;
+    rest.error =
         u"The batch broke off after its message %1. The rest is not stored, so it cannot be "
         "reprocessed. Unless it has arrived since, have it sent again. Then resolve this error. "
         "Sending the whole batch repeats the earlier messages.\n%2"_s.arg(
             QString::number(envelope.batch->sequenceId - 1), error.message);
-    if (const Result<void> stored = storeBatchFailure(compiled, envelope, reason); !stored) {
+    if (const auto stored = storeFailedInput(compiled, rest); !stored) {
         Log::error("channel", u"The failure of a batch could not be stored"_s,
                    {{"channel", compiled.config.name}, Log::reason(stored.error())});
     }
@@ -537,6 +511,42 @@ Result<DispatchResult> findEarlierDispatch(const CompiledChannel &compiled, cons
     DispatchResult earlier;
     earlier.messageId = *stored ? (*stored)->firstId.value_or(0) : 0;
     return answerOf(compiled, earlier);
+}
+
+Result<ConnectorMessage> storeFailedInput(const CompiledChannel &compiled, const RawMessage &input)
+{
+    ConnectorMessage failed;
+    ASSIGN_OR_RETURN(failed.messageId, compiled.store->nextMessageId(compiled.config.id));
+    failed.channelId = compiled.config.id;
+    failed.channelName = compiled.config.name;
+    failed.connectorName = u"Source"_s;
+    failed.revision = compiled.config.revision;
+    failed.receivedDate = QDateTime::currentMSecsSinceEpoch();
+    failed.sourceMap = input.sourceMap;
+    if (input.batch) {
+        failed.sourceMap.insert(MapKey::batchId, input.batch->firstId.value_or(failed.messageId));
+        failed.sourceMap.insert(MapKey::batchSequenceId, qint32(input.batch->sequenceId));
+        failed.sourceMap.insert(MapKey::batchComplete, false);
+    }
+
+    WriteBatch batch(compiled.config.id, compiled.storage, Transaction::Receive);
+    batch.insertMessage(failed.messageId, failed.receivedDate, std::nullopt, std::nullopt);
+    batch.insertConnectorMessage(failed);
+    batch.storeSourceMap(failed);
+    if (!input.content.isEmpty()) {
+        const bool isBinary = input.form == ContentForm::Binary;
+        batch.storeContent(failed, ContentType::Raw,
+                           isBinary ? input.content.toBase64() : input.content,
+                           compiled.sourceInbound->name());
+    }
+
+    const MessageStatus previous = std::exchange(failed.status, MessageStatus::Error);
+    failed.setError(ErrorKind::Processing, input.error);
+    batch.storeErrors(failed, ErrorKind::Processing);
+    batch.updateStatus(failed, previous);
+    batch.markProcessed(failed.messageId);
+    RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));
+    return failed;
 }
 
 void forgetBatchPosition(const CompiledChannel &compiled, const QString &inputId)

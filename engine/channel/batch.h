@@ -46,6 +46,11 @@ std::optional<AddedRecords> findAddedRecords(const CompiledChannel &compiled,
 /// message is new. Fails with Io.
 Result<DispatchResult> findEarlierDispatch(const CompiledChannel &compiled, const QString &inputId);
 
+/// Stores `input` as it is, as one message that has failed with `input.error`, and returns that. No
+/// script runs. Without content, the message can be resolved but not reprocessed. Requires a
+/// channel that stores messages, and fails with the store's error.
+Result<ConnectorMessage> storeFailedInput(const CompiledChannel &compiled, const RawMessage &input);
+
 /// Deletes the stored position of an input. Blocks; a failure is logged.
 void forgetBatchPosition(const CompiledChannel &compiled, const QString &inputId);
 

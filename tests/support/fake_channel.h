@@ -56,6 +56,11 @@ private:
         void forgetInput(const QString &) override {}
         Result<void> dispatchAll(const Fetch &) override { return needsRealChannel(); }
         Result<void> dispatchSeries(const Series &) override { return needsRealChannel(); }
+        Result<void> storeAsError(const RawMessage &) override { return needsRealChannel(); }
+        bool waitForQueues(std::chrono::steady_clock::time_point, const std::stop_token &) override
+        {
+            return true;
+        }
         std::stop_token haltToken() const override { return {}; }
         Splitting splitting() const override
         {

@@ -5,7 +5,9 @@
 #include "engine/base/literals.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
+#include "engine/channel/destination.h"
 #include "engine/channel/faults/error_events.h"
+#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
 
@@ -90,6 +92,31 @@ Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)
 Result<void> ChannelConnectorContext::dispatchSeries(const Series &series)
 {
     return channel().dispatchSeries(series);
+}
+
+Result<void> ChannelConnectorContext::storeAsError(const RawMessage &input)
+{
+    const CompiledChannel &compiled = channel().compiled();
+    if (!compiled.storage.enabled) {
+        reportSourceError(input.error);
+        return {};
+    }
+    ASSIGN_OR_RETURN(const ConnectorMessage failed, storeFailedInput(compiled, input));
+    publishError(compiled, failed, ErrorEventType::SourceConnector, input.error);
+    logFailure(compiled, failed, input.error);
+    return {};
+}
+
+// The source queue comes first, because its messages go on to the others.
+bool ChannelConnectorContext::waitForQueues(std::chrono::steady_clock::time_point deadline,
+                                            const std::stop_token &stop)
+{
+    const auto isEmptied = [&](const std::unique_ptr<Destination> &destination) {
+        return !destination->queue()
+            || destination->queue()->buffer().waitUntilEmpty(deadline, stop);
+    };
+    return channel().sourceQueue().buffer().waitUntilEmpty(deadline, stop)
+        && std::ranges::all_of(channel().compiled().destinations, isEmptied);
 }
 
 std::stop_token ChannelConnectorContext::haltToken() const

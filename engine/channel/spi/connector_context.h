@@ -131,6 +131,15 @@ public:
     /// Runs `series` and returns its result. Until then the channel accepts its messages, even if
     /// it is asked to stop. Fails with Stopped if the channel is not running.
     virtual Result<void> dispatchSeries(const Series &series) = 0;
+    /// Stores input that cannot be dispatched as one message with the status ERROR and the text
+    /// `input.error`, and raises an error event. It is not split, and no script runs. Fails with
+    /// the store's error.
+    virtual Result<void> storeAsError(const RawMessage &input) = 0;
+    /// Blocks until no message waits in the channel's source queue or its destinations' queues. A
+    /// queue that has been stopped does not count as empty. Returns false if `deadline` passes or
+    /// `stop` is requested first.
+    virtual bool waitForQueues(std::chrono::steady_clock::time_point deadline,
+                               const std::stop_token &stop) = 0;
     /// Returns a token that is triggered by a halt, but not by a stop. Valid until the next start.
     virtual std::stop_token haltToken() const = 0;
     virtual Splitting splitting() const = 0;
