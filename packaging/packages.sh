@@ -11,7 +11,7 @@ build_packages=(
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libjpeg-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
     default-jdk-headless librhino-java libjtds-java libqpid-proton11-dev libvalijson-dev
-    libxmlsec1-dev libgmime-3.0-dev
+    libxmlsec1-dev libgmime-3.0-dev librdkafka-dev
     nlohmann-json3-dev libdtl-dev
 )
 # The preferred compiler. Other systems may not offer it, and then build with g++.

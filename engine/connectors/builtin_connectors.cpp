@@ -18,6 +18,8 @@
 #include "engine/connectors/javascript/javascript_writer.h"
 #include "engine/connectors/jms/jms_listener.h"
 #include "engine/connectors/jms/jms_sender.h"
+#include "engine/connectors/kafka/kafka_listener.h"
+#include "engine/connectors/kafka/kafka_sender.h"
 #include "engine/connectors/retry_properties.h"
 #include "engine/connectors/setting_rules.h"
 #include "engine/connectors/smtp/smtp_sender.h"
@@ -42,6 +44,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         HttpListener::descriptor(),
         JavaScriptReader::descriptor(),
         JmsListener::descriptor(connectLocally),
+        kafkaListenerDescriptor(),
         WebServiceListener::descriptor(),
         ChannelWriter::descriptor(),
         As4Sender::descriptor(as4Access),
@@ -53,6 +56,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         HttpSender::descriptor(),
         JavaScriptWriter::descriptor(),
         JmsSender::descriptor(connectLocally),
+        kafkaSenderDescriptor(),
         SmtpSender::descriptor(),
         TcpSender::descriptor(),
         WebServiceSender::descriptor(),

@@ -76,7 +76,7 @@ bool usesEmbeddedBroker(const ConnectorType &type, const PropertyTree &propertie
 bool isMillraceOnly(const ConnectorType &type, const PropertyTree &properties)
 {
     return type.transportName == u"Document Publisher" || type.transportName.startsWith(u"AS4 ")
-        || usesEmbeddedBroker(type, properties);
+        || type.transportName.startsWith(u"Kafka ") || usesEmbeddedBroker(type, properties);
 }
 
 std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &type,
@@ -94,6 +94,11 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
     if (type.transportName.startsWith(u"AS4 ")) {
         warn(type.mode == ConnectorMode::Source ? "contextPath" : "exchangeProfile",
              diagnostic("oie-no-connector"_code, {type.transportName}));
+        return problems;
+    }
+
+    if (type.transportName.startsWith(u"Kafka ")) {
+        warn("servers", diagnostic("oie-no-connector"_code, {type.transportName}));
         return problems;
     }
 

@@ -241,7 +241,7 @@ const QRegularExpression qtThreading("^Q(Thread|ThreadPool|Runnable|Mutex|MutexL
 
 // The channel module must use connectors only through the registry, never by name.
 const QRegularExpression connectorName("\"(TCP|HTTP|File|Channel|Database|JavaScript|SMTP|Document|"
-                                       "JMS|DICOM|Web Service|AMQP|AS4|Email)"
+                                       "JMS|Kafka|DICOM|Web Service|AMQP|AS4|Email)"
                                        " (Listener|Sender|Reader|Writer)\"");
 
 // These see only the calling process, which need not be the engine's.

@@ -18,11 +18,11 @@ QStringList forbiddenTexts()
     // Every connector of a kind has these elements.
     const QStringList shared = {"sourceConnectorProperties", "destinationConnectorProperties",
                                 "pollConnectorProperties", "listenerConnectorProperties"};
-    // These also name transformer step properties, icons, widgets or JavaScript keywords, or occur
-    // in workspace files.
-    const QStringList ambiguous = {"script", "template",    "contentType", "channelId",
-                                   "async",  "attachments", "className",   "encoding",
-                                   "port",   "smtpHost",    "smtpPort",    "tls"};
+    // These also name transformer step properties, icons, widgets, pages or JavaScript keywords, or
+    // occur in workspace files.
+    const QStringList ambiguous = {
+        "script",   "template", "contentType", "channelId", "async", "attachments", "className",
+        "encoding", "port",     "smtpHost",    "smtpPort",  "tls",   "servers"};
     QStringList texts = {"connect.connectors."};
     for (const ConnectorTypeInfo &type : builtinConnectors().typeInfos()) {
         texts << type.transportName << QString(type.propertiesClass).section('.', -1);

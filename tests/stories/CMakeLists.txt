@@ -15,6 +15,7 @@ millrace_add_module_tests(stories_tests
         millrace_story_inspector
         millrace_ui_shell
         millrace_services
+        PkgConfig::rdkafka
         Qt6::Network
         Qt6::Sql
     SOURCES

@@ -11,6 +11,7 @@
 #include "tests/support/dicom_samples.h"
 #include "tests/support/http_peer.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/mock_kafka.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/widgets/message_bar.h"
@@ -122,6 +123,10 @@ std::vector<Story> stories()
                                 {"action.get-operations", {}},
                                 {"envelope", escaped}}};
     const Entries queue{{"destinationName", u"admissions"_s}};
+    const Connector kafkaListener{
+        u"Kafka Listener"_s,
+        {{"servers", u"@KAFKA@"_s}, {"topics", u"adt"_s}, {"groupId", u"ward"_s}}};
+    const Entries queued{{"destinationConnectorProperties/queueEnabled", u"always"_s}};
     const Connector subscriber{u"JMS Listener"_s,
                                {{"destinationName", u"doc.order"_s},
                                 {"topic", u"on"_s},
@@ -164,6 +169,11 @@ std::vector<Story> stories()
         {"HL7 over JMS",
          Hl7,
          {{channelReader, {u"JMS Sender"_s, queue}}, {{u"JMS Listener"_s, queue}, fileWriter}}},
+        {"HL7 over Kafka",
+         Hl7,
+         {{channelReader, {u"Kafka Sender"_s, {{"servers", u"@KAFKA@"_s}, {"topic", u"adt"_s}}}},
+          {kafkaListener, with(fileWriter, queued)}}},
+        {"Kafka without a queue", Hl7, {{kafkaListener, fileWriter}}, u"kafka-order"_s},
         {"HL7 as a published document",
          Hl7,
          {{channelReader, {u"Document Publisher"_s, {{"documentType", u"order"_s}}}},
@@ -272,6 +282,7 @@ public:
         QDir(m_dir.path()).mkpath(u"out"_s);
         query(u"CREATE TABLE inbox (id INTEGER, name TEXT, done INTEGER)"_s);
         query(u"CREATE TABLE outbox (content TEXT)"_s);
+        m_kafka.createTopic("adt");
     }
 
     QString filled(QString text) const
@@ -281,6 +292,7 @@ public:
             .replace(u"@DB@"_s, m_dir.filePath(u"db"_s))
             .replace(u"@PORT@"_s, QString::number(port))
             .replace(u"@HTTP@"_s, QString::number(http.port()))
+            .replace(u"@KAFKA@"_s, QString::fromLatin1(m_kafka.servers()))
             .replace(u"@MLLP@"_s, QString::number(m_mllp.port()))
             .replace(u"@SMTP@"_s, QString::number(m_mail.serverPort()));
     }
@@ -344,6 +356,7 @@ private:
 
     QTemporaryDir m_dir;
     MailServer m_mail;
+    MockKafka m_kafka;
     const MllpResponder m_mllp{[](const QByteArray &content) {
         return MllpResponder::Answer{mllpFrame("MSH|^~\\&|||||20260102||ACK|1|P|2.5\rMSA|AA|"
                                                + content.split('|').value(9) + '\r')};
@@ -381,6 +394,10 @@ class TestEveryConnector : public QObject
         const auto pane = std::ranges::find_if(panes, &QWidget::isVisible);
         if (!SimulatedUser::expect(QString::fromUtf8(key), [&] { return (*pane)->goTo(key); }))
             return false;
+
+        if (key.endsWith("/queueEnabled"))
+            return m_user->click(
+                qPrintable(u"field.properties/%1.%2"_s.arg(QLatin1String(key), text)));
 
         QWidget *editor = QApplication::focusWidget();
         if (qobject_cast<QCheckBox *>(editor))

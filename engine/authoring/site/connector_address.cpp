@@ -5,6 +5,7 @@
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/jms/jms_provider.h"
+#include "engine/connectors/kafka/kafka_settings.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/settings/property_values.h"
@@ -152,6 +153,8 @@ ConnectorAddress addressInSettings(const ConnectorTypeInfo &type, const Property
         return addressOfDatabase(settings);
     if (family == u"JMS")
         return addressOfQueue(settings, summary);
+    if (family == u"Kafka")
+        return {AddressKind::Storage, family, summary, {}, Encryption::None};
     if (family == u"AS4")
         return {AddressKind::Other, family, summary, {}, Encryption::Elsewhere};
     if (name == u"Document Publisher")
@@ -180,6 +183,16 @@ QString withConfiguration(const QString &text, const ConfigurationMap &configura
         copied = match.capturedEnd();
     }
     return filled + text.sliced(copied);
+}
+
+std::vector<ConnectorConfig> splitByAddress(const ConnectorConfig &source)
+{
+    std::vector<ConnectorConfig> parts;
+    if (source.transportName == u"Kafka Listener") {
+        for (const QString &topic : kafka::commaSeparated(source.properties, "topics"))
+            parts.emplace_back(source).properties.set("topics", topic.toUtf8());
+    }
+    return parts.empty() ? std::vector{source} : parts;
 }
 
 ConnectorAddress addressOf(const ConnectorConfig &connector, const ConfigurationMap &configuration,

@@ -35,6 +35,9 @@ struct ConnectorAddress
 ConnectorAddress addressOf(const ConnectorConfig &connector, const ConfigurationMap &configuration,
                            ConfigurationValues values);
 
+/// Returns a copy of `source` for each topic that it reads, or else only `source`. Thread-safe.
+std::vector<ConnectorConfig> splitByAddress(const ConnectorConfig &source);
+
 /// Replaces each `${key}` in `text` that the configuration map has. Thread-safe.
 QString withConfiguration(const QString &text, const ConfigurationMap &configuration);
 

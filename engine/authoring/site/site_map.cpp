@@ -182,8 +182,10 @@ private:
             && m_calledSockets.contains(socketKey(source)) && !admitsOtherMachines(source);
         if (source.kind == ConnectorAddress::Kind::None || isOnlyForOwnChannels)
             return;
-        connect(nodeOf(channel.id, channel.source, source), m_byId[channel.id], channel.id,
-                sourceMetaDataId);
+        for (const ConnectorConfig &part : splitByAddress(channel.source)) {
+            connect(nodeOf(channel.id, part, address(part)), m_byId[channel.id], channel.id,
+                    sourceMetaDataId);
+        }
     }
 
     size_t targetOf(const ChannelId &channel, const authoring::ChannelRoute &route)

@@ -55,6 +55,8 @@ struct ConnectorType : ConnectorTypeInfo
     SettingSchema otherSettings = {};
     /// Returns a warning for each setting that another makes ineffective or risky. May be null.
     std::function<std::vector<SettingProblem>(const PropertyTree &)> overriddenSettings = {};
+    /// Returns a source's warnings about the rest of its channel. May be null.
+    std::function<std::vector<SettingProblem>(const ChannelConfig &)> channelProblems = {};
     /// Returns the database that the connector opens, if any, which may need the JVM. May be null.
     std::function<std::optional<JdbcSettings>(const PropertyTree &)> jdbcSettings = {};
     /// Returns whether a destination sends by writing to the workspace's database. May be null.

@@ -529,6 +529,20 @@ void checkSourceQueue(const ChannelConfig &config, const ConnectorRegistry &conn
                describeConnector(config.source));
 }
 
+void checkNeedsOfSource(const ChannelConfig &config, const ConnectorRegistry &connectors,
+                        ProblemReport &report)
+{
+    const ConnectorType *source = connectors.find(config.source.transportName,
+                                                  ConnectorMode::Source);
+    if (!source || !source->channelProblems)
+        return;
+    for (const SettingProblem &problem : source->channelProblems(config)) {
+        report.add(problem.diagnostic,
+                   {sourceMetaDataId, ProblemPart::Properties, QString::fromUtf8(problem.path)},
+                   describeConnector(config.source));
+    }
+}
+
 void checkUnreadScripts(const ChannelConfig &config, const ChannelServices &services,
                         ProblemReport &report)
 {
@@ -686,6 +700,7 @@ std::vector<ChannelProblem> checkChannel(const ChannelConfig &config,
         checkQueuesForOutages(config, services.connectors, outside);
     checkContentTypes(config, outside);
     checkSourceQueue(config, services.connectors, outside);
+    checkNeedsOfSource(config, services.connectors, outside);
     checkRetentionPeriods(config, outside);
     checkQueueOrder(config, outside);
     checkDiscardedAttachments(config, outside);

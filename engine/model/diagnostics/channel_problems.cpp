@@ -467,6 +467,14 @@ std::vector<DiagnosticType> settingWarningRows()
                    {"output",
                     "the folder %1 does not exist and can't be created. Create it, or "
                     "choose another."}}},
+        {.code = "kafka-order",
+         .meaning = "A Kafka Listener waits for delivery, but the channel lacks something that it "
+                    "needs to deliver each record, and those of one key in order.",
+         .remedy = "Use Production or Development storage, no source queue, and a queue on each "
+                   "destination that sends. If order does not matter, turn off Wait for delivery.",
+         .texts = {{"",
+                    "Wait for delivery cannot keep the records of a key in order through a "
+                    "failure. For that, %1."}}},
         {.code = "negative-pruning-period",
          .meaning = "A negative period turns pruning off here, but makes OIE prune all "
                     "messages.",

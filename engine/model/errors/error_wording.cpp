@@ -45,7 +45,7 @@ QString phrasesOfEngine()
            uR"(|NACK sent from receiver\. \((?:Error|Rejected)\)|Empty or blank response received\.)"
            uR"(|Invalid HL7 v2\.x acknowledgement received\.|Message control Ids do not match\.)"
            uR"(|Received error response from HTTP server|Error connecting to(?: HTTP server)?)"
-           uR"(|Error (?:writing (?:file|to database)|sending(?: email)?(?: message)?|evaluating))"
+           uR"(|Error (?:writing (?:file|to database|to Kafka)|sending(?: email)?(?: message)?|evaluating))"
            uR"(|(?:Error routing message|Message routed successfully) to channel id)"
            uR"(|Message successfully sent\.?|File successfully written|Email sent successfully\.?)"
            uR"(|Database write success|(?:DICOM|JMS) message (?:successfully sent|sent successfully))"
@@ -70,8 +70,8 @@ QString phrasesOfEngine()
 bool isOwnStage(const QString &stage)
 {
     static const QRegularExpression known(
-        uR"(^(?:(?:AS4|Channel|DICOM|Database|Document|File|HTTP|JMS|JavaScript|SMTP|TCP|Web Service)"
-        uR"(|Response|Global(?: (?:un)?deploy)?|Deploy|Undeploy|Batch|Authentication)"
+        uR"(^(?:(?:AS4|Channel|DICOM|Database|Document|File|HTTP|JMS|JavaScript|Kafka|SMTP|TCP)"
+        uR"(|Web Service|Response|Global(?: (?:un)?deploy)?|Deploy|Undeploy|Batch|Authentication)"
         uR"(|HL7V[23]|XML|JSON|RAW|DELIMITED|EDI/X12|NCPDP) )?)"
         uR"((?:Filter|[Tt]ransformer|[Pp](?:re|ost)processor|[Ss]cript|serializer|Sender|Writer|Publisher)$)"_s);
     return stage.contains(known);

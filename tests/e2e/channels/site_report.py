@@ -196,6 +196,21 @@ def a_backup_needs_no_workspace(box):
         assert text in page, text
 
 
+@check
+def a_kafka_topic_joins_its_channels(box):
+    sender = {"servers": "a:1,b:1", "topic": "adt"}
+    listener = {"servers": "b:1, a:1", "topics": "adt, oru", "groupId": "g"}
+    box.run(
+        "import",
+        box.channel("writer", destination=("Kafka Sender", "KafkaSender", sender)),
+        box.channel("reader", ("Kafka Listener", "KafkaListener", listener)),
+    )
+    found = arrows(report(box))
+    (written,) = [tip for start, tip in found if start.startswith("writer")]
+    (other,) = {start for start, tip in found if tip.startswith("reader")} - {written}
+    assert "adt on a:1, b:1" in written and "oru on a:1, b:1" in other, found
+
+
 def marked_channel(box, defaults):
     """Returns a channel with a marker in each setting of a connector, except for its address."""
     name = defaults.name.removesuffix("Properties.xml")
@@ -214,6 +229,7 @@ def marked_channel(box, defaults):
     channel = ET.parse(file).getroot()
     address = "host|port|(remote|local|smtp)(Address|Host|Port)|channelId|destinationName|url"
     address += "|wsdlUrl|locationURI|documentType|.*[pP]rofile|scheme|contextPath|serviceName"
+    address += "|servers|topics?" * (family == "Kafka")
     for setting in channel.find((SOURCE if is_source else DESTINATION) + "properties"):
         is_text = not len(setting) and not setting.attrib and not setting.tag.endswith("Properties")
         if is_text and not re.fullmatch(address, setting.tag):
@@ -240,6 +256,7 @@ def secrets_and_code_are_left_out(box):
         ],
         ("File Writer", "FileDispatcher", "host"): ["sftp://SECRET:SECRET@shown.test/path"],
         ("TCP Sender", "TcpDispatcher", "remoteAddress"): ["SECRET:SECRET@shown.test", "${base}"],
+        ("Kafka Sender", "KafkaSender", "servers"): ["SECRET:SECRET@shown.test:9092"],
         ("Channel Writer", "VmDispatcher", "channelId"): ["${base}"],
         ("Database Writer", "DatabaseDispatcher", "url"): [
             "jdbc:postgresql://shown.test/db?user=SECRET&password=SECRET@SECRET",

@@ -56,6 +56,7 @@ SOURCES = {
     ],
     ("Database Reader", "DatabaseReceiver"): [FAST_POLLING | SQL | {"select": "select 1"}],
     ("JMS Listener", "JmsReceiver"): [JMS],
+    ("Kafka Listener", "KafkaListener"): [{"servers": "HOST:9092", "topics": "a", "groupId": "b"}],
     ("JavaScript Reader", "JavaScriptReceiver"): [FAST_POLLING | {"script": FETCH}],
     ("Channel Reader", "VmReceiver"): [],  # The other cases have it.
 }
@@ -107,6 +108,7 @@ DESTINATIONS = {
         BODY | {"host": "FOLDER", "outputPattern": "b", "documentType": "rtf"}
     ],
     ("JMS Sender", "JmsDispatcher"): [JMS],
+    ("Kafka Sender", "KafkaSender"): [{"servers": "HOST:9092", "topic": "a", "sendTimeout": 2000}],
     ("JavaScript Writer", "JavaScriptDispatcher"): [{"script": FETCH}],
     ("Document Publisher", "DocumentPublisher"): [{"documentType": "note", "recipient": "a"}],
     ("AS4 Sender", "As4Sender"): [{"exchangeProfile": "files"}],

@@ -62,6 +62,12 @@ TOPIC = {
     FROM + "durableTopic": True,
     FROM + "clientId": "@NAME@",
 }
+RECORDS = {
+    SOURCE: ("Kafka Listener", "KafkaListener"),
+    FROM + "servers": "127.0.0.1:1",
+    FROM + "topics": "adt",
+    FROM + "groupId": "@NAME@",
+}
 SENDER = {DESTINATION: ("TCP Sender", "TcpDispatcher")}
 SECURE = SENDER | {TO + TLS + "enabled": True}
 HTTP = {
@@ -238,6 +244,7 @@ CASES = {
     "update-ignores-row": changed(
         FROM + "update", "UPDATE t SET done = 1", ROWS[FROM + "update"], "12", base=ROWS
     ),
+    "kafka-order": changed(QUEUE + "queueEnabled", False, True, base=RECORDS),
     "non-durable-topic": changed(FROM + "durableTopic", False, True, base=TOPIC),
     "shared-subscription": changed(FROM + "clientId", "subscriber", "@NAME@", base=TOPIC),
     # Templates
@@ -470,7 +477,7 @@ def send_input(w, name, case):
         for file in w.files(case.inputs):
             w.run("send", "--channel", "publisher", "--source-map", f"topic={name}", file)
         w.run("start", "--channel", name)
-    elif not source:
+    elif not source or source == RECORDS[SOURCE]:  # There is no Kafka to write to.
         for text in case.inputs:
             w.engine.session.call("messages.send", name, {"content": text})
 

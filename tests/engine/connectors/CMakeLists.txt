@@ -5,6 +5,7 @@ millrace_add_module_tests(connectors_tests
     DEPENDS
         millrace_broker_server
         millrace_connectors
+        PkgConfig::rdkafka
 )
 
 add_dependencies(connectors_tests millrace-render)

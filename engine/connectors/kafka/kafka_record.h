@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+#include <optional>
+#include <vector>
+
+namespace millrace::kafka {
+
+/// The place of a record. A plain value.
+struct Position
+{
+    QString topic;
+    qint32 partition = 0;
+    qint64 offset = 0;
+
+    bool operator==(const Position &) const = default;
+};
+
+/// A record as Kafka holds it. A plain value.
+struct Record
+{
+    Position position; ///< A record that is still to be written has only a topic.
+    std::optional<QByteArray> key = {}; ///< An empty key selects a partition like any other.
+    std::vector<std::pair<QByteArray, QByteArray>> headers = {};
+    QByteArray value = {};
+
+    bool operator==(const Record &) const = default;
+};
+
+} // namespace millrace::kafka
