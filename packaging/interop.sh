@@ -7,8 +7,8 @@
 #
 # Builds the preset "release" unless MILLRACE names a program. Ends with "N passed, N failed", and exits
 # non-zero if a test fails. Debian enables some of the servers as services when it installs them,
-# so prefer a container. jms_outages, rabbitmq_pika and scale_out also need micromamba, to fetch
-# RabbitMQ 4 from conda-forge.
+# so prefer a container. jms_cluster, jms_outages and rabbitmq_pika also need micromamba, to fetch
+# RabbitMQ 4 from conda-forge. scale_out fetches Apache Kafka from Maven Central, and takes half an hour.
 set -euo pipefail
 [ -z "${MILLRACE:-}" ] || MILLRACE=$(realpath "$MILLRACE")
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -2,7 +2,7 @@
   <id>72c4b5d5-824e-4eec-84c4-09ded3f84479</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>Receiver</name>
-  <description>Receives HL7 v2 over MLLP, and puts each message unchanged into the queue of its patient's worker. Needs brokerUrl, brokerUser, brokerPassword, listenHost and listenPort in the configuration map.</description>
+  <description>Receives HL7 v2 over MLLP, and writes each message unchanged to the topic patients, keyed by its patient. It accepts a message only when Kafka has it, so do not turn on a queue. Needs kafkaServers, listenHost and listenPort in the configuration map.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
@@ -14,11 +14,11 @@
         <port>${listenPort}</port>
       </listenerConnectorProperties>
       <sourceConnectorProperties version="4.5.2">
-        <responseVariable>Auto-generate (After source transformer)</responseVariable>
+        <responseVariable>Auto-generate (Destinations completed)</responseVariable>
         <respondAfterProcessing>true</respondAfterProcessing>
         <processBatch>false</processBatch>
         <firstResponse>false</firstResponse>
-        <processingThreads>1</processingThreads>
+        <processingThreads>8</processingThreads>
         <resourceIds class="linked-hash-map">
           <entry>
             <string>Default Resource</string>
@@ -141,35 +141,26 @@
   <destinationConnectors>
     <connector version="4.5.2">
       <metaDataId>1</metaDataId>
-      <name>Broker</name>
-      <properties version="4.5.2" class="com.mirth.connect.connectors.jms.JmsDispatcherProperties">
-        <useJndi>false</useJndi>
-        <jndiProviderUrl />
-        <jndiInitialContextFactory />
-        <jndiConnectionFactoryName />
-        <connectionFactoryClass>org.apache.qpid.jms.JmsConnectionFactory</connectionFactoryClass>
-        <connectionProperties class="linked-hash-map">
-          <entry>
-            <string>remoteURI</string>
-            <string>${brokerUrl}</string>
-          </entry>
-        </connectionProperties>
-        <username>${brokerUser}</username>
-        <password>${brokerPassword}</password>
-        <destinationName>patients.${worker}</destinationName>
-        <topic>false</topic>
-        <clientId />
+      <name>Kafka</name>
+      <properties version="4.5.2" class="millrace.connectors.KafkaSenderProperties">
+        <servers>${kafkaServers}</servers>
+        <topic>patients</topic>
+        <recordKey>${patient}</recordKey>
+        <headers class="linked-hash-map"/>
+        <sendTimeout>30000</sendTimeout>
+        <binary>false</binary>
+        <charsetEncoding>UTF-8</charsetEncoding>
         <template>${message.rawData}</template>
         <destinationConnectorProperties version="4.5.2">
-          <queueEnabled>true</queueEnabled>
+          <queueEnabled>false</queueEnabled>
           <sendFirst>false</sendFirst>
-          <retryIntervalMillis>1000</retryIntervalMillis>
+          <retryIntervalMillis>10000</retryIntervalMillis>
           <regenerateTemplate>false</regenerateTemplate>
           <retryCount>0</retryCount>
           <rotate>false</rotate>
           <includeFilterTransformer>false</includeFilterTransformer>
           <threadCount>1</threadCount>
-          <threadAssignmentVariable />
+          <threadAssignmentVariable></threadAssignmentVariable>
           <validateResponse>false</validateResponse>
           <resourceIds class="linked-hash-map">
             <entry>
@@ -180,26 +171,21 @@
           <queueBufferSize>0</queueBufferSize>
           <reattachAttachments>true</reattachAttachments>
         </destinationConnectorProperties>
+        <saslMechanism>NONE</saslMechanism>
+        <username></username>
+        <password></password>
+        <tuning class="linked-hash-map"/>
       </properties>
       <transformer version="4.5.2">
         <elements>
           <com.mirth.connect.plugins.javascriptstep.JavaScriptStep version="4.5.2">
-            <name>Choose the worker</name>
+            <name>Find the patient</name>
             <sequenceNumber>0</sequenceNumber>
             <enabled>true</enabled>
-            <script>// All messages of a patient go through one queue, and so stay in order.
-// Change this number only while the receiver, the broker and the workers have nothing queued.
-var workers = 3;
-
-// The first identifier of the first PID. Messages without one go to worker 1.
+            <script>// Messages with the same key stay in order. The key is the first identifier of the first PID,
+// and all messages without one share the empty key.
 var ids = msg['PID']['PID.3']['PID.3.1'];
-var patient = ids.length() &gt; 0 ? ids[0].toString() : '';
-
-var hash = 0;
-for (var i = 0; i &lt; patient.length; i++) {
-    hash = (hash * 31 + patient.charCodeAt(i)) % 1000003;
-}
-channelMap.put('worker', String(hash % workers + 1));</script>
+channelMap.put('patient', ids.length() &gt; 0 ? ids[0].toString() : '');</script>
           </com.mirth.connect.plugins.javascriptstep.JavaScriptStep>
         </elements>
         <inboundDataType>HL7V2</inboundDataType>
@@ -369,7 +355,7 @@ channelMap.put('worker', String(hash % workers + 1));</script>
       <filter version="4.5.2">
         <elements />
       </filter>
-      <transportName>JMS Sender</transportName>
+      <transportName>Kafka Sender</transportName>
       <mode>DESTINATION</mode>
       <enabled>true</enabled>
       <waitForPrevious>true</waitForPrevious>

@@ -2,28 +2,19 @@
   <id>c78fdc9c-eddc-4037-af1c-330d043ccf1c</id>
   <nextMetaDataId>2</nextMetaDataId>
   <name>Worker</name>
-  <description>Takes the messages of one queue, and sends them on over MLLP. Add your transformer here. Needs brokerUrl, brokerUser, brokerPassword, worker, targetHost and targetPort in the configuration map.</description>
+  <description>Takes its share of the topic patients, and sends each message on over MLLP. Add your transformer here. Needs kafkaServers, targetHost and targetPort in the configuration map.</description>
   <revision>1</revision>
   <sourceConnector version="4.5.2">
     <metaDataId>0</metaDataId>
     <name>sourceConnector</name>
-    <properties version="4.5.2" class="com.mirth.connect.connectors.jms.JmsReceiverProperties">
-      <useJndi>false</useJndi>
-      <jndiProviderUrl />
-      <jndiInitialContextFactory />
-      <jndiConnectionFactoryName />
-      <connectionFactoryClass>org.apache.qpid.jms.JmsConnectionFactory</connectionFactoryClass>
-      <connectionProperties class="linked-hash-map">
-        <entry>
-          <string>remoteURI</string>
-          <string>${brokerUrl}</string>
-        </entry>
-      </connectionProperties>
-      <username>${brokerUser}</username>
-      <password>${brokerPassword}</password>
-      <destinationName>patients.${worker}</destinationName>
-      <topic>false</topic>
-      <clientId />
+    <properties version="4.5.2" class="millrace.connectors.KafkaListenerProperties">
+      <servers>${kafkaServers}</servers>
+      <topics>patients</topics>
+      <groupId>workers</groupId>
+      <startAt>OLDEST</startAt>
+      <waitForDelivery>true</waitForDelivery>
+      <binary>false</binary>
+      <charsetEncoding>UTF-8</charsetEncoding>
       <sourceConnectorProperties version="4.5.2">
         <responseVariable>None</responseVariable>
         <respondAfterProcessing>true</respondAfterProcessing>
@@ -38,9 +29,10 @@
         </resourceIds>
         <queueBufferSize>0</queueBufferSize>
       </sourceConnectorProperties>
-      <selector />
-      <reconnectIntervalMillis>1000</reconnectIntervalMillis>
-      <durableTopic>false</durableTopic>
+      <saslMechanism>NONE</saslMechanism>
+      <username></username>
+      <password></password>
+      <tuning class="linked-hash-map"/>
     </properties>
     <transformer version="4.5.2">
       <elements />
@@ -128,7 +120,7 @@
     <filter version="4.5.2">
       <elements />
     </filter>
-    <transportName>JMS Listener</transportName>
+    <transportName>Kafka Listener</transportName>
     <mode>SOURCE</mode>
     <enabled>true</enabled>
     <waitForPrevious>true</waitForPrevious>
@@ -140,7 +132,7 @@
       <properties version="4.5.2" class="com.mirth.connect.connectors.tcp.TcpDispatcherProperties">
         <destinationConnectorProperties version="4.5.2">
           <queueEnabled>true</queueEnabled>
-          <sendFirst>false</sendFirst>
+          <sendFirst>true</sendFirst>
           <retryIntervalMillis>1000</retryIntervalMillis>
           <regenerateTemplate>false</regenerateTemplate>
           <retryCount>0</retryCount>
