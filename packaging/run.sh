@@ -16,7 +16,7 @@ top=$PWD
 
 announce_duration() {
     if [ -x "$program" ]; then
-        say "Only what has changed is compiled: from seconds up to $(duration_of $program_cpu_minutes)"
+        say "Only what has changed is compiled; a full build takes $(duration_of $program_cpu_minutes)"
     else
         say "The first build takes $(duration_of $program_cpu_minutes) on this machine"
     fi

@@ -23,19 +23,20 @@ build_jobs() {
     echo $((processors < memory ? processors : memory))
 }
 
-# The CPU minutes that README gives for the preset "release".
+# The CPU minutes that the preset "release" takes on a slow machine, as README gives them.
 program_cpu_minutes=24
 test_programs_cpu_minutes=8
 short_run_cpu_minutes=8
 suite_cpu_minutes=54
 
-# duration_of CPU_MINUTES: prints how long that much work takes here, such as "about 10 minutes".
+# duration_of CPU_MINUTES: prints how long that much work takes here, such as "5 to 14 minutes".
+# The fastest processors that we have seen need a third of the time.
 duration_of() {
     local jobs
     jobs=$(build_jobs)
     # There are too few large translation units and tests to keep more processors busy.
     [ "$jobs" -le 8 ] || jobs=8
-    echo "about $(($1 / jobs + 1)) minutes"
+    echo "$(($1 / jobs / 3 + 1)) to $(($1 / jobs + 2)) minutes"
 }
 
 # configure PRESET
