@@ -21,7 +21,7 @@ set(MILLRACE_QUICKJS "${PROJECT_SOURCE_DIR}/build/quickjs" CACHE PATH
     "Where packaging/quickjs.sh put QuickJS; not used where the system has a new enough one")
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/packaging/cmake")
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Concurrent Network Sql Widgets Svg LinguistTools)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Core Concurrent DBus Network Sql Widgets Svg LinguistTools)
 find_package(QScintilla 2.13 REQUIRED)
 find_package(Qt6Keychain REQUIRED)
 find_package(QuickJs REQUIRED)

@@ -19,7 +19,7 @@ if grep -Eqsx 'VERSION_CODENAME=(bookworm|trixie)' /etc/os-release; then
     build_packages+=(clang-19)
 fi
 # Optional: the UI's fonts and the translations of Qt's own texts.
-ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n)
+ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-wayland)
 # Optional: for the PDF files of the Document Writer. Without python3-munkres, apt would choose SciPy
 # in its place, and with it a C++ compiler.
 pdf_packages=(python3-munkres weasyprint python3-pikepdf)
@@ -35,7 +35,7 @@ full_suite_packages=(dcmtk iproute2 mount strace python3-aiosmtpd python3-hl7 py
     python3-authlib python3-flask poppler-utils unrtf clang-format-19 black flake8 isort)
 # What the archive contains besides the libraries that the programs link, and the tools that make it.
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java
-    libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins qt6-wayland tzdata xz-utils)
+    libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins tzdata xz-utils)
 # Only for the preset asan and packaging/fuzz.sh.
 sanitizer_packages=(libclang-rt-19-dev llvm-19) # The second names the functions in stack traces.
 fuzz_packages=(python3 "${sanitizer_packages[@]}")

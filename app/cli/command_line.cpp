@@ -8,6 +8,7 @@
 #include "engine/script/near_miss.h"
 
 #include <QDir>
+#include <QFileInfo>
 #include <QRegularExpression>
 
 // CLI11 is slow to compile, so no other file includes it.
@@ -129,7 +130,9 @@ Result<void> collectArguments(const CLI::App &app, CommandLine &line)
                 name, isCommand ? u" of %1"_s.arg(line.command) : QString(),
                 suggestionFor(name, names)));
         }
-        if (!isCommand)
+        // Without a command, the window opens files. A mistyped command has no dot or slash.
+        const bool isFile = argument.contains(u'.') || argument.contains(u'/');
+        if (!isCommand && !(isFile && line.command.isEmpty() && QFileInfo(argument).isFile()))
             return unknownCommand(app, argument);
         line.files << argument;
     }

@@ -17,6 +17,7 @@
 #include "engine/services/workspace_damage.h"
 #include "engine/workspace/files/isolation_mark.h"
 #include "engine/workspace/files/project_folder.h"
+#include "ui/common/theme/icons.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
 
@@ -547,6 +548,8 @@ int runUi(int argc, char **argv, const CommandLine &line)
 
     pinMmapThreshold();
     QApplication qt(argc, argv);
+    QApplication::setWindowIcon(ui::programIcon());
+    QApplication::setDesktopFileName(u"millrace"_s); // Wayland finds the icon by this name.
     const QString defaultFolder = QDir(defaultDataDir(ProgramKind::Desktop)).absolutePath();
     // Set late, because the organization name must not affect the default data folder.
     QCoreApplication::setOrganizationName(u"Millrace"_s);
@@ -564,7 +567,7 @@ int runUi(int argc, char **argv, const CommandLine &line)
             address.program = line.value(u"--remote-program"_s);
         const Result<void> attached = application.attachThroughSsh(address);
         if (attached)
-            return qt.exec();
+            return application.run(line.files);
         commands::printError(attached.error().message);
         if (attached.error().code != ErrorCode::Stopped)
             showAttachFailure(nullptr, address.host, attached.error());
@@ -582,7 +585,14 @@ int runUi(int argc, char **argv, const CommandLine &line)
             return int(opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed);
         folder = other;
     }
-    return qt.exec();
+    return application.run(line.files);
+}
+
+int Application::run(const QStringList &files)
+{
+    if (!files.isEmpty())
+        m_window->openFiles(files);
+    return QApplication::exec();
 }
 
 } // namespace millrace

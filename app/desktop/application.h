@@ -53,6 +53,9 @@ public:
     /// Like openWorkspace(), for an engine on another machine. Fails with Stopped if the user
     /// cancels.
     Result<void> attachThroughSsh(const ui::RemoteAddress &address);
+    /// Opens channel and message files as if they were dropped on the window, and runs the event
+    /// loop. Returns the exit code. A workspace must be open.
+    int run(const QStringList &files);
 
 private:
     Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);

@@ -4,6 +4,7 @@
 #include "engine/api/broker_service.h"
 #include "engine/api/publisher_service.h"
 #include "engine/authoring/adt_example.h"
+#include "tests/stories/documented_code.h"
 #include "tests/stories/preview_user.h"
 #include "tests/support/mllp_peer.h"
 #include "tests/support/test_main.h"
@@ -28,19 +29,6 @@ using namespace millrace;
 using namespace millrace::test;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
-
-// Returns the code blocks below the heading that starts with `heading`.
-QStringList codeIn(const QString &document, const QString &heading)
-{
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../docs/") + document);
-    MILLRACE_CHECK(file.open(QIODevice::ReadOnly));
-    const QString section =
-        QString::fromUtf8(file.readAll()).section(u"# "_s + heading, 1).section(u"\n##"_s, 0, 0);
-    QStringList blocks;
-    for (const auto &match : QRegularExpression(u"(?s)```\\w+\n(.*?)\n```"_s).globalMatch(section))
-        blocks << match.captured(1);
-    return blocks;
-}
 
 QByteArray admission(const QByteArray &event, const QByteArray &mrn, const QByteArray &born)
 {
@@ -189,7 +177,7 @@ private Q_SLOTS:
         QVERIFY(run(u"help.fhirExample"_s) && run(u"help.databaseExample"_s));
         QVERIFY(run(u"help.brokerExample"_s));
         QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"admissions"_s), 20, pollTimeoutMs);
-        QVERIFY(run(u"broker.switch"_s) && user().clickLink(u"Publish 20"_s));
+        QVERIFY(run(u"broker.switch"_s) && user().clickLink(u"Publish 20 documents"_s));
         QTRY_COMPARE_WITH_TIMEOUT(
             await(engine().services().publisher.status())->front().storedDocuments, 20,
             pollTimeoutMs);

@@ -453,7 +453,7 @@ private Q_SLOTS:
         QVERIFY(exchange().contains(u"closed"_s));
         QVERIFY(m_user->choose("listenerReply", u"NACK (AE, 500)"_s));
         QVERIFY(exchange().startsWith(u"AE"_s) && text("senderText").contains(u"MSA|AE|"_s));
-        const auto *list = m_user->see<QTreeWidget>("listenerMessages");
+        const auto *list = m_user->window()->findChild<QTreeWidget *>(u"listenerMessages"_s);
         QTRY_COMPARE_WITH_TIMEOUT(list->topLevelItemCount(), 3, pollTimeoutMs);
         QCOMPARE(text("listenerText").trimmed(), text("senderContent").trimmed());
         look("test-peer");

@@ -200,7 +200,7 @@ private Q_SLOTS:
         ExampleWindow window({1280, 720}, language);
         QVERIFY(window.open(u"servers"_s));
         inspect(*window, "empty");
-        QVERIFY(window.clickLink(say("Add a server")));
+        QVERIFY(window.click(window.find("emptyStateButton")));
         QTest::keyClicks(window.find("serverUrl"), server.url);
         QTest::keyClicks(window.find("serverUser"), u"admin"_s);
         QTest::keyClicks(window.find("serverPassword"), u"admin"_s);

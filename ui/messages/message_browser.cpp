@@ -18,6 +18,7 @@
 #include "ui/common/viewer/documents/attachments_page.h"
 #include "ui/common/viewer/message_details.h"
 #include "ui/common/viewer/message_panes.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
@@ -168,7 +169,14 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setChildrenCollapsible(false);
     m_body = new QStackedWidget;
-    m_body->addWidget(m_splitter);
+    auto *listAndPanes = new QWidget;
+    m_empty = new EmptyState(u"search"_s, {}, {}, listAndPanes);
+    m_empty->setReplaced({m_splitter});
+    auto *rows = new QVBoxLayout(listAndPanes);
+    rows->setContentsMargins({});
+    rows->addWidget(m_splitter);
+    rows->addWidget(m_empty);
+    m_body->addWidget(listAndPanes);
     layout->addWidget(buildFormArea(), 1);
     buildReports();
     connect(m_splitter, &QSplitter::splitterMoved, this,
@@ -519,7 +527,7 @@ void MessageBrowser::showView()
     setProperty("helpKeyword", QString::fromLatin1(helpHeadings[int(view())]));
 
     m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
-                                                    : m_splitter);
+                                                    : m_splitter->parentWidget());
     m_errorGroups->setGroups({}, {});
     highlightMatches();
     if (const MessageId id = view() == View::List ? m_table->currentMessage() : 0) {
@@ -703,6 +711,7 @@ void MessageBrowser::connectActions()
     QAction *reprocess = m_actions->action(Command::Reprocess);
     auto *button = new QPushButton(reprocess->text().remove(u'&'));
     button->setObjectName(u"reprocess"_s);
+    m_reprocessButton = button;
     button->setToolTip(reprocess->toolTip());
     button->setFocusPolicy(Qt::TabFocus);
     connect(button, &QPushButton::clicked, reprocess, &QAction::trigger);
@@ -1044,6 +1053,10 @@ void MessageBrowser::updateState()
     // A hidden list would pass the focus on to any control of the window.
     if (isEmpty && view() == View::Errors && m_errorGroups->hasFocus())
         m_views->setFocus(Qt::OtherFocusReason);
+    // While the list is reloaded, the page stays as it is.
+    if (!m_model->isLoading() || !m_ranLine.isEmpty() || view() == View::Errors)
+        m_empty->setEmpty(isEmpty && m_ranLine.isEmpty() && view() != View::Errors);
+    m_reprocessButton->setVisible(m_empty->isHidden());
     if (isEmpty)
         showEmpty();
     else if (view() == View::Errors)
@@ -1078,13 +1091,16 @@ void MessageBrowser::showEmpty()
             }))
             m_list->offerPatientSearch();
     } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
-        m_list->showNotice(tr("No messages: message storage is DISABLED for this channel. New "
-                              "messages are counted, but not stored."),
-                           Links::None);
+        m_empty->setText(tr("No messages are stored"),
+                         tr("Message storage is Disabled for this channel. New messages are "
+                            "counted, but not stored."));
     } else {
-        m_list->showNotice(
-            tr("No messages yet. They appear here as soon as the channel receives one."),
-            Links::None);
+        m_empty->setText(tr("No messages"),
+                         m_hasSeveralChannels
+                             ? tr("The messages that channels receive appear here, with each "
+                                  "stage of their way.")
+                             : tr("The messages that this channel receives appear here, with each "
+                                  "stage of their way."));
     }
 
     if (m_loader->isPendingOrFailed())

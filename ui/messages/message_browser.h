@@ -25,6 +25,7 @@ class QTimer;
 
 namespace millrace::ui {
 
+class EmptyState;
 class ErrorGroupsView;
 class FieldColumns;
 class FieldsView;
@@ -231,6 +232,8 @@ private:
     QTimer *m_refreshPause; ///< Limits refreshes to four per second.
     /// Declared last so that it is destroyed first, which waits for running conversions.
     QThreadPool m_conversions;
+    EmptyState *m_empty = nullptr;
+    QWidget *m_reprocessButton = nullptr;
 };
 
 } // namespace millrace::ui

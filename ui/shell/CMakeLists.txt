@@ -59,7 +59,7 @@ millrace_add_module(millrace_ui_shell AUTOMOC COLD
         edits/revision_watch.cpp
         edits/unsaved_edits.cpp
         environment_label.cpp
-        example_links.cpp
+        example_strip.cpp
         file_drops.cpp
         hold_banner.cpp
         keys_page.cpp

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
-#include "ui/common/widgets/popups.h"
-#include "ui/messaging/as4/as4_example.h"
 
 #include "engine/base/literals.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -11,14 +9,19 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/cell_editing.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/focus_target.h"
+#include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/notice_area.h"
+#include "ui/common/widgets/popups.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 #include "ui/editor/problems/problems_panel.h"
 #include "ui/messages/messages_page.h"
+#include "ui/messaging/as4/as4_example.h"
 #include "ui/monitor/alerts/alerts_page.h"
 #include "ui/monitor/alerts/desktop_notifier.h"
 #include "ui/monitor/panels/tail_panel.h"
@@ -40,8 +43,10 @@
 #include "ui/shell/edits/recovery_notices.h"
 #include "ui/shell/edits/unsaved_edits.h"
 #include "ui/shell/environment_label.h"
+#include "ui/shell/example_strip.h"
 #include "ui/shell/file_drops.h"
 #include "ui/shell/help/context_help.h"
+#include "ui/shell/help/help_page.h"
 #include "ui/shell/hold_banner.h"
 #include "ui/shell/locator/locator.h"
 #include "ui/shell/moved_workspace.h"
@@ -198,7 +203,7 @@ MainWindow::MainWindow(const EngineServices &services,
     restoreLayout();
     auto *recovery = new RecoveryNotices(*m_pages, *m_pageRecovery, m_columns->widget(1));
     if (start == Start::Safe
-        || !m_pages->restoreSession(QSettings().value(sessionKey()).toByteArray()))
+        || !m_pages->restoreSession(QSettings().value(workspaceKey(u"session"_s)).toByteArray()))
         showFirstPage();
     currentPageChanged();
     warnOfExpiringCertificates();
@@ -229,12 +234,42 @@ MainWindow::~MainWindow()
 
 void MainWindow::navigateTo(const NavigationTarget &location)
 {
+    const Page *current = m_pages->current();
+    if (location.at<HelpPlace>() && current && current->location().page != PageId::Help)
+        return showHelp(location);
+
     if (m_pages->open(location))
         return;
     m_channels.reload(); // The notification for a new channel may still be pending.
     if (!m_pages->open(location))
         m_dialogs->showFailure(tr("The page can't be opened."),
                                tr("The item is no longer in this workspace."));
+}
+
+void MainWindow::showHelp(const NavigationTarget &topic)
+{
+    if (!m_help) {
+        m_help = new HelpPage(HelpPage::Role::Panel, m_pagesAndHelp);
+        m_help->hide();
+        connect(m_help, &Page::navigationRequested, m_pages, &PageArea::open);
+        connect(m_help, &HelpPage::closeRequested, this, [this] {
+            if (Page *page = m_pages->current(); page && m_help->isAncestorOf(focusWidget()))
+                (focusTarget(page) ? focusTarget(page) : page)->setFocus();
+            m_help->hide();
+        });
+    }
+
+    // It takes a third of the width, but leaves a page its outline if it can.
+    if (m_help->isHidden()) {
+        const int room = m_pagesAndHelp->width();
+        const int wanted = std::max(std::min(room / 3, room - PagePane::widthWithOutline(this) - 1),
+                                    scaled(280, this));
+        m_help->show();
+        m_pagesAndHelp->setSizes({room - wanted - 1, wanted});
+    }
+    m_help->goTo(topic);
+    activateWindow();
+    m_help->setFocus(Qt::OtherFocusReason);
 }
 
 void MainWindow::showWithinScreen()
@@ -278,7 +313,10 @@ void MainWindow::makeCentralWidget()
     m_importQuestion->setObjectName(u"importQuestion"_s);
     m_question = new MessageBar(right);
     m_question->setObjectName(u"question"_s);
-    m_rows = new QSplitter(Qt::Vertical, right);
+    m_pagesAndHelp = new QSplitter(Qt::Horizontal, right);
+    m_pagesAndHelp->setChildrenCollapsible(false);
+    m_rows = new QSplitter(Qt::Vertical, m_pagesAndHelp);
+    m_pagesAndHelp->setStretchFactor(0, 1);
     m_rows->setChildrenCollapsible(false);
     const auto hasUnsavedEdits = [this](const ChannelId &id) { return m_unsaved->affect(id); };
 
@@ -297,7 +335,7 @@ void MainWindow::makeCentralWidget()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(new HoldBanner(m_services, m_undelivered, *m_question, right));
-    layout->addWidget(m_rows, 1);
+    layout->addWidget(m_pagesAndHelp, 1);
     layout->addWidget(NoticeArea::of(*this).createBanners());
 
     m_notice = new MessageBar(right);
@@ -380,7 +418,7 @@ void MainWindow::makeCommands()
                     [this] { navigateTo(contextHelp(m_pages->current())); });
     m_registry->add(u"help.contents"_s,
                     {tr("&Documentation"), {}, {}, tr("Browse and search the documentation")},
-                    [this] { navigateTo(contextHelp(nullptr)); });
+                    [this] { m_pages->open(contextHelp(nullptr)); });
     m_registry->add(u"help.recipes"_s,
                     {tr("How do &I…?"), {}, {}, tr("Show short answers to everyday questions")},
                     [this] { navigateTo({PageId::Help, {}, HelpPlace{u"recipes.md"_s, {}}}); });
@@ -389,50 +427,7 @@ void MainWindow::makeCommands()
                     [this] { navigateTo(StartPage::tutorial()); });
     m_registry->add(u"help.start"_s, {tr("&Start page"), u"star"_s, {}, tr("Show the start page")},
                     [this] { navigateTo(startPageTarget); });
-    const auto addExample = [this](const QString &id, Example example, const QString &title,
-                                   const QString &folder) {
-        m_registry->add(id, {title, {}, {}, tr("Install and start this example")},
-                        [this, example, folder] { m_maker.makeExample(example, folder); });
-    };
-
-    const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
-    addExample(u"help.admissionsExample"_s, Example::Admissions, tr("ADT example"), output);
-    addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), output);
-    addExample(u"help.databaseExample"_s, Example::Database, tr("HL7 to Database example"), output);
-    addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
-    // The example's notice lasts, so its owner is visible only on the pages that it concerns.
-    auto *as4Scope = new QWidget(centralWidget());
-    as4Scope->setFixedSize(0, 0);
-    connect(m_pages, &PageArea::locationChanged, as4Scope, [this, as4Scope] {
-        const Page *page = m_pages->current();
-        as4Scope->setVisible(page && page->location().page == PageId::As4);
-    });
-    auto *as4Bar = new MessageBar(as4Scope);
-    auto *as4Example = new As4Example(m_services, *as4Bar, this);
-    connect(as4Example, &As4Example::navigationRequested, this, &MainWindow::navigateTo);
-    m_registry->add(
-        u"help.as4Example"_s,
-        {tr("AS4 &example"), {}, {}, tr("Send a large file between two local AS4 partners")},
-        [as4Example, as4Scope] {
-            as4Scope->show();
-            as4Example->open();
-        });
-    QAction *removeExamples = m_registry->add(
-        u"help.removeExamples"_s,
-        {tr("Remove the e&xamples…"), {}, {}, tr("Delete the channels of the examples")},
-        [this, as4Bar] {
-            auto *dialog = new RemoveExamplesDialog(m_services, m_documents, this);
-            connect(dialog, &QDialog::accepted, this, [this, as4Bar] {
-                as4Bar->dismiss();
-                m_status->showSuccess(tr("The checked examples were removed."));
-            });
-            dialog->open();
-        });
-    const auto followExamples = [this, removeExamples] {
-        removeExamples->setEnabled(!installedExamples(m_channels.all(), {}).empty());
-    };
-    connect(&m_channels, &ChannelList::listChanged, removeExamples, followExamples);
-    followExamples();
+    makeExampleCommands();
     m_registry->add(u"help.scriptReference"_s,
                     {tr("Script &reference"),
                      u"book"_s,
@@ -458,6 +453,52 @@ void MainWindow::makeCommands()
                              tr("Open the page “%1”").arg(type.title())},
                             [this, page = type.id] { navigateTo({page}); });
     }
+}
+
+void MainWindow::makeExampleCommands()
+{
+    const auto addExample = [this](const QString &id, Example example, const QString &title,
+                                   const QString &folder) {
+        m_registry->add(id, {title, {}, {}, tr("Install and start this example")},
+                        [this, example, folder] { m_maker.makeExample(example, folder); });
+    };
+
+    const QString output = QDir(m_services.dataDir).filePath(u"out"_s);
+    addExample(u"help.admissionsExample"_s, Example::Admissions, tr("ADT example"), output);
+    addExample(u"help.fhirExample"_s, Example::Fhir, tr("HL7 to FHIR example"), output);
+    addExample(u"help.databaseExample"_s, Example::Database, tr("HL7 to Database example"), output);
+    addExample(u"help.brokerExample"_s, Example::Broker, tr("Broker example"), output);
+
+    auto *as4Bar = new MessageBar(centralWidget());
+    auto *as4Example = new As4Example(m_services, *as4Bar, this);
+    connect(as4Example, &As4Example::navigationRequested, this, &MainWindow::navigateTo);
+    m_registry->add(
+        u"help.as4Example"_s,
+        {tr("AS4 &example"), {}, {}, tr("Send a large file between two local AS4 partners")},
+        [as4Example] { as4Example->open(); });
+
+    QAction *removeExamples = m_registry->add(
+        u"help.removeExamples"_s,
+        {tr("Remove the e&xamples…"), {}, {}, tr("Delete the channels of the examples")},
+        [this, as4Bar] {
+            auto *dialog = new RemoveExamplesDialog(m_services, m_documents, this);
+            connect(dialog, &QDialog::accepted, this, [this, as4Bar] {
+                as4Bar->dismiss();
+                m_status->showSuccess(tr("The checked examples were removed."));
+            });
+            dialog->open();
+        });
+    const auto followExamples = [this, removeExamples] {
+        removeExamples->setEnabled(!installedExamples(m_channels.all(), {}).empty());
+    };
+    connect(&m_channels, &ChannelList::listChanged, removeExamples, followExamples);
+    followExamples();
+
+    auto *strip = new ExampleStrip(m_channels, m_maker, *as4Example, workspaceKey(u"example"_s),
+                                   m_pagesAndHelp->parentWidget());
+    static_cast<QBoxLayout *>(strip->parentWidget()->layout())->insertWidget(0, strip);
+    connect(strip, &ExampleStrip::navigationRequested, this, &MainWindow::navigateTo);
+    connect(strip, &ExampleStrip::removalRequested, removeExamples, &QAction::trigger);
 }
 
 void MainWindow::makeViewCommands()
@@ -769,6 +810,10 @@ void MainWindow::connectParts()
         currentTextChanged();
     });
 
+    connect(m_pages, &PageArea::pageAdded, this, [this](Page *page) {
+        for (EmptyState *empty : page->findChildren<EmptyState *>())
+            empty->addLink(tr("Read more"), [this, page] { navigateTo(contextHelp(page)); });
+    });
     connect(m_pages, &PageArea::emptied, this, &MainWindow::showFirstPage);
     connect(m_bottom, &BottomPanel::opened, this, &MainWindow::layOutRows);
     connect(m_rows, &QSplitter::splitterMoved, this,
@@ -855,7 +900,7 @@ void MainWindow::offerIsolation(const PendingImport &import,
                                 const std::function<void()> &importHere)
 {
     // Examples and templates also make channels, so the answer is remembered instead.
-    const QString declinedKey = u"isolationDeclined/"_s + sessionKey().section(u'/', 1);
+    const QString declinedKey = workspaceKey(u"isolationDeclined"_s);
     const bool isInUse = m_attached || QSettings().contains(declinedKey);
     const bool isFirst = m_channels.all().empty() || !isInUse;
     const bool canSwitch = isSignalConnected(
@@ -1098,6 +1143,7 @@ void MainWindow::showAbout()
            "Free software under the GNU General Public License, version 3 or later.")
             .arg(QCoreApplication::applicationVersion(), QLatin1String(qVersion())),
         QMessageBox::Close, this);
+    box->setIconPixmap(programIcon().pixmap(QSize(1, 1) * scaled(64, this), devicePixelRatio()));
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
 }
@@ -1109,11 +1155,12 @@ void MainWindow::focusNextPane(int step)
     const auto targetIn = [outline, notice](QWidget *pane) {
         return pane == outline || pane == notice ? pane : focusTarget(pane);
     };
-    QList<QWidget *> panes;
-    for (QWidget *pane : QWidgetList{m_workspace, outline, m_pages->current(), m_bottom, notice}) {
-        if (pane && pane->isVisible() && targetIn(pane))
-            panes << pane;
-    }
+    QWidgetList panes{m_workspace, outline};
+    if (Page *page = m_pages->current())
+        panes << panesOf(*page);
+    panes << m_bottom << m_help << notice;
+    panes.removeIf([&](QWidget *pane) { return !pane || !pane->isVisible() || !targetIn(pane); });
+
     QWidget *focused = QApplication::focusWidget();
     qsizetype at = step > 0 ? -1 : 0;
     for (qsizetype pane = 0; pane < panes.size(); ++pane) {
@@ -1139,10 +1186,10 @@ void MainWindow::restoreLayout()
     m_bottom->setOpenPane(settings.value(paneKey, -1).toInt());
 }
 
-// Each workspace has a session of its own.
-QString MainWindow::sessionKey() const
+// Returns the key of a preference that each workspace has for itself.
+QString MainWindow::workspaceKey(const QString &group) const
 {
-    return u"session/"_s
+    return group + u'/'
         + QString::fromLatin1(QUrl::toPercentEncoding(QDir(m_localFolder).absolutePath()));
 }
 
@@ -1159,7 +1206,7 @@ void MainWindow::saveLayout()
     settings.setValue(sidebarKey, m_registry->find(u"view.channelList"_s)->isChecked());
     settings.setValue(outlineKey, m_registry->find(u"view.outline"_s)->isChecked());
     settings.setValue(paneKey, m_bottom->openPane());
-    settings.setValue(sessionKey(), m_pages->session());
+    settings.setValue(workspaceKey(u"session"_s), m_pages->session());
 }
 
 void MainWindow::showEvent(QShowEvent *event)
@@ -1186,8 +1233,8 @@ void MainWindow::keyPressEvent(QKeyEvent *event)
         QMainWindow::keyPressEvent(event);
 }
 
-// Qt also calls this when the focused control is hidden or disabled. The next one in its chain is
-// the one that was created next, which may be anywhere in the window.
+// Qt also calls this when the focused control is hidden or disabled. The focus then stays in its
+// page, even if it was the last control there.
 bool MainWindow::focusNextPrevChild(bool next)
 {
     QWidget *left = focusWidget();
@@ -1196,7 +1243,7 @@ bool MainWindow::focusNextPrevChild(bool next)
     while (page && !qobject_cast<Page *>(page))
         page = page->parentWidget();
 
-    const bool hasMoved = QMainWindow::focusNextPrevChild(next);
+    const bool hasMoved = moveFocus(*this, next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     if (!page || !page->isVisible() || page->isAncestorOf(focusWidget()))
         return hasMoved;
 

@@ -29,6 +29,7 @@ class BottomPanel;
 class ChannelDialogs;
 class CommandRegistry;
 class EditCommands;
+class HelpPage;
 class ImportDialogs;
 class Locator;
 class MessageBar;
@@ -62,7 +63,8 @@ public:
                         const QString &localFolder = {}, Start start = Start::Normal);
     ~MainWindow() override;
 
-    /// Opens the page for the target, or shows an error if its subject no longer exists.
+    /// Opens the page for the target, or shows an error if its subject no longer exists. A topic of
+    /// the documentation appears beside the current page, unless that is the page Help.
     void navigateTo(const NavigationTarget &location);
     /// Shows the window, maximized if it has no saved geometry and the screen is small.
     void showWithinScreen();
@@ -113,6 +115,8 @@ private:
     void makeCorners();
     void showChannelList(const QPoint &position);
     void makeCommands();
+    void makeExampleCommands();
+    void showHelp(const NavigationTarget &topic);
     void makePageCommands();
     void makePanels();
     QToolButton *addPanel(QWidget *panel, const QString &id, const QString &title,
@@ -139,7 +143,7 @@ private:
     void restoreLayout();
     void layOutRows();
     void saveLayout();
-    QString sessionKey() const;
+    QString workspaceKey(const QString &group) const;
 
     const EngineServices m_services;
     const std::optional<AttachedEngine> m_attached;
@@ -175,6 +179,8 @@ private:
     PageArea *m_pages = nullptr;
     PageRecovery *m_pageRecovery = nullptr;
     BottomPanel *m_bottom = nullptr;
+    QSplitter *m_pagesAndHelp = nullptr;
+    HelpPage *m_help = nullptr; ///< Beside the pages. It is created when it is first shown.
     UnsavedEdits *m_unsaved = nullptr;
     bool m_isCloseConfirmed = false;
     int m_bottomHeight = 0; ///< The height while it is open.

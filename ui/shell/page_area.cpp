@@ -119,7 +119,8 @@ void PageArea::takeFocus(Page *page)
 {
     if (const QWidget *focus = QApplication::focusWidget(); focus && page->isAncestorOf(focus))
         return;
-    if (QWidget *target = page->focusProxy() ? page->focusProxy() : focusTarget(page))
+    QWidget *main = page->focusProxy();
+    if (QWidget *target = main && main->isVisibleTo(page) ? main : focusTarget(page))
         target->setFocus(Qt::OtherFocusReason);
 }
 

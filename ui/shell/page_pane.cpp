@@ -213,6 +213,11 @@ PagePane::~PagePane()
         page->disconnect(this);
 }
 
+int PagePane::widthWithOutline(const QWidget *widget)
+{
+    return scaled(outlineWidth, widget) + scaled(narrowestPage, widget);
+}
+
 void PagePane::makeTabRow()
 {
     m_tabs->setObjectName(u"pageTabs"_s);
@@ -435,11 +440,6 @@ void PagePane::layOutFrame()
             Q_EMIT channelListRequested(position);
         });
         m_headerRow->addWidget(header);
-        QWidget *before = m_outlineButton;
-        for (QWidget *control : header->findChildren<QWidget *>()) {
-            if (control->focusPolicy() & Qt::TabFocus && !control->isWindow())
-                setTabOrder(std::exchange(before, control), control);
-        }
         m_headers[location.subject] = header;
     }
     for (const auto &[channel, header] : m_headers) {

@@ -33,6 +33,9 @@ public:
     explicit PagePane(const PageContext &context, QWidget *parent = nullptr);
     ~PagePane() override;
 
+    /// Returns the width that a pane needs to show an outline, at the font of `widget`.
+    static int widthWithOutline(const QWidget *widget);
+
     /// Takes ownership of `page`. A channel's first page adds a tab.
     void add(Page *page);
     /// Passes ownership of `page` to the caller, and removes its tab if that becomes empty. The

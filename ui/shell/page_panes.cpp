@@ -6,6 +6,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/notice_area.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/channel/outline_rows.h"
 #include "ui/messages/messages_page.h"
 
@@ -118,7 +119,7 @@ PagePane *PagePanes::makeSide()
 
 PagePane *PagePanes::makeWindow(const QByteArray &geometry)
 {
-    auto *window = new QWidget;
+    auto *window = new TabOrdered<QWidget>;
     window->setObjectName(u"pageWindow"_s);
     window->setFont(font());
     window->setAcceptDrops(true); // For FileDrops.

@@ -2,6 +2,7 @@
 #include "ui/shell/page_rail.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -27,7 +28,7 @@ public:
         setCheckable(true);
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
-        setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Maximum);
     }
 
     QSize sizeHint() const override
@@ -35,6 +36,9 @@ public:
         const int label = QFontMetrics(counterFont(font())).horizontalAdvance(text());
         return {std::max(scaled(63, this), label + scaled(6, this)), scaled(52, this)};
     }
+
+    // On a low screen, or at a large scale, only the icons remain.
+    QSize minimumSizeHint() const override { return {sizeHint().width(), scaled(24, this)}; }
 
     const RailGroup &group;
     PageId page; ///< What a click opens.
@@ -51,13 +55,15 @@ protected:
             painter.fillRect(rect(),
                              tokens[isChecked() ? Token::Selection : Token::QuietSelection]);
         const int side = scaled(16, this);
-        const QRect symbol((width() - side) / 2, scaled(10, this), side, side);
+        const int label = height() >= scaled(36, this) ? side : 0;
+        const QRect symbol((width() - side) / 2, (height() - side - label) / 2, side, side);
         paintIcon(&painter, symbol, QLatin1String(group.iconName), tokens[Token::Text]);
         painter.setFont(counterFont(font()));
         painter.setPen(tokens[Token::Text]);
-        painter.drawText(rect().adjusted(0, symbol.bottom() + scaled(4, this), 0, 0),
-                         Qt::AlignHCenter | Qt::AlignTop, text());
-        if (hasFocus())
+        if (label > 0)
+            painter.drawText(rect().adjusted(0, symbol.bottom() + scaled(4, this), 0, 0),
+                             Qt::AlignHCenter | Qt::AlignTop, text());
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
         if (isModified) {
             const double radius = scaled(7, this) / 2.0;
@@ -81,10 +87,10 @@ PageRail::PageRail(QWidget *parent) : QWidget(parent)
         auto *button = new Button(group, this);
         connect(button, &QAbstractButton::clicked, this,
                 [this, button] { Q_EMIT navigationRequested({button->page}); });
-        layout->addWidget(button);
+        layout->addWidget(button, 1);
         m_buttons << button;
     }
-    layout->addStretch();
+    layout->addStretch(0);
 }
 
 void PageRail::setLocation(const NavigationTarget &location)

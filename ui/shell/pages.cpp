@@ -49,7 +49,6 @@
 #include "ui/monitor/panels/trace/trace_page.h"
 #include "ui/shell/commands/test_commands.h"
 #include "ui/shell/edits/page_editors.h"
-#include "ui/shell/example_links.h"
 #include "ui/shell/help/help_page.h"
 #include "ui/shell/keys_page.h"
 #include "ui/shell/page_area.h"
@@ -112,11 +111,7 @@ Page *makeDashboard(const NavigationTarget &, const PageContext &context, QWidge
                                    parent);
     page->setNewChannelMenu(context.newChannelMenu);
     page->addMap(context.services);
-    auto *links = new ExampleLinks(context.channels, context.maker, page);
-    QObject::connect(links, &ExampleLinks::navigationRequested, page, &Page::navigationRequested);
-    QObject::connect(links, &ExampleLinks::removalRequested, page,
-                     [&registry = context.registry] { registry.run(u"help.removeExamples"_s); });
-    page->addBelowHeader(links);
+    page->setStartPage([context](QWidget *list) { return makeStart({}, context, list); });
 
     QObject::connect(page, &DashboardPage::groupMenuFilled, page, context.fillGroupMenu);
     page->showAttention(context.undelivered.attention());
@@ -181,7 +176,7 @@ Page *makeChannel(const NavigationTarget &location, const PageContext &context, 
 
 Page *makeHelp(const NavigationTarget &, const PageContext &, QWidget *parent)
 {
-    return new HelpPage(parent);
+    return new HelpPage(HelpPage::Role::Page, parent);
 }
 
 Page *makeTests(const NavigationTarget &location, const PageContext &context, QWidget *parent)
@@ -370,7 +365,6 @@ Page *makeBroker(const NavigationTarget &, const PageContext &context, QWidget *
         context.services.broker, context.services.publisher,
         std::bind_front(&ConfigurationService::certificates, &context.services.configuration),
         parent);
-    page->addLink(new PublishLink(context.channels, context.maker, page));
     return page;
 }
 

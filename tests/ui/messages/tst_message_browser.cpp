@@ -83,10 +83,10 @@ void tst_MessageBrowser::initTestCase()
 void tst_MessageBrowser::showsEmptyChannelNotice()
 {
     open();
-    auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
+    auto *text = m_browser->findChild<QLabel *>(u"emptyStateTitle"_s);
     QVERIFY(waitForIdle());
     QVERIFY(text->isVisible());
-    QVERIFY(text->text().startsWith(u"No messages yet"_s));
+    QCOMPARE(text->text(), u"No messages"_s);
     QVERIFY(!m_browser->findChild<QAbstractButton *>(u"emptyAction"_s)->isVisible());
 }
 

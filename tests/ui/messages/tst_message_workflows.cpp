@@ -99,6 +99,7 @@ void tst_MessageWorkflows::init()
     QVERIFY(waitForIdle());
     QVERIFY(waitForExampleLab(m_workspace->engine().messages(), 5));
     find<MessageBar>("notice")->dismiss();
+    find<QAbstractButton>("exampleClose")->click();
     m_window->navigateTo(targetForMessages(exampleChannelId()));
     QVERIFY(waitForIdle());
     m_browser = m_window->findChild<MessageBrowser *>();

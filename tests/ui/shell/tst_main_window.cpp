@@ -16,6 +16,7 @@
 #include "ui/common/document/channel_documents.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/send/send_dialog.h"
 #include "ui/messages/message_actions.h"
 #include "ui/messages/message_browser.h"
@@ -67,6 +68,7 @@ private Q_SLOTS:
     void exampleWithOneClick();
     void exampleQueuesWhileTheLabIsStopped();
     void startPageLeadsToServers();
+    void channelsWithoutChannelsIsTheStartPage();
     void aFailureToStartIsDismissedOnceTheChannelRuns();
     void showsThatASaveIsWaiting();
     void theFhirExampleOpensItsFirstMessage();
@@ -100,6 +102,7 @@ private Q_SLOTS:
     void logIsShown();
     void logFollowsFromItsOpening();
     void panesByKey();
+    void tabFollowsTheReadingOrder();
     void layoutIsRemembered();
     void everythingHasAName();
     void lastTabLeavesAPage();
@@ -237,6 +240,25 @@ void tst_MainWindow::startPageLeadsToServers()
     click(find<QAbstractButton>("startServer"));
     QVERIFY(waitForIdle());
     QCOMPARE(m_window->pages()->current()->location().page, PageId::Servers);
+}
+
+void tst_MainWindow::channelsWithoutChannelsIsTheStartPage()
+{
+    m_window->navigateTo({PageId::Dashboard});
+    const Page *channels = m_window->pages()->current();
+    const auto *list = channels->findChild<QWidget *>(u"dashboardTree"_s);
+    QVERIFY(channels->findChild<StartPage *>()->isVisible() && !list->isVisible());
+
+    const ChannelId id = deployed(u"First"_s);
+    m_window->navigateTo({PageId::Dashboard});
+    QVERIFY(waitForIdle() && list->isVisible());
+    QTRY_VERIFY(!channels->findChild<StartPage *>());
+
+    QVERIFY(await(m_workspace->engine().deployment().apply(ChannelAction::Undeploy, id)));
+    QVERIFY(await(m_workspace->engine().channels().removeChannel(id)));
+    QVERIFY(waitForIdle() && !list->isVisible());
+    click(channels->findChild<QAbstractButton *>(u"startExample"_s));
+    QVERIFY(waitForIdle() && list->isVisible() && channel(u"ADT example"_s));
 }
 
 void tst_MainWindow::exampleWithOneClick()
@@ -1120,6 +1142,17 @@ void tst_MainWindow::logFollowsFromItsOpening()
     QVERIFY(waitForIdle());
     QVERIFY(bar->maximum() > 100);
     QCOMPARE(bar->value(), bar->maximum());
+}
+
+void tst_MainWindow::tabFollowsTheReadingOrder()
+{
+    const QRect header(0, 0, 300, 20), list(0, 20, 100, 200);
+    const QRect upper(100, 20, 200, 100), lower(100, 120, 200, 100);
+    QCOMPARE(readingOrder({lower, list, upper, header}), (QList<qsizetype>{3, 1, 2, 0}));
+
+    // The controls of a row differ in height.
+    const QRect label(0, 5, 50, 10), field(50, 0, 100, 20), below(0, 20, 50, 10);
+    QCOMPARE(readingOrder({below, field, label}), (QList<qsizetype>{2, 1, 0}));
 }
 
 void tst_MainWindow::panesByKey()

@@ -2,6 +2,7 @@
 #include "ui/common/code_editor/problem_strip.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -100,7 +101,7 @@ void ProblemStrip::paintEvent(QPaintEvent *)
 
     draw(m_count, ink);
     draw(m_sentence, tokens[underMouse() ? Token::Accent : Token::Text]);
-    if (hasFocus())
+    if (showsFocus(this))
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 0);
 }
 

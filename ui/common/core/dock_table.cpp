@@ -31,7 +31,6 @@ void setUpDockTable(QTableView *view, QAbstractItemModel *model, const QList<dou
     view->setShowGrid(false);
     view->setSelectionBehavior(QAbstractItemView::SelectRows);
     view->setMouseTracking(true);
-    view->setTabKeyNavigation(false);
     view->setWordWrap(false);
     view->verticalHeader()->hide();
     view->verticalHeader()->setMinimumSectionSize(scaled(20, view));

@@ -50,7 +50,6 @@ SourceMapEditor::SourceMapEditor(QWidget *parent)
     m_map->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_map->verticalHeader()->hide();
     m_map->setWordWrap(false);
-    m_map->setTabKeyNavigation(false);
     connect(m_map, &QTableWidget::itemChanged, this, &SourceMapEditor::sourceMapChanged);
 
     auto *mapHeader = new QHBoxLayout;

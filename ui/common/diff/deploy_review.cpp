@@ -9,9 +9,9 @@
 #include "ui/common/diff/file_differences.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QApplication>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QListWidget>
@@ -52,12 +52,12 @@ std::map<std::pair<ChannelAccess::Kind, QString>, ReviewedTarget> reviewedTarget
     return rows;
 }
 
-class DeployReviewDialog : public QDialog
+class DeployReviewDialog : public Dialog
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::DeployReviewDialog)
 
 public:
-    DeployReviewDialog(const Review &review, QWidget *parent) : QDialog(parent)
+    DeployReviewDialog(const Review &review, QWidget *parent) : Dialog(parent)
     {
         setObjectName(u"deployReview"_s);
         const bool hasImports = review && !review->imports.empty();

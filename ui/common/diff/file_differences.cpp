@@ -6,10 +6,10 @@
 #include "engine/base/when_ready.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QPushButton>
@@ -26,7 +26,7 @@ class FileDifferencesTr
 void askDespiteDifferences(const QStringList &differences, QWidget *parent,
                            const std::function<void()> &proceed)
 {
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setObjectName(u"fileDifferencesDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(FileDifferencesTr::tr("Files for git"));

@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/common/diff/diff_view.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -50,7 +51,7 @@ Result<ImportOutcome> withDeclinedChanges(Result<ImportOutcome> outcome)
 
 ImportReviewDialog::ImportReviewDialog(const QString &fileName,
                                        const std::vector<HeldChange> &changes, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
 {
     setObjectName(u"importReview"_s);
     setWindowTitle(tr("Review changes"));
@@ -129,7 +130,7 @@ void importWithReview(ChannelService &channels, const QString &fileName, const Q
 
 void showMigrationReport(const QStringList &report, QWidget *parent)
 {
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(ImportReviewDialog::tr("Migration report"));
     dialog->resize(scaled(720, dialog), scaled(420, dialog));

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 
 #include <functional>
 
@@ -12,7 +12,7 @@ namespace millrace::ui {
 
 /// Shows the changes that an import held back as differences, and lets the user choose the parts to
 /// apply. None is chosen at first. No operation can fail. UI thread only.
-class ImportReviewDialog : public QDialog
+class ImportReviewDialog : public Dialog
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ImportReviewDialog)
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/common/forms/property_text.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -134,17 +135,6 @@ void FormRow::hideLabel()
     m_field->setToolTip(specText(spec().label));
 }
 
-QWidgetList FormRow::focusOrder() const
-{
-    QWidgetList order;
-    for (QWidget *widget : findChildren<QWidget *>()) {
-        const bool isPopup = widget->window() != window(); // A combo box's list.
-        if (widget->focusPolicy() != Qt::NoFocus && !widget->focusProxy() && !isPopup)
-            order += widget;
-    }
-    return order;
-}
-
 void FormRow::addBelow(QWidget *widget)
 {
     const int column = isCode(spec()) ? 0 : 1;
@@ -270,7 +260,7 @@ void MoreLine::paintEvent(QPaintEvent *)
         painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, shown);
     }
 
-    if (hasFocus())
+    if (showsFocus(this))
         paintFocusRing(&painter, QRect(0, 0, textRect.right() + scaled(4, this), height()),
                        tokens[Token::Accent], 3);
 }
@@ -332,18 +322,6 @@ void FormSection::setLabelWidth(int width)
 void FormSection::unfold()
 {
     m_more->setChecked(true);
-}
-
-QWidgetList FormSection::focusOrder() const
-{
-    QWidgetList order;
-    const auto add = [&order](const FormRow *row) { order += row->focusOrder(); };
-    const auto firstRare = std::find_if(m_rows.begin(), m_rows.end(),
-                                        [this](const FormRow *row) { return isRare(*row); });
-    std::for_each(m_rows.begin(), firstRare, add);
-    order += m_more;
-    std::for_each(firstRare, m_rows.end(), add);
-    return order;
 }
 
 void FormSection::refresh(const PropertyTree &properties)

@@ -44,8 +44,6 @@ public:
     int fieldHint() const;
     void setLabelWidth(int width);
     void hideLabel();
-    /// Returns the focusable widgets.
-    QWidgetList focusOrder() const;
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);
     /// Hands over the line for errors and warnings, to be shown elsewhere. It must live as long as
@@ -124,8 +122,6 @@ public:
     void setLabelWidth(int width);
     /// Expands the rarely used rows.
     void unfold();
-    /// Returns the focusable widgets in visual order.
-    QWidgetList focusOrder() const;
     /// Updates the visibility of the rows and the summary in the MoreLine.
     void refresh(const PropertyTree &properties);
 

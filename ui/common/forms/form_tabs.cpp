@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/common/forms/form_section.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -100,7 +101,7 @@ private:
             line.setRight(title.right() + scaled(6, this));
         if (isCurrent)
             painter.fillRect(line, tokens[Token::Accent]);
-        if (isCurrent && hasFocus())
+        if (isCurrent && showsFocus(this))
             paintFocusRing(&painter, place, tokens[Token::Accent], 4);
     }
 };
@@ -440,24 +441,12 @@ void FormTabs::arrange()
 
 void FormTabs::alignRows()
 {
-    QWidgetList order;
-    for (FormRow *row : m_address) {
+    for (FormRow *row : m_address)
         row->setLabelWidth(isWide() ? row->labelHint() : widestLabelOf(m_address));
-        order << row->focusOrder();
-    }
-    order << m_actions << m_bar;
 
     const int labels = labelWidth();
-    for (FormRow *row : m_readingOrder) {
+    for (FormRow *row : m_readingOrder)
         row->setLabelWidth(labels);
-        order << row->focusOrder();
-    }
-
-    QWidget *previous = m_lead;
-    for (QWidget *widget : std::as_const(order)) {
-        if (widget->focusPolicy() != Qt::NoFocus)
-            setTabOrder(std::exchange(previous, widget), widget);
-    }
 }
 
 QSize FormTabs::minimumSizeHint() const

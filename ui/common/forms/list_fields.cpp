@@ -348,7 +348,6 @@ RowsField::RowsField(PropertySpec fieldSpec, QWidget *parent)
     m_table->verticalHeader()->setMinimumSectionSize(scaled(20, this));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(24, this));
     m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
                              | QAbstractItemView::AnyKeyPressed
                              | QAbstractItemView::SelectedClicked);

@@ -100,7 +100,6 @@ MetaDataColumnsTable::MetaDataColumnsTable(const QString &titleText, QWidget *pa
     m_table->verticalHeader()->setDefaultSectionSize(scaled(24, this));
     m_table->setItemDelegateForColumn(1, new TypeDelegate(m_table));
     m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
                              | QAbstractItemView::AnyKeyPressed

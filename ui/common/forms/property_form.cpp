@@ -432,24 +432,6 @@ bool PropertyForm::fitsTwoColumns() const
     return needed <= available;
 }
 
-// Sets the tab order to the reading order, which differs from the creation order.
-void PropertyForm::chain()
-{
-    std::vector<FormSection *> sections = m_sections;
-    if (m_hasTwoColumns)
-        std::stable_partition(sections.begin(), sections.end(), [](const FormSection *section) {
-            return section->column() == FormColumn::Left;
-        });
-    QWidget *before = nullptr;
-    for (const FormSection *section : sections) {
-        for (QWidget *widget : section->focusOrder()) {
-            if (before)
-                setTabOrder(before, widget);
-            before = widget;
-        }
-    }
-}
-
 int PropertyForm::labelWidth(FormColumn column) const
 {
     int width = scaled(minLabelWidth, this);
@@ -485,7 +467,6 @@ void PropertyForm::arrange()
         column->addStretch(1);
     static_cast<QHBoxLayout *>(layout())->setStretch(1, m_hasTwoColumns ? 1 : 0);
     static_cast<QHBoxLayout *>(layout())->setSpacing(m_hasTwoColumns ? scaled(columnGap, this) : 0);
-    chain();
 }
 
 } // namespace millrace::ui

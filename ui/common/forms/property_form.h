@@ -103,7 +103,6 @@ private:
     void updateVisibility();
     void arrange();
     void refreshTabs();
-    void chain();
     bool fitsTwoColumns() const;
     int labelWidth(FormColumn column) const;
 

@@ -9,10 +9,10 @@
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/widgets/exclusive_choice.h"
 #include "ui/common/widgets/menu_button.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QCoreApplication>
 #include <QDateTimeEdit>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QMenu>
@@ -89,7 +89,7 @@ void nameTheChoice(QPushButton *button, FilterLine *line, const QStringList &key
 
 void askForDates(FilterLine *line)
 {
-    auto *dialog = new QDialog(line->window());
+    auto *dialog = new Dialog(line->window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(FilterPickerTr::tr("Received between"));
     auto *form = new QFormLayout(dialog);

@@ -48,7 +48,7 @@ protected:
 } // namespace
 
 FormDialog::FormDialog(const QString &title, QWidget *parent)
-    : QDialog(parent), m_form(new QGridLayout), m_error(new ErrorLine(this))
+    : Dialog(parent), m_form(new QGridLayout), m_error(new ErrorLine(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);

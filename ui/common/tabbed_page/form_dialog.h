@@ -4,8 +4,7 @@
 #include "engine/base/result.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/workspace/original.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 #include <algorithm>
 #include <functional>
@@ -25,7 +24,7 @@ class ErrorLine;
 
 /// A dialog whose fields edit a value in place, and which closes once a service has accepted it. It
 /// shows the service's error otherwise, and deletes itself when closed. UI thread only.
-class FormDialog : public QDialog
+class FormDialog : public Dialog
 {
     Q_OBJECT
 

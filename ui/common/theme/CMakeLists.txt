@@ -6,7 +6,9 @@ millrace_add_module(millrace_ui_theme AUTOMOC COLD
         Qt6::Svg
     PRIVATE_DEPENDS
         millrace_resources
+        Qt6::DBus
     SOURCES
+        focus.cpp
         fonts.cpp
         icons.cpp
         language.cpp

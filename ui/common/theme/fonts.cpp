@@ -14,6 +14,8 @@ namespace {
 
 constexpr double basePixels = 13;
 constexpr double basePointSize = 9.75; // 13 px at 96 dpi
+// Qt reports up to this size where the desktop sets none. A larger one is the user's choice.
+constexpr double largestDefaultPointSize = 12;
 
 QFont resized(const QFont &base, double designPixels, QFont::Weight weight)
 {
@@ -52,7 +54,8 @@ QFont uiFont()
         const QString family = firstInstalled({u"Inter"_s, u"DejaVu Sans"_s});
         if (!family.isEmpty())
             font.setFamily(family);
-        font.setPointSizeF(basePointSize);
+        if (font.pointSizeF() <= largestDefaultPointSize)
+            font.setPointSizeF(basePointSize);
     }
     return font;
 }

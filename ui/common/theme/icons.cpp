@@ -92,6 +92,23 @@ QIcon icon(const QString &name, Token ink)
     return QIcon(new TintedIconEngine(name, ink));
 }
 
+QIcon programIcon()
+{
+    useResources();
+    QSvgRenderer renderer(
+        QStringLiteral(":/millrace.svg")); // Qt's icon plugin for SVG is optional.
+    QIcon sizes;
+    for (const int side : {16, 32, 48, 64, 128, 256}) {
+        QPixmap image(side, side);
+        image.fill(Qt::transparent);
+        QPainter painter(&image);
+        renderer.render(&painter);
+        painter.end();
+        sizes.addPixmap(image);
+    }
+    return sizes;
+}
+
 void paintIcon(QPainter *painter, const QRect &rect, const QString &name, const QColor &color)
 {
     const int side = std::min(rect.width(), rect.height());

@@ -19,6 +19,8 @@ void useResources();
 /// Returns the icon with the base file name `name`, such as "deploy". `ink` is its color when
 /// enabled.
 QIcon icon(const QString &name, Token ink = Token::Text);
+/// Returns the icon of the program, which has colors of its own.
+QIcon programIcon();
 /// Paints the icon as a square centered in `rect`, which is in logical pixels.
 void paintIcon(QPainter *painter, const QRect &rect, const QString &name, const QColor &color);
 

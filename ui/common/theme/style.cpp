@@ -2,6 +2,7 @@
 #include "ui/common/theme/style.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style_painting.h"
@@ -114,7 +115,10 @@ void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, d
     painter->restore();
 }
 
-Style::Style() : QProxyStyle(QStyleFactory::create(u"Fusion"_s)) {}
+Style::Style() : QProxyStyle(QStyleFactory::create(u"Fusion"_s))
+{
+    new FocusPainter(this);
+}
 
 void Style::polish(QWidget *widget)
 {
@@ -129,8 +133,18 @@ void Style::polish(QWidget *widget)
             widget->setFocusPolicy(Qt::StrongFocus);
         widget->installEventFilter(this);
     }
-    if (auto *view = qobject_cast<QAbstractItemView *>(widget))
+    if (auto *view = qobject_cast<QAbstractItemView *>(widget)) {
         keepScrollBarsFromToggling(view);
+        view->setTabKeyNavigation(false); // In a cell's editor, Tab still opens the next cell.
+    }
+    if (auto *text = qobject_cast<QPlainTextEdit *>(widget))
+        text->setTabChangesFocus(true);
+
+    // Qt makes a button of each icon in a line edit, even of one that only decorates it.
+    const auto *line = qobject_cast<const QLineEdit *>(widget->parentWidget());
+    if (line && qobject_cast<QAbstractButton *>(widget) && widget->accessibleName().isEmpty())
+        widget->setAccessibleName(widget->toolTip().isEmpty() ? line->accessibleName()
+                                                              : widget->toolTip());
 
     // A cell editor takes its accessible name from its view.
     const QWidget *viewport = widget->parentWidget();
@@ -409,10 +423,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_FrameLineEdit: return;
     case PE_FrameFocusRect:
-        // Item views mark the current cell with a thin frame. Other widgets get a focus ring.
-        if (qobject_cast<const QAbstractItemView *>(widget))
-            paintBox(painter, option->rect, {}, tokens[Token::Accent], 0);
-        else
+        if (!qobject_cast<const QAbstractItemView *>(widget) && showsFocus(option))
             paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
         return;
     case PE_IndicatorCheckBox:
@@ -463,10 +474,11 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_Frame: {
         painter->save();
-        // Editable text gets the border of a control.
+        // Editable text and the list of a combo box get the border of a control.
         const bool isEditor = qobject_cast<const QPlainTextEdit *>(widget)
             && !isSet(widget, "readOnly");
-        painter->setPen(tokens[isEditor ? Token::Control : Token::Line]);
+        const bool isPopup = widget && widget->windowType() == Qt::Popup;
+        painter->setPen(tokens[isEditor || isPopup ? Token::Control : Token::Line]);
         painter->drawRect(option->rect.adjusted(0, 0, -1, -1));
         painter->restore();
         return;

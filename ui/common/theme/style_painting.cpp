@@ -2,11 +2,13 @@
 #include "ui/common/theme/style_painting.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
 
+#include <QComboBox>
 #include <QPainter>
 #include <QStyleOption>
 #include <QVariant>
@@ -49,7 +51,7 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
         else if (hovered)
             fill = fill.darker(107);
         paintBox(painter, option->rect, fill, fill);
-        if (hasState(option, QStyle::State_HasFocus))
+        if (showsFocus(option))
             paintFocusRing(painter, option->rect.adjusted(2, 2, -2, -2), tokens[Token::OnAccent],
                            markRadius);
         return;
@@ -60,7 +62,7 @@ void paintPushButton(QPainter *painter, const QStyleOption *option, const QWidge
         : hovered               ? Token::Faint
                                 : Token::Base;
     paintBox(painter, option->rect, tokens[fill], tokens[enabled ? Token::Control : Token::Line]);
-    if (hasState(option, QStyle::State_HasFocus))
+    if (showsFocus(option))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
@@ -72,7 +74,7 @@ void paintToolButton(QPainter *painter, const QStyleOption *option)
         paintBox(painter, option->rect, tokens[Token::QuietSelection], {});
     else if (enabled && hasState(option, QStyle::State_MouseOver))
         paintBox(painter, option->rect, tokens[Token::Faint], {});
-    if (hasState(option, QStyle::State_HasFocus))
+    if (showsFocus(option))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
@@ -82,9 +84,11 @@ void paintField(QPainter *painter, const QStyleOption *option, const QWidget *wi
     const bool enabled = hasState(option, QStyle::State_Enabled);
     paintBox(painter, option->rect, tokens[enabled ? Token::Base : Token::Window],
              tokens[enabled ? Token::Control : Token::Line]);
+    const auto *list = qobject_cast<const QComboBox *>(widget);
+    const bool takesText = !list || list->isEditable();
     if (isSet(widget, "invalid"))
         paintFocusRing(painter, option->rect, tokens[Token::Error], controlRadius);
-    else if (hasState(option, QStyle::State_HasFocus))
+    else if (takesText ? hasState(option, QStyle::State_HasFocus) : showsFocus(option))
         paintFocusRing(painter, option->rect, tokens[Token::Accent], controlRadius);
 }
 
@@ -170,7 +174,7 @@ void paintTab(QPainter *painter, const QStyleOptionTab *tab, const QWidget *widg
                               tokens[Token::Line]);
     }
     painter->fillRect(QRect(rect.right(), rect.top(), 1, rect.height()), tokens[Token::Line]);
-    if (hasState(tab, QStyle::State_HasFocus))
+    if (showsFocus(tab))
         paintFocusRing(painter, rect.adjusted(2, 4, -3, -3), tokens[Token::Accent], markRadius);
 }
 

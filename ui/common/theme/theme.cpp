@@ -6,6 +6,9 @@
 #include "ui/common/theme/style.h"
 
 #include <QApplication>
+#include <QDBusConnection>
+#include <QDBusMessage>
+#include <QDBusVariant>
 #include <QSettings>
 
 namespace millrace::ui {
@@ -36,13 +39,33 @@ ThemeChoice choiceOf(const QString &name)
     return ThemeChoice::System;
 }
 
+// Asks the XDG settings portal, since GNOME's preference does not change the palette.
+bool portalPrefersDark()
+{
+    constexpr int timeoutMs = 300;
+    constexpr uint prefersDark = 1;
+    if (qEnvironmentVariableIsEmpty("DBUS_SESSION_BUS_ADDRESS"))
+        return false; // Connecting would start a bus.
+
+    QDBusMessage request = QDBusMessage::createMethodCall(
+        u"org.freedesktop.portal.Desktop"_s, u"/org/freedesktop/portal/desktop"_s,
+        u"org.freedesktop.portal.Settings"_s, u"Read"_s);
+    request << u"org.freedesktop.appearance"_s << u"color-scheme"_s;
+    QVariant value =
+        QDBusConnection::sessionBus().call(request, QDBus::Block, timeoutMs).arguments().value(0);
+    while (value.metaType() == QMetaType::fromType<QDBusVariant>()) // Portals wrap it twice.
+        value = value.value<QDBusVariant>().variant();
+    return value.toUInt() == prefersDark;
+}
+
 // Qt 6.4 exposes the desktop's color scheme only through the initial palette. That palette is about
 // to be replaced, so cache the result on the application.
 Tokens::Kind systemKind(QApplication &application)
 {
     QVariant isDark = application.property(systemKindProperty);
     if (!isDark.isValid()) {
-        isDark = Tokens::of(application.palette()).kind() == Tokens::Kind::Dark;
+        isDark = Tokens::of(application.palette()).kind() == Tokens::Kind::Dark
+            || portalPrefersDark();
         application.setProperty(systemKindProperty, isDark);
     }
     return isDark.toBool() ? Tokens::Kind::Dark : Tokens::Kind::Light;

@@ -2,6 +2,7 @@
 #include "ui/common/viewer/message_path.h"
 
 #include "ui/common/core/message_text.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/status_chip.h"
@@ -82,7 +83,7 @@ protected:
         painter.setPen(tokens[m_step.status == MessageStatus::Error ? Token::Error : Token::Text]);
         painter.drawText(label, Qt::AlignVCenter | Qt::TextSingleLine,
                          fontMetrics().elidedText(m_step.label, Qt::ElideMiddle, label.width()));
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], radius);
     }
 
@@ -179,7 +180,6 @@ void MessagePath::rebuild()
         if (at == m_buttons.size()) {
             m_buttons.push_back(new Button(this));
             connect(m_buttons[at], &QAbstractButton::clicked, this, [this, at] { choose(at); });
-            setTabOrder(at > 0 ? static_cast<QWidget *>(m_buttons[at - 1]) : m_more, m_buttons[at]);
         }
         const PathStep &step = m_steps[at];
         m_buttons[at]->setStep(step, step.connector == m_shown);

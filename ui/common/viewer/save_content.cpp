@@ -12,10 +12,10 @@
 #include "ui/common/viewer/text/base64_fold.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QMimeDatabase>
@@ -59,7 +59,7 @@ void streamToFile(QPromise<QString> &promise, const Blob &content, const QString
 
 void viewEmbedded(const QByteArray &file, QWidget *parent)
 {
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setObjectName(u"embeddedDocument"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(SaveContentTr::tr("Embedded document"));

@@ -34,6 +34,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         row_menu.cpp
         segmented_switch.cpp
         selection_highlight.cpp
+        tab_order.cpp
         tag_chips.cpp
         text.cpp
         text_tab_bar.cpp

@@ -107,7 +107,6 @@ CodeTableEditor::CodeTableEditor(Purpose purpose, QWidget *parent)
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->verticalHeader()->hide();
     m_table->hideColumn(MeaningColumn);
-    m_table->setTabKeyNavigation(false);
     m_table->setEditTriggers(m_table->editTriggers() | QAbstractItemView::SelectedClicked);
     m_error->setObjectName(u"codeTableError"_s);
     m_error->hide();

@@ -12,6 +12,7 @@
 #include <QBoxLayout>
 #include <QPainter>
 #include <QPushButton>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -75,7 +76,7 @@ EmptyState::EmptyState(const QString &iconName, const QString &title, const QStr
 
     m_button->setObjectName(u"emptyStateButton"_s);
     m_button->setProperty("primary", true);
-    m_button->hide();
+    setButton({}, {});
     connect(m_button, &QPushButton::clicked, this, [this] { m_run(); });
 
     m_links->setSpacing(scaled(24, this));
@@ -126,6 +127,7 @@ void EmptyState::setButton(const QString &text, std::function<void()> run)
     m_run = std::move(run);
     m_button->setText(text);
     m_button->setVisible(!text.isEmpty());
+    m_button->setFocusPolicy(text.isEmpty() ? Qt::NoFocus : Qt::StrongFocus);
 }
 
 void EmptyState::setButton(QAction *command)
@@ -148,6 +150,25 @@ void EmptyState::setReplaced(const QList<QWidget *> &widgets)
     m_replaced = {widgets.begin(), widgets.end()};
 }
 
+void EmptyState::hideDisabledButtonsOf(QWidget *row)
+{
+    for (QToolButton *button : row->findChildren<QToolButton *>()) {
+        const QAction *command = button->defaultAction();
+        if (command && !button->inherits("QLineEditIconButton")) {
+            m_toolButtons << button;
+            connect(command, &QAction::changed, this, &EmptyState::showToolButtons);
+        }
+    }
+}
+
+void EmptyState::showToolButtons()
+{
+    for (QToolButton *button : std::as_const(m_toolButtons)) {
+        const QAction *command = button->defaultAction();
+        button->setVisible(command->isVisible() && (command->isEnabled() || isHidden()));
+    }
+}
+
 void EmptyState::setEmpty(bool isEmpty)
 {
     if (isEmpty == !isHidden())
@@ -161,6 +182,7 @@ void EmptyState::setEmpty(bool isEmpty)
                                     : holdsFocus(this);
 
     setVisible(isEmpty);
+    showToolButtons();
     if (losesFocus && isEmpty && !m_button->isHidden())
         m_button->setFocus();
     for (QWidget *widget : std::as_const(m_replaced)) {

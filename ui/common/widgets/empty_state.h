@@ -10,6 +10,7 @@ class QAction;
 class QHBoxLayout;
 class QLabel;
 class QPushButton;
+class QToolButton;
 
 namespace millrace::ui {
 
@@ -40,9 +41,11 @@ public:
     /// Adds a link below the button, and returns it.
     LinkButton *addLink(const QString &text, const std::function<void()> &run);
 
-    /// Sets what is hidden while this is shown: the list, its details, and the buttons that need a
-    /// selection.
+    /// Sets what is hidden while this is shown: the list first, and then its details.
     void setReplaced(const QList<QWidget *> &widgets);
+    /// Hides the tool buttons in `row` for as long as this is shown and their commands are
+    /// disabled.
+    void hideDisabledButtonsOf(QWidget *row);
     /// Shows either this or the replaced widgets, and moves the focus along.
     void setEmpty(bool isEmpty);
 
@@ -50,6 +53,8 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void showToolButtons();
+
     QWidget *m_badge;
     QLabel *m_title;
     QLabel *m_text;
@@ -57,6 +62,7 @@ private:
     QHBoxLayout *m_links;
     std::function<void()> m_run;
     QList<QPointer<QWidget>> m_replaced;
+    QList<QToolButton *> m_toolButtons;
 };
 
 } // namespace millrace::ui

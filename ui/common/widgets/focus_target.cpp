@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widgets/focus_target.h"
 
+#include "ui/common/widgets/tab_order.h"
+
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QLineEdit>
@@ -15,11 +17,9 @@ QWidget *focusTarget(QWidget *pane)
 {
     if (QWidget *last = pane->focusWidget(); last && last->isVisible() && last->isEnabled())
         return last;
-    for (QWidget *child : pane->findChildren<QWidget *>()) {
-        if (child->isVisible() && child->isEnabled() && child->focusPolicy() & Qt::TabFocus)
-            return child;
-    }
-    return nullptr;
+    if (QWidget *main = pane->focusProxy(); main && main->isVisible() && main->isEnabled())
+        return main;
+    return pane->isVisible() ? tabStops(*pane).value(0) : nullptr;
 }
 
 namespace {

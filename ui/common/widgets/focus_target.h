@@ -10,7 +10,7 @@ class QWidget;
 namespace millrace::ui {
 
 /// Returns the widget to focus when the user enters `pane`: the one that last had the focus, or
-/// else the first control. Returns null if there is none. UI thread only.
+/// else its focus proxy or first control. Returns null if there is none. UI thread only.
 QWidget *focusTarget(QWidget *pane);
 
 /// A widget that may not be able to take what the user has typed into its table. UI thread only.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widgets/link_button.h"
 
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
@@ -43,7 +44,7 @@ void LinkButton::paintEvent(QPaintEvent *)
     painter.setPen(tokens[isEnabled() ? Token::Accent : Token::Disabled]);
     painter.drawText(rect(), Qt::AlignCenter,
                      fontMetrics().elidedText(text(), Qt::ElideRight, width()));
-    if (hasFocus())
+    if (showsFocus(this))
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
 }
 

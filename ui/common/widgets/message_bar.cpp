@@ -176,12 +176,6 @@ void MessageBar::setMessage(Purpose purpose, Kind kind, const QString &lead, con
         button->show();
         m_links << button;
     }
-    QWidget *previous = m_links.value(0, m_expand);
-    for (QAbstractButton *button :
-         m_links.mid(1) + QList<QAbstractButton *>{m_expand, m_more, m_close}) {
-        if (button != previous)
-            setTabOrder(std::exchange(previous, button), button);
-    }
 
     setFocusProxy(m_links.value(0, m_close));
     restyle();

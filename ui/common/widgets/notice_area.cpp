@@ -2,6 +2,7 @@
 #include "ui/common/widgets/notice_area.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/focus_target.h"
 #include "ui/common/widgets/message_bar.h"
@@ -53,12 +54,6 @@ QWidget *createNoticeDetails(const QString &html, const QRect &room, QWidget &wi
     box->setGeometry(room.left(), room.bottom() + 1 - height, width, height);
     box->show();
     return box;
-}
-
-bool isModifierKey(int key)
-{
-    return key == Qt::Key_Shift || key == Qt::Key_Control || key == Qt::Key_Alt
-        || key == Qt::Key_Meta;
 }
 
 bool choosesMenuEntry(const QMenu &menu, const QEvent &event)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widgets/segmented_switch.h"
 
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -64,7 +65,7 @@ protected:
         painter.setFont(isChecked() ? semibold(font()) : font());
         painter.setPen(ink);
         painter.drawText(area, Qt::AlignCenter, text());
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widgets/text_tab_bar.h"
 
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
@@ -50,7 +51,7 @@ void TextTabBar::paintEvent(QPaintEvent *)
         if (!isCurrent)
             continue;
         painter.fillRect(place.adjusted(0, place.height() - 2, 0, 0), tokens[Token::Accent]);
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, place, tokens[Token::Accent], 4);
     }
 }

@@ -36,7 +36,7 @@ bool filterOptions(QTreeWidgetItem &parent, const QString &text)
 
 ActionQuestionDialog::ActionQuestionDialog(const QString &title, const ActionQuestion &question,
                                            QWidget *parent)
-    : QDialog(parent), m_kind(question.kind), m_tree(new QTreeWidget(this))
+    : Dialog(parent), m_kind(question.kind), m_tree(new QTreeWidget(this))
 {
     setWindowTitle(title);
     setMinimumWidth(scaled(480, this));
@@ -59,7 +59,6 @@ ActionQuestionDialog::ActionQuestionDialog(const QString &title, const ActionQue
     layout->addWidget(filter);
     layout->addWidget(m_tree, 1);
     layout->addWidget(buttons);
-    setTabOrder(filter, m_tree);
 
     QPushButton *ok = buttons->button(QDialogButtonBox::Ok);
     const auto updateOk = [this, ok] { ok->setEnabled(!answer().isEmpty()); };

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/config/connector_action.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QTreeWidget;
 class QTreeWidgetItem;
@@ -12,7 +11,7 @@ namespace millrace::ui {
 
 /// Asks the question of a connector action. It can be accepted only once there is an answer, so it
 /// cannot fail. UI thread only.
-class ActionQuestionDialog : public QDialog
+class ActionQuestionDialog : public Dialog
 {
     Q_OBJECT
 

@@ -35,7 +35,7 @@ QSpinBox *makeDaysBox(const QString &name, QWidget *parent)
 
 BulkStorageDialog::BulkStorageDialog(ChannelService &service, const ChannelDocuments &documents,
                                      std::vector<ChannelId> channels, QWidget *parent)
-    : QDialog(parent), m_service(service), m_documents(documents), m_channels(std::move(channels)),
+    : Dialog(parent), m_service(service), m_documents(documents), m_channels(std::move(channels)),
       m_fields(new QWidget(this)), m_mode(new QComboBox(m_fields)),
       m_metadataDays(makeDaysBox(u"bulkMetadataDays"_s, m_fields)),
       m_contentDays(makeDaysBox(u"bulkContentDays"_s, m_fields)),

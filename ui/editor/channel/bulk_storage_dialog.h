@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QComboBox;
 class QProgressBar;
@@ -18,7 +17,7 @@ class MessageBar;
 /// Sets the storage mode and the pruning of several channels, saving one after the other. It skips
 /// and names the channels that have unsaved edits or a queue that the mode does not allow. Closing
 /// it stops the work, and deletes it. UI thread only.
-class BulkStorageDialog : public QDialog
+class BulkStorageDialog : public Dialog
 {
     Q_OBJECT
 

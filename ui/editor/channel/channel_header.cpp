@@ -5,6 +5,7 @@
 #include "ui/common/channel_commands/channel_commands.h"
 #include "ui/common/core/history_target.h"
 #include "ui/common/document/channel_document.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/status_chip.h"
@@ -68,7 +69,7 @@ protected:
         paintIcon(&painter,
                   QRect(room.right() + scaled(4, this), (height() - side) / 2, side, side),
                   u"chevron-down"_s, tokens[Token::Text2]);
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
     }
 
@@ -229,7 +230,6 @@ void ChannelHeader::setSampleChooser(QWidget *chooser)
 {
     m_sampleChooser = chooser;
     m_layout->insertWidget(m_layout->indexOf(m_send), chooser);
-    setTabOrder(m_discard, chooser);
 }
 
 void ChannelHeader::setSampleStatus(QWidget *status)
@@ -239,7 +239,6 @@ void ChannelHeader::setSampleStatus(QWidget *status)
     // With a stretch factor, it is also the first to give way in a narrow header.
     status->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     m_layout->insertWidget(m_layout->indexOf(m_discard) + 2, status, 1);
-    setTabOrder(m_discard, status);
 }
 
 void ChannelHeader::setOrigin(Origin origin)

@@ -40,31 +40,6 @@
 
 namespace millrace::ui {
 
-namespace {
-
-// Qt appends new widgets to the end of the window's tab order. Moves those in `made` to follow
-// `container`, which does not take the focus itself.
-void insertIntoTabOrder(QWidget *container, QWidget *made)
-{
-    QWidgetList inside;
-    QWidget *next = made;
-    do {
-        inside += next;
-        next = next->nextInFocusChain();
-    } while (next != made && made->isAncestorOf(next));
-    container->setFocusPolicy(Qt::TabFocus); // setTabOrder() ignores it otherwise.
-    QWidget *before = container;
-    for (QWidget *widget : std::as_const(inside)) {
-        if (widget->focusPolicy() == Qt::NoFocus || widget->focusProxy())
-            continue; // Not reachable with Tab.
-        QWidget::setTabOrder(before, widget);
-        before = widget;
-    }
-    container->setFocusPolicy(Qt::NoFocus);
-}
-
-} // namespace
-
 ChannelPage::ChannelPage(std::shared_ptr<ChannelDocument> document, MessageService &messageService,
                          ConfigurationService &configurationService, ChannelList &channels,
                          ProblemList &problems, const Place &place, QWidget *parent)
@@ -424,7 +399,6 @@ void ChannelPage::showView(View name)
         disconnect(m_document.get(), &ChannelDocument::changed, this,
                    &ChannelPage::syncWithDocument);
         connect(m_document.get(), &ChannelDocument::changed, this, &ChannelPage::syncWithDocument);
-        insertIntoTabOrder(m_views, view);
     }
 
     m_view = name;

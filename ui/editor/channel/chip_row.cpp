@@ -2,6 +2,7 @@
 #include "ui/editor/channel/chip_row.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -61,7 +62,7 @@ protected:
         paintIcon(&painter,
                   QRect(width() - side - scaled(7, this), (height() - side) / 2, side, side),
                   u"close"_s, tokens[Token::Text2]);
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], radius);
     }
 

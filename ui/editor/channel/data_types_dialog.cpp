@@ -45,7 +45,7 @@ QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDe
 
 DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &channels,
                                  QWidget *parent)
-    : QDialog(parent), m_document(document), m_types(authoring::dataTypes()),
+    : Dialog(parent), m_document(document), m_types(authoring::dataTypes()),
       m_list(new QListWidget(this)), m_form(new PropertyForm(document, channels))
 {
     setObjectName(u"dataTypesDialog"_s);

@@ -4,8 +4,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/model/errors/channel_problem.h"
 #include "ui/common/document/step_edits.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 #include <functional>
 
@@ -24,7 +23,7 @@ QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDe
 
 /// Edits the data types and their properties for all connectors of a channel. Changes apply to the
 /// document immediately and can be undone. One entry can be applied to many. UI thread only.
-class DataTypesDialog : public QDialog
+class DataTypesDialog : public Dialog
 {
     Q_OBJECT
 

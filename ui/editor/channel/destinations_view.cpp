@@ -9,6 +9,7 @@
 #include "ui/common/forms/property_form.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/row_menu.h"
@@ -24,6 +25,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -88,25 +90,19 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
       m_model(new DestinationTableModel(document, channels, this)),
       m_table(new DestinationTable(*m_model)),
       m_pane(new ConnectorPane(document, m_types, channels)), m_channels(channels),
-      m_rows(new QSplitter(Qt::Vertical, this)), m_empty(new QWidget(this)),
+      m_rows(new QSplitter(Qt::Vertical, this)),
+      m_empty(new EmptyState(u"send"_s, tr("No destinations yet"),
+                             tr("This channel receives and stores messages, but does not send them "
+                                "anywhere."),
+                             this)),
       m_addMenu(new SelectByTypingMenu(tr("Add destination"), this))
 {
     makeCommands();
     fillAddMenu();
-    auto *emptyLayout = new QVBoxLayout(m_empty);
-    emptyLayout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
-                                    scaled(16, this));
-    auto *why = new QLabel(tr("This channel has no destinations yet. It receives and stores "
-                              "messages but does not send them."),
-                           m_empty);
-    why->setWordWrap(true);
-    auto *addFirst = new LinkButton(tr("Add a destination"), m_empty);
-    addFirst->setObjectName(u"addDestination"_s);
-    for (LinkButton *add : {addFirst, m_table->addButton()})
-        connect(add, &QAbstractButton::clicked, this, &DestinationsView::chooseNewDestination);
-    emptyLayout->addWidget(why);
-    emptyLayout->addWidget(addFirst);
-    emptyLayout->addStretch();
+    m_empty->setButton(tr("Add a destination"), [this] { chooseNewDestination(); });
+    m_empty->findChild<QPushButton *>()->setObjectName(u"addDestination"_s);
+    connect(m_table->addButton(), &QAbstractButton::clicked, this,
+            &DestinationsView::chooseNewDestination);
 
     m_rows->setChildrenCollapsible(false);
     m_rows->addWidget(m_table);
@@ -157,8 +153,8 @@ DestinationsView::DestinationsView(ChannelDocument &document, const ChannelList 
 
 void DestinationsView::chooseNewDestination()
 {
-    const QWidget *link = m_empty->isHidden() ? m_table->addButton()
-                                              : m_empty->findChild<LinkButton *>();
+    const QWidget *link = m_empty->isHidden() ? static_cast<QWidget *>(m_table->addButton())
+                                              : m_empty->findChild<QPushButton *>();
     const int x = m_empty->isHidden() ? link->width() - m_addMenu->sizeHint().width() : 0;
     m_addMenu->popup(link->mapToGlobal(QPoint(x, link->height())));
 }
@@ -501,7 +497,7 @@ void DestinationsView::update()
     if (m_sent)
         m_sent->setDestination(m_pane->connector());
     const bool isEmpty = m_document.channel().destinations.empty();
-    m_empty->setVisible(isEmpty);
+    m_empty->setEmpty(isEmpty);
     if (m_rows->isHidden() != isEmpty) {
         m_rows->setVisible(!isEmpty);
         layout()->activate();

@@ -18,6 +18,7 @@ namespace millrace::ui {
 
 class DestinationTable;
 class DestinationTableModel;
+class EmptyState;
 class Previews;
 class SentPreview;
 class UndeliveredFeed;
@@ -112,7 +113,7 @@ private:
     SentPreview *m_sent = nullptr;
     const ChannelList &m_channels;
     QSplitter *m_rows;
-    QWidget *m_empty;
+    EmptyState *m_empty;
     QMenu *m_addMenu;
     QList<QAction *> m_commands;
     MetaDataId m_announced = -1; ///< The argument of the last currentChanged().

@@ -2,6 +2,7 @@
 #include "ui/editor/channel/route_node.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -45,7 +46,7 @@ protected:
         painter.setFont(textFont);
         painter.setPen(tokens[m_color]);
         painter.drawText(rect(), Qt::AlignCenter, text());
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], 3);
     }
 
@@ -157,7 +158,7 @@ void RouteNode::paintEvent(QPaintEvent *)
         write(rect().adjusted(m_titleRect.left(), scaled(20, this), -scaled(6, this), -2),
               m_stop.detail, secondaryFont(font()), Token::Text2);
     }
-    if (hasFocus())
+    if (showsFocus(this))
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 4);
 }
 

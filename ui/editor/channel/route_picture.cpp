@@ -177,11 +177,6 @@ void RoutePicture::refresh()
     while (m_nodes.size() < all.size()) {
         auto *node = new RouteNode(widget());
         connect(node, &RouteNode::navigationRequested, this, &RoutePicture::navigationRequested);
-        if (!m_nodes.empty()) {
-            QWidget *previous = m_nodes.back()->links().constLast();
-            for (QWidget *link : node->links())
-                setTabOrder(std::exchange(previous, link), link);
-        }
         m_nodes.push_back(node);
         node->show();
     }

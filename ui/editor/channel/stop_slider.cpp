@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/channel/stop_slider.h"
 
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
@@ -84,7 +85,7 @@ void StopSlider::paintEvent(QPaintEvent *)
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(tokens[Token::Base], 1.5));
     painter.drawEllipse(handle, large, large);
-    if (hasFocus()) {
+    if (showsFocus(this)) {
         painter.setPen(QPen(tokens[Token::Accent], 2));
         painter.drawEllipse(handle, large + 2.5, large + 2.5);
     }

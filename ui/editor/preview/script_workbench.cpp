@@ -10,6 +10,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/caret.h"
 #include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/preview/preview_footer.h"
 #include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"
@@ -94,6 +95,8 @@ ScriptWorkbench::ScriptWorkbench(Previews &previews, const ChannelId &channel, Q
     m_columns->setStretchFactor(0, 1);
     content->show();
     m_pane->hide();
+    markAsPane(*content);
+    markAsPane(*m_pane);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_rows);

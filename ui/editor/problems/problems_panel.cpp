@@ -7,6 +7,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/header_state.h"
 #include "ui/common/widgets/link_button.h"
@@ -98,8 +99,10 @@ ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &comma
       m_filter(new FilterEdit(u"filter"_s, tr("Filter these problems"), this)),
       m_severities(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this)),
       m_check(new QPushButton(tr("Check destinations"), this)), m_view(new QTreeView(this)),
-      m_empty(new QWidget(this)), m_emptyText(new QLabel(m_empty)),
-      m_emptyLink(new LinkButton({}, m_empty))
+      m_noMatch(new QWidget(this)), m_noMatchText(new QLabel(m_noMatch)),
+      m_empty(new EmptyState(u"check"_s, tr("No problems were found"),
+                             tr("Each channel is checked when it is edited, imported or deployed."),
+                             this))
 {
     m_proxy->setSourceModel(m_model);
     auto *layout = new QVBoxLayout(this);
@@ -107,6 +110,8 @@ ProblemsPanel::ProblemsPanel(ProblemList &problems, const ChannelCommands &comma
     layout->setSpacing(0);
     makeHeader();
     makeView();
+    m_empty->setReplaced({m_view});
+    layout->addWidget(m_noMatch);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_empty, 1);
 
@@ -204,27 +209,17 @@ void ProblemsPanel::makeView()
     auto *copy = new QShortcut(QKeySequence::Copy, m_view, nullptr, nullptr, Qt::WidgetShortcut);
     connect(copy, &QShortcut::activated, this, &ProblemsPanel::copySelected);
 
-    m_empty->setBackgroundRole(QPalette::Base);
-    m_empty->setAutoFillBackground(true);
-    m_emptyText->setForegroundRole(QPalette::PlaceholderText);
-    m_emptyLink->setObjectName(u"problemsEmptyLink"_s);
-    auto *row = new QHBoxLayout;
+    m_noMatch->setBackgroundRole(QPalette::Base);
+    m_noMatch->setAutoFillBackground(true);
+    auto *showAll = new LinkButton(tr("Show all"), m_noMatch);
+    showAll->setObjectName(u"problemsShowAll"_s);
+    auto *row = new QHBoxLayout(m_noMatch);
+    row->setContentsMargins(QMargins() + scaled(8, this));
     row->setSpacing(scaled(8, this));
-    row->addWidget(m_emptyText);
-    row->addWidget(m_emptyLink);
+    row->addWidget(m_noMatchText);
+    row->addWidget(showAll);
     row->addStretch();
-    auto *column = new QVBoxLayout(m_empty);
-    const int margin = scaled(12, this);
-    column->setContentsMargins(margin, margin, margin, margin);
-    column->addLayout(row);
-    column->addStretch();
-    connect(m_emptyLink, &QAbstractButton::clicked, this, [this] {
-        if (m_model->rowCount() == 0) {
-            checkDestinations();
-            return;
-        }
-        clearFilters();
-    });
+    connect(showAll, &QAbstractButton::clicked, this, &ProblemsPanel::clearFilters);
 }
 
 void ProblemsPanel::clearFilters()
@@ -349,16 +344,12 @@ void ProblemsPanel::refresh()
                             ? tr("Select a channel to test the connections to its destinations")
                             : tr("Open a test connection to each destination of %1").arg(name));
 
-    const bool isEmpty = m_proxy->rowCount() == 0;
-    const bool isFiltered = m_model->rowCount() > 0;
-    m_emptyText->setText(
-        isFiltered ? tr("No problems match the filter (%1 hidden).").arg(grouped(count.total()))
-                   : tr("No problems were found in the channels."));
-    m_emptyLink->setText(isFiltered ? tr("Show all") : tr("Check destinations of %1").arg(name));
-    m_emptyLink->setAccessibleName(m_emptyLink->text());
-    m_emptyLink->setVisible(isFiltered || m_check->isEnabled());
-    m_empty->setVisible(isEmpty);
-    m_view->setVisible(!isEmpty);
+    const bool hasProblems = m_model->rowCount() > 0;
+    m_noMatchText->setText(
+        tr("No problems match the filter (%1 hidden).").arg(grouped(count.total())));
+    m_noMatch->setVisible(hasProblems && m_proxy->rowCount() == 0);
+    m_empty->setEmpty(!hasProblems);
+    m_check->setVisible(hasProblems || !name.isEmpty());
 }
 
 } // namespace millrace::ui

@@ -12,8 +12,8 @@ class QTreeView;
 namespace millrace::ui {
 
 class ChannelCommands;
+class EmptyState;
 class FilterEdit;
-class LinkButton;
 class ProblemProxy;
 class SegmentedSwitch;
 
@@ -68,9 +68,9 @@ private:
     SegmentedSwitch *m_severities;
     QPushButton *m_check;
     QTreeView *m_view;
-    QWidget *m_empty;
-    QLabel *m_emptyText;
-    LinkButton *m_emptyLink;
+    QWidget *m_noMatch; ///< Says that the filters hide all problems.
+    QLabel *m_noMatchText;
+    EmptyState *m_empty;
 };
 
 } // namespace millrace::ui

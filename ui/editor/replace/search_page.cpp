@@ -5,6 +5,7 @@
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/segmented_switch.h"
@@ -59,6 +60,12 @@ SearchPage::SearchPage(ChannelService &channelService, ConfigurationService &con
     column->addLayout(makeFields());
     m_results = new SearchResults(this);
     column->addWidget(m_results, 1);
+    m_empty = new EmptyState(u"search"_s, tr("Search the workspace"),
+                             tr("Find and replace text in the scripts, steps and settings of all "
+                                "channels. Unsaved edits are included, passwords are not."),
+                             this);
+    m_empty->setReplaced({m_results});
+    column->addWidget(m_empty, 1);
     setFocusProxy(m_term);
 
     m_searchTimer.setSingleShot(true);
@@ -240,13 +247,14 @@ void SearchPage::showHits(std::vector<SearchHit> hits, const QString &error)
     if (!error.isEmpty())
         m_count->setText(tr("Invalid regular expression: %1").arg(error));
     else if (m_term->text().isEmpty())
-        m_count->setText(tr("Unsaved edits are included, passwords are not."));
+        m_count->clear();
     else if (hits.size() > maxHits)
         m_count->setText(tr("Only the first %1 matches are listed.").arg(maxHits));
     else
         m_count->setText(hits.empty() ? tr("No matches") : tr("Matches: %1").arg(hits.size()));
     hits.resize(std::min(hits.size(), maxHits));
     m_replace->setEnabled(!hits.empty());
+    m_empty->setEmpty(m_term->text().isEmpty());
     m_results->setHits(std::move(hits));
     updatePreview();
 }

@@ -14,6 +14,7 @@ class QPushButton;
 
 namespace millrace::ui {
 
+class EmptyState;
 class MessageBar;
 class ScriptEditor;
 class SearchResults;
@@ -79,6 +80,7 @@ private:
     QPushButton *m_replace = nullptr;
     QLabel *m_count = nullptr;
     SearchResults *m_results = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -5,6 +5,7 @@
 #include "ui/common/core/channel_list.h"
 #include "ui/common/document/channel_document.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/pane_header.h"
@@ -75,6 +76,12 @@ ReviewPage::ReviewPage(Previews &previews, const ChannelList &channels, const Ch
     layout->addWidget(buildHeader());
     layout->addWidget(m_bar);
     layout->addWidget(m_view, 1);
+    m_empty = new EmptyState(u"difference"_s, tr("Nothing to review"),
+                             tr("When you edit a deployed channel, or code that it uses, this page "
+                                "shows which of its messages would change."),
+                             this);
+    m_empty->setReplaced({m_view});
+    layout->addWidget(m_empty, 1);
     layout->addWidget(buildFooter());
     if (!channel.isEmpty())
         m_view->addBelowList(buildScope());
@@ -286,6 +293,7 @@ void ReviewPage::ask(Question question)
     m_question = std::move(question);
     m_objections->setText(questionTextOf(m_question->reviews));
     m_footer->show();
+    m_empty->setEmpty(false);
     m_bar->dismiss();
     m_subject->setText(tr("the saved version against the deployed one"));
     m_view->setReviews(m_question->reviews);
@@ -397,6 +405,7 @@ void ReviewPage::showAllChannels()
     }
     setReadChannel(next);
 
+    m_empty->setEmpty(count == 0);
     if (count == 0)
         m_subject->setText(tr("no deployed channel has edits, or uses edited code"));
     else if (next.isEmpty())

@@ -16,6 +16,7 @@ class QToolButton;
 namespace millrace::ui {
 
 class ChannelList;
+class EmptyState;
 class LinkButton;
 class Previews;
 class ReviewView;
@@ -112,6 +113,7 @@ private:
     QAction *m_accept = nullptr;
     QAction *m_discard = nullptr;
     QAction *m_ignore = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

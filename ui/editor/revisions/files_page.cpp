@@ -5,6 +5,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/selection_highlight.h"
@@ -135,6 +136,17 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->addWidget(tools);
     column->addWidget(m_summary);
     column->addWidget(m_issues, 1);
+    m_empty = new EmptyState(
+        u"folder"_s, tr("No folder is linked"),
+        tr("Keep channels, code and tests as plain files for git, in an empty folder or a clone. "
+           "Changes on either side reach the other within seconds, and nothing is deployed.\n\n"
+           "Message templates and the messages of tests are written to the files. Stored messages, "
+           "the configuration map and passwords in settings are not, but the files of mirthSync "
+           "keep their passwords."),
+        this);
+    m_empty->setButton(choose);
+    m_empty->setReplaced({tools, m_summary});
+    column->addWidget(m_empty, 1);
     column->addStretch();
 
     // A shortcut, because the view of the differences would take the key for itself.
@@ -234,16 +246,6 @@ void FilesPage::reload()
     if (!m_status.error.isEmpty()) {
         m_summary->setText(tr("Nothing is synchronized with %1.").arg(folder) + u'\n'
                            + m_status.error);
-    } else if (!isLinked) {
-        m_summary->setText(
-            tr("Link a folder to keep the channels, scripts, code templates and tests as plain "
-               "files, for git or another editor. Changes on either side reach the other within "
-               "seconds, and nothing is deployed.\n\n"
-               "Passwords in settings, the configuration map and stored messages stay in the "
-               "workspace. Message templates and the messages of saved tests are written to the "
-               "files.\n\n"
-               "Choose an empty folder, or a clone of one that Millrace or mirthSync wrote. "
-               "The files of mirthSync keep their passwords."));
     } else {
         m_summary->setText(m_status.issues.empty()
                                ? tr("The workspace and the files in %1 are the same.").arg(folder)
@@ -255,6 +257,7 @@ void FilesPage::reload()
     if (!m_status.omissions.isEmpty())
         m_summary->setText(m_summary->text() + u"\n\n"_s + m_status.omissions.join(u'\n'));
 
+    m_empty->setEmpty(!isLinked && m_status.error.isEmpty());
     m_issues->setVisible(!m_status.issues.empty());
     {
         const QSignalBlocker blocker(m_table);

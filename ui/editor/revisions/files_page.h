@@ -13,6 +13,7 @@ class QTreeWidget;
 namespace millrace::ui {
 
 class ChangesView;
+class EmptyState;
 class MessageBar;
 
 /// The Files page: links the workspace to a folder of plain files, and lets the user decide about
@@ -61,6 +62,7 @@ private:
     QPushButton *m_take = nullptr;
     QPushButton *m_keep = nullptr;
     QPushButton *m_setAside = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

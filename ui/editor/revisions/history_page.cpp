@@ -10,6 +10,7 @@
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/selection_highlight.h"
 #include "ui/common/widgets/tool_command.h"
@@ -100,6 +101,13 @@ HistoryPage::HistoryPage(HistoryService &history, ChannelService &channelService
     column->setSpacing(0);
     column->addWidget(tools);
     column->addWidget(splitter, 1);
+    m_empty = new EmptyState(u"clock"_s, tr("No revisions yet"),
+                             tr("Each save adds a revision, which you can compare with others or "
+                                "go back to."),
+                             this);
+    m_empty->setReplaced({splitter});
+    m_empty->hideDisabledButtonsOf(tools);
+    column->addWidget(m_empty, 1);
     setFocusProxy(m_table);
 
     connect(m_table, &QTreeWidget::currentItemChanged, this, &HistoryPage::showComparison);
@@ -259,6 +267,7 @@ void HistoryPage::loadRevisions()
                   if (subject != m_subject)
                       return;
                   showRevisions(revisions ? *revisions : std::vector<Revision>());
+                  m_empty->setEmpty(revisions && revisions->empty());
                   if (!revisions) {
                       m_changes->showNote(revisions.error().message);
                       m_clear->setEnabled(true);
@@ -373,7 +382,7 @@ void HistoryPage::showComparison()
     m_other->setEnabled(selected);
     m_direction->clear();
     if (!selected)
-        return m_changes->showNote(tr("There are no revisions yet. Each save adds one."));
+        return m_changes->showNote({});
 
     const QString direction = tr("Changes from %1 (−) to %2 (+)");
     qint64 other = m_other->currentData().toLongLong();

@@ -19,6 +19,7 @@ namespace millrace::ui {
 
 class ChangesView;
 class ChannelDocuments;
+class EmptyState;
 class MessageBar;
 class SharedCodeEditors;
 
@@ -86,6 +87,7 @@ private:
     QAction *m_revert = nullptr;
     QAction *m_showMessages = nullptr;
     QAction *m_clear = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -121,7 +121,7 @@ QString risksOfSendingAgain(const ChannelConfig &channel)
 
 SendDialog::SendDialog(ChannelService &channelService, MessageService &messageService,
                        const ChannelList &channels, QWidget *parent)
-    : QDialog(parent), m_channelService(channelService), m_messageService(messageService),
+    : Dialog(parent), m_channelService(channelService), m_messageService(messageService),
       m_channels(channels), m_channel(new QComboBox(this)), m_editor(new QPlainTextEdit(this)),
       m_carriageReturns(new QCheckBox(tr("Send line breaks as CR, as HL7 v2 requires"), this)),
       m_description(new QLabel(this)),

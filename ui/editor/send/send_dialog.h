@@ -5,8 +5,7 @@
 #include "engine/base/latest_request.h"
 #include "ui/common/core/channel_list.h"
 #include "ui/common/widgets/line_ends.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QCheckBox;
 class QComboBox;
@@ -27,7 +26,7 @@ struct PreviewSample;
 /// Loaded content is sent byte for byte unless it is edited. Edited text keeps its line endings
 /// unless the user asks for CR. Content that is not UTF-8 text can be sent but not edited. The
 /// response or error appears in the dialog. UI thread only.
-class SendDialog : public QDialog
+class SendDialog : public Dialog
 {
     Q_OBJECT
 

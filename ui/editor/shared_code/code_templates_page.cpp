@@ -19,7 +19,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/conflict_notice.h"
-#include "ui/common/widgets/link_button.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/pane_header.h"
 #include "ui/common/widgets/popups.h"
@@ -77,10 +77,10 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     setObjectName(u"codeTemplatesPage"_s);
     makeCommands();
     m_pages = new QStackedWidget(this);
-    m_empty = buildEmpty();
     m_libraryForm = new CodeLibraryForm(m_libraries, channels, m_pages);
     m_templateForm = new CodeTemplateForm(m_libraries, m_pages);
-    for (QWidget *page : std::initializer_list<QWidget *>{m_empty, m_libraryForm, m_templateForm})
+    for (QWidget *page :
+         std::initializer_list<QWidget *>{new QWidget, m_libraryForm, m_templateForm})
         m_pages->addWidget(page);
     m_splitter = new QSplitter(this);
     m_splitter->addWidget(buildSide());
@@ -98,6 +98,8 @@ CodeTemplatesPage::CodeTemplatesPage(ChannelService &channelService,
     saveBar->addReviewLink();
     layout->addWidget(saveBar);
     layout->addWidget(m_splitter, 1);
+    m_empty = buildEmpty();
+    layout->addWidget(m_empty, 1);
     setFocusProxy(m_tree);
 
     connect(&m_libraries, &CodeLibraries::changed, this, &CodeTemplatesPage::showLibraries);
@@ -232,23 +234,15 @@ QWidget *CodeTemplatesPage::buildSide()
     return side;
 }
 
-QWidget *CodeTemplatesPage::buildEmpty()
+EmptyState *CodeTemplatesPage::buildEmpty()
 {
-    auto *empty = new QWidget(m_pages);
-    auto *layout = new QVBoxLayout(empty);
-    layout->setContentsMargins(scaled(24, this), scaled(24, this), scaled(24, this),
-                               scaled(24, this));
-    layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(
-        tr("There are no code templates. Use them to share functions between channels."), empty);
-    text->setObjectName(u"codeTemplatesEmpty"_s);
-    text->setWordWrap(true);
-    auto *link = new LinkButton(tr("New library"), empty);
-    link->setObjectName(u"codeTemplatesEmptyNew"_s);
-    connect(link, &LinkButton::clicked, this, &CodeTemplatesPage::newLibrary);
-    layout->addWidget(text);
-    layout->addWidget(link, 0, Qt::AlignLeft);
-    layout->addStretch(1);
+    auto *empty = new EmptyState(u"code"_s, tr("No code templates yet"),
+                                 tr("Code templates are functions that several channels share. "
+                                    "They are kept in libraries."),
+                                 this);
+    empty->setButton(tr("New library"), [this] { newLibrary(); });
+    empty->addLink(tr("Import…"), [this] { chooseImport(); });
+    empty->setReplaced({m_splitter});
     return empty;
 }
 
@@ -279,9 +273,9 @@ void CodeTemplatesPage::showCurrent()
         m_templateForm->setTemplate(id);
     else if (!id.isEmpty())
         m_libraryForm->setLibrary(id);
-    m_pages->setCurrentWidget(id.isEmpty()     ? m_empty
-                                  : isTemplate ? static_cast<QWidget *>(m_templateForm)
-                                               : m_libraryForm);
+    m_empty->setEmpty(m_libraries.all().empty());
+    QWidget *form = isTemplate ? static_cast<QWidget *>(m_templateForm) : m_libraryForm;
+    m_pages->setCurrentWidget(id.isEmpty() ? m_pages->widget(0) : form);
     for (QAction *action : actions()) {
         const QString name = action->objectName();
         if (name == command("duplicate"))

@@ -22,6 +22,7 @@ class ChannelList;
 class CodeLibraryForm;
 class CodeTemplateForm;
 class CodeTemplateTree;
+class EmptyState;
 class MessageBar;
 class Previews;
 class ScriptWorkbench;
@@ -74,7 +75,7 @@ private:
     void writeExport(const QString &path, const Result<QByteArray> &xml);
     void makeCommands();
     QWidget *buildSide();
-    QWidget *buildEmpty();
+    EmptyState *buildEmpty();
     QAction *addCommand(const QString &name, const QString &text, const QString &iconName,
                         void (CodeTemplatesPage::*run)());
     QString currentId() const;
@@ -108,7 +109,7 @@ private:
     QSplitter *m_splitter = nullptr;
     QTreeView *m_tree = nullptr;
     QStackedWidget *m_pages = nullptr;
-    QWidget *m_empty = nullptr;
+    EmptyState *m_empty = nullptr;
     CodeLibraryForm *m_libraryForm = nullptr;
     CodeTemplateForm *m_templateForm = nullptr;
     ScriptWorkbench *m_workbench = nullptr;

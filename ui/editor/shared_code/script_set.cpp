@@ -41,7 +41,6 @@ public:
         const Tokens &tokens = Tokens::of(option.palette);
         const bool isPresent = index.data(ScriptSetModel::HasScriptRole).toBool();
         const bool isWrong = !index.data(ScriptSetModel::ProblemRole).toString().isEmpty();
-        const bool isFocused = option.state & QStyle::State_HasFocus;
         painter->save();
         if (option.state & QStyle::State_Selected)
             painter->fillRect(option.rect, tokens[Token::Selection]);
@@ -74,8 +73,6 @@ public:
         draw(top, name, Token::Text, index.data(Qt::DisplayRole).toString());
         draw(top + nameHeight, small, isWrong ? Token::Error : Token::Text2,
              index.data(ScriptSetModel::SummaryRole).toString());
-        if (isFocused)
-            paintFocusRing(painter, option.rect, tokens[Token::Accent], 0);
         painter->restore();
     }
 };

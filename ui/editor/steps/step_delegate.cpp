@@ -97,10 +97,6 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
     painter->setFont(option.font);
     if (index.column() == TargetColumn && free.width() > scaled(24, font))
         draw(index.data(TargetLabelRole).toString(), Token::Text2, Qt::ElideRight);
-    if (option.state & QStyle::State_HasFocus) {
-        painter->setPen(tokens[Token::Accent]);
-        painter->drawRect(option.rect.adjusted(0, 0, -1, -1));
-    }
 }
 
 // Returns where the results of all rows begin.

@@ -393,7 +393,6 @@ RowsInput::RowsInput(StepField stepField, QWidget *parent)
     headerFont.setPointSizeF(headerFont.pointSizeF());
     m_table->horizontalHeader()->setFont(headerFont);
     m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked
                              | QAbstractItemView::EditKeyPressed
                              | QAbstractItemView::AnyKeyPressed);

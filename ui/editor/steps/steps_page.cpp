@@ -12,6 +12,7 @@
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/pane_header.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 #include "ui/editor/preview/script_workbench.h"
 #include "ui/editor/problems/problem_list.h"
@@ -106,6 +107,8 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
                               this);
     m_steps->setStepCommands(QList{m_table->conditionCommand()} + m_step->commands());
+    for (QWidget *pane : QWidgetList{m_steps, m_step, m_sideTabs})
+        markAsPane(*pane);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);

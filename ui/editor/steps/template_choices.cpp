@@ -10,6 +10,7 @@
 #include "ui/common/hl7/hl7_codes.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/small_rows.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/steps/mapping_table/row_text.h"
 
 #include <QComboBox>
@@ -108,7 +109,7 @@ void setFhirResource(PropertyTree &document, const StepList &list, const QString
 void askForHl7Type(QWidget *parent,
                    const std::function<void(const QString &, const QString &)> &accept)
 {
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setObjectName(u"hl7TypeDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(TemplateChoices::tr("HL7 v2 message"));

@@ -7,6 +7,7 @@
 #include "ui/common/viewer/content_editor.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/column_width.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/segmented_switch.h"
 #include "ui/common/widgets/text.h"
@@ -65,6 +66,14 @@ ListenerPane::ListenerPane(TestPeerService &service, QWidget *parent)
     layout->addLayout(replyRow);
     layout->addLayout(upper, 1);
     layout->addWidget(m_view, 1);
+    m_empty = new EmptyState(u"import"_s, tr("Nothing received yet"),
+                             tr("Start the listener, and send a message to its port."), this);
+    m_empty->setReplaced({m_list, m_view});
+    layout->addWidget(m_empty, 100);
+    const auto showEmpty = [this] { m_empty->setEmpty(m_list->topLevelItemCount() == 0); };
+    connect(m_list->model(), &QAbstractItemModel::rowsInserted, this, showEmpty);
+    connect(m_list->model(), &QAbstractItemModel::modelReset, this, showEmpty);
+    showEmpty();
 
     connect(m_listen, &QAction::triggered, this, &ListenerPane::startOrStop);
     connect(m_button, &QPushButton::clicked, this, &ListenerPane::startOrStop);
@@ -80,6 +89,7 @@ ListenerPane::ListenerPane(TestPeerService &service, QWidget *parent)
 ListenerPane::~ListenerPane()
 {
     m_list->disconnect(this);
+    m_list->model()->disconnect(this);
     if (m_state != State::Stopped)
         m_service.stopListener();
 }

@@ -18,6 +18,7 @@ class QTreeWidgetItem;
 
 namespace millrace::ui {
 
+class EmptyState;
 class ErrorLine;
 class ExchangeView;
 class SegmentedSwitch;
@@ -74,6 +75,7 @@ private:
     QPlainTextEdit *m_replyText;
     QTreeWidget *m_list;
     ExchangeView *m_view;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -115,8 +115,6 @@ QLayout *SenderPane::makeCountRow()
     m_count->setToolTip(tr("If it is more than 1, ${n} in the message becomes 1, 2, 3 and so on"));
     m_connections = makeBox(u"senderConnections"_s, tr("Parallel connections"),
                             TestRequest::maxConnections);
-    setTabOrder(m_method, m_count);
-    setTabOrder(m_count, m_connections);
 
     m_totals = new QLabel(this);
     m_totals->setObjectName(u"senderTotals"_s);

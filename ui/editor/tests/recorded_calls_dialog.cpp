@@ -15,7 +15,7 @@ namespace millrace::ui {
 RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &channel,
                                          const QByteArray &unsaved, PatientText shown,
                                          QWidget *parent)
-    : QDialog(parent), m_service(service), m_channel(channel), m_problem(new MessageBar),
+    : Dialog(parent), m_service(service), m_channel(channel), m_problem(new MessageBar),
       m_text(new ContentEdit(u"recordedCalls"_s, tr("Recorded calls")))
 {
     setObjectName(u"recordedCallsDialog"_s);

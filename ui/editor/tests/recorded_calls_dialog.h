@@ -2,9 +2,8 @@
 #pragma once
 
 #include "engine/api/test_service.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/tests/test_display.h"
-
-#include <QDialog>
 
 class QPushButton;
 
@@ -16,7 +15,7 @@ class ContentEdit;
 /// an answer or write one, and saves them.
 ///
 /// It shows its own errors and deletes itself when it closes. UI thread only.
-class RecordedCallsDialog : public QDialog
+class RecordedCallsDialog : public Dialog
 {
     Q_OBJECT
 

@@ -9,6 +9,7 @@
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/row_menu.h"
 #include "ui/common/widgets/tool_command.h"
@@ -83,6 +84,9 @@ SavedTestsView::SavedTestsView(TestService &service, const ChannelList &channels
     layout->addWidget(columns, 1);
     setFocusProxy(m_list);
     addCommands();
+    m_empty = makeEmptyState();
+    m_empty->setReplaced({columns});
+    layout->addWidget(m_empty, 1);
     connect(m_list, &QTreeWidget::currentItemChanged, this, &SavedTestsView::showCurrent);
     connect(m_list, &QTreeWidget::itemActivated, m_edit, &QAction::trigger);
     connect(m_result, &ResultComparison::currentDifferenceChanged, this,
@@ -287,9 +291,8 @@ void SavedTestsView::showCurrent()
         const ReviewedMessage reviewed = reviewedTest(entry->test, entry->outcome);
         m_result->setMessage(reviewed, m_lookup(currentKey().first), reviewed.effects.front());
         showVerdict(*entry);
-    } else if (m_entries.empty()) {
-        showEmptyState();
     }
+    m_empty->setEmpty(m_entries.empty());
     updateCommands();
 }
 
@@ -330,14 +333,15 @@ void SavedTestsView::showVerdict(const Entry &entry)
     }
 }
 
-void SavedTestsView::showEmptyState()
+EmptyState *SavedTestsView::makeEmptyState()
 {
-    std::vector<MessageBar::Link> links;
-    if (!m_channel.isEmpty())
-        links.push_back({tr("Show messages"), [this] { Q_EMIT messagesRequested(m_channel); }});
-    m_verdict->show(MessageBar::Kind::Info, tr("No tests yet."),
-                    tr("Select a message in the Message Browser and choose Save as test."),
-                    std::move(links));
+    auto *empty = new EmptyState(u"flask"_s, tr("No tests yet"),
+                                 tr("A test keeps a message and what a channel makes of it. Select "
+                                    "a message in the Message Browser, and choose Save as test."),
+                                 this);
+    empty->setButton(tr("Show messages"), [this] { Q_EMIT messagesRequested(m_channel); });
+    empty->hideDisabledButtonsOf(m_tools);
+    return empty;
 }
 
 void SavedTestsView::updateCommands()

@@ -14,6 +14,7 @@ class QLabel;
 namespace millrace::ui {
 
 class ChannelList;
+class EmptyState;
 class TestDialog;
 class ResultComparison;
 
@@ -63,7 +64,7 @@ private:
     void showEntry(const Entry &entry);
     void showCurrent();
     void showVerdict(const Entry &entry);
-    void showEmptyState();
+    EmptyState *makeEmptyState();
     void updateCommands();
     Key currentKey() const;
     const Entry *currentEntry() const;
@@ -112,6 +113,7 @@ private:
     QAction *m_delete = nullptr;
     QAction *m_accept = nullptr;
     QAction *m_ignore = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -34,8 +34,8 @@ QByteArray editableMap(const ValueMap &map)
 
 TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft &draft,
                        PatientText shown, QWidget *parent)
-    : QDialog(parent), m_service(service), m_setup(std::move(setup)), m_shown(shown),
-      m_draft(draft), m_typingPause(new QTimer(this)), m_name(new QLineEdit(draft.test.name)),
+    : Dialog(parent), m_service(service), m_setup(std::move(setup)), m_shown(shown), m_draft(draft),
+      m_typingPause(new QTimer(this)), m_name(new QLineEdit(draft.test.name)),
       m_deidentify(new QCheckBox(tr("&De-identify"))), m_notice(new MessageBar),
       m_problem(new MessageBar), m_input(new ContentEdit(u"testInput"_s, tr("Input"))),
       m_replies(new RepliesForm(m_setup.channel)),

@@ -4,9 +4,8 @@
 #include "engine/api/test_service.h"
 #include "engine/base/latest_request.h"
 #include "engine/model/workspace/original.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/tests/test_display.h"
-
-#include <QDialog>
 
 class QCheckBox;
 class QLineEdit;
@@ -23,7 +22,7 @@ class RepliesForm;
 /// replies, the calls, the clock or the maps change, it runs the channel for new expected results.
 ///
 /// It shows its own errors and deletes itself when it closes. UI thread only.
-class TestDialog : public QDialog
+class TestDialog : public Dialog
 {
     Q_OBJECT
 

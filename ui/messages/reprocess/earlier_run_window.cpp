@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 EarlierRunWindow::EarlierRunWindow(MessageService &service, const MessagePanes &current,
                                    const EarlierRun &run, QWidget *parent)
-    : QDialog(parent), m_panes(new MessagePanes)
+    : Dialog(parent), m_panes(new MessagePanes)
 {
     const Message &message = *current.message();
     setObjectName(u"earlierRun"_s);

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/message/run_record.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 namespace millrace {
 class MessageService;
@@ -16,7 +15,7 @@ class MessagePanes;
 /// Shows what a replaced run of a message had made, in the panes of the Message Browser, where the
 /// user can read and save it. It is not modal, and deletes itself when it is closed. An attachment
 /// that cannot be loaded is reported in its place. UI thread only.
-class EarlierRunWindow : public QDialog
+class EarlierRunWindow : public Dialog
 {
     Q_OBJECT
 

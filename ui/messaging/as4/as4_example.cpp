@@ -90,7 +90,9 @@ void As4Example::open()
         m_steps.clear(); // The user can cancel a review, and then nothing follows.
         deploy([this, isNew] {
             Q_EMIT navigationRequested({PageId::As4, {}, TabPlace{AdminTabId::Transfers}});
-            showNotice();
+            m_bar.show(MessageBar::Kind::Good, tr("The AS4 example is running."),
+                       tr("A hospital sends files to an archive."));
+            Q_EMIT opened();
             if (isNew)
                 sendFile();
         });
@@ -163,31 +165,10 @@ void As4Example::switchReceiver(ChannelAction action)
                          this,
                          m_services.deployment.apply(action, example::receiverId, acceptedQueues),
                          [this](const Result<void> &switched) {
-                             if (switched)
-                                 showNotice();
-                             else
+                             if (!switched)
                                  m_bar.show(MessageBar::Kind::Error, switched.error().message);
                          });
                  });
-}
-
-void As4Example::showNotice()
-{
-    const bool receives = std::ranges::any_of(
-        m_services.channels.snapshots(), [](const ChannelSnapshot &channel) {
-            return channel.id == example::receiverId && channel.state == ChannelState::Started;
-        });
-    const MessageBar::Link send{tr("Send a file"), [this] { sendFile(); }};
-    if (receives)
-        m_bar.showState(
-            MessageBar::Kind::Good, tr("The AS4 example is running."),
-            tr("A hospital sends files to an archive."),
-            {send, {tr("Stop the archive"), [this] { switchReceiver(ChannelAction::Stop); }}});
-    else
-        m_bar.showState(
-            MessageBar::Kind::Info, tr("The archive is stopped."),
-            tr("Send a file to watch the retries."),
-            {send, {tr("Start the archive"), [this] { switchReceiver(ChannelAction::Start); }}});
 }
 
 } // namespace millrace::ui

@@ -28,8 +28,14 @@ public:
     void open();
     /// Returns the folder that holds the folders "outbox" and "inbox".
     QString folder() const;
+    /// Puts a file into the outbox.
+    void sendFile();
+    /// Starts or stops the channel of the archive.
+    void switchReceiver(ChannelAction action);
 
 Q_SIGNALS:
+    /// Emitted when open() has succeeded.
+    void opened();
     /// Asks to show the transfers. Emitted when open() has succeeded.
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
@@ -41,9 +47,6 @@ private:
     void addListener(const ChannelId &id, const std::function<QByteArray(int)> &xml);
     void addConfiguration(const as4::Configuration &existing);
     void deploy(const std::function<void()> &next);
-    void sendFile();
-    void switchReceiver(ChannelAction action);
-    void showNotice();
 
     const EngineServices m_services;
     MessageBar &m_bar;

@@ -76,11 +76,6 @@ void BrokerPage::addControls()
     connect(m_switch, &QAction::triggered, this, &BrokerPage::switchState);
 }
 
-void BrokerPage::addLink(QWidget *link)
-{
-    commandRow()->insertWidget(commandRow()->indexOf(m_state), link);
-}
-
 void BrokerPage::showState()
 {
     const broker::Status &status = m_feed->status();

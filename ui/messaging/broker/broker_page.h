@@ -36,9 +36,6 @@ public:
     QString iconName() const override;
     QString helpKeyword() const override;
 
-    /// Adds `link` beside the button that switches the broker, and takes ownership of it.
-    void addLink(QWidget *link);
-
 private:
     BrokerContext context() const;
     void addControls();

@@ -53,9 +53,6 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
         connect(time, &QTimeEdit::timeChanged, this, [this, time] { report(time); });
     }
     connect(m_quietWeekends, &QCheckBox::toggled, this, [this] { report(m_quietWeekends); });
-    setTabOrder(m_limits.back().first, m_quietFrom);
-    setTabOrder(m_quietFrom, m_quietUntil);
-    setTabOrder(m_quietUntil, m_quietWeekends);
 }
 
 void AlertConditionsForm::addLimit(QGridLayout *layout, const QString &name, const QString &label,

@@ -12,6 +12,7 @@
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/conflict_notice.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/row_menu.h"
@@ -24,7 +25,6 @@
 #include <QBoxLayout>
 #include <QFileDialog>
 #include <QHeaderView>
-#include <QLabel>
 #include <QScrollArea>
 #include <QSplitter>
 #include <QTimer>
@@ -60,12 +60,13 @@ AlertsPage::AlertsPage(ConfigurationService &configuration, MonitorService &moni
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({scaled(240, this), scaled(780, this)});
-    m_empty = new QLabel(tr("There are no alerts. An alert sends an email, or a message to a "
-                            "channel, when an error occurs or a limit is exceeded."),
-                         this);
-    m_empty->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-    m_empty->setWordWrap(true);
-    m_empty->setMargin(scaled(12, this));
+    m_empty = new EmptyState(u"bell"_s, tr("No alerts yet"),
+                             tr("An alert sends an email, or a message to a channel, when an error "
+                                "occurs or a limit is exceeded."),
+                             this);
+    m_empty->setButton(tr("New alert"), [this] { addAlert(); });
+    m_empty->setReplaced({m_splitter});
+    m_empty->hideDisabledButtonsOf(toolBar);
     m_bar = new MessageBar(this);
     m_bar->setObjectName(u"alertsBar"_s);
     auto *layout = new QVBoxLayout(this);
@@ -284,8 +285,7 @@ void AlertsPage::showAlerts(const QString &idToSelect)
         m_list->setCurrentItem(m_list->topLevelItem(current));
     }
 
-    m_splitter->setVisible(!alerts.empty());
-    m_empty->setVisible(alerts.empty());
+    m_empty->setEmpty(alerts.empty());
     for (QAction *action : {m_remove, m_export, m_exportAll})
         action->setEnabled(!alerts.empty());
     showSelection();

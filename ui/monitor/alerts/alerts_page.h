@@ -5,7 +5,6 @@
 #include "engine/api/monitor_service.h"
 #include "ui/common/core/page.h"
 
-class QLabel;
 class QSplitter;
 class QTreeWidget;
 
@@ -14,6 +13,7 @@ namespace millrace::ui {
 class AlertEdits;
 class AlertForm;
 class ChannelList;
+class EmptyState;
 class MessageBar;
 
 /// The page "alerts", which lists and edits the workspace's alerts.
@@ -70,7 +70,7 @@ private:
     QSplitter *m_splitter = nullptr;
     QTreeWidget *m_list = nullptr;
     AlertForm *m_form = nullptr;
-    QLabel *m_empty = nullptr;
+    EmptyState *m_empty = nullptr;
     MessageBar *m_bar = nullptr;
     QAction *m_remove = nullptr;
     QAction *m_export = nullptr;

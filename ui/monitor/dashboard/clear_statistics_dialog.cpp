@@ -14,7 +14,7 @@
 namespace millrace::ui {
 
 ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
-    : QDialog(parent), m_lifetime(new QCheckBox(tr("Include lifetime statistics"), this))
+    : Dialog(parent), m_lifetime(new QCheckBox(tr("Include lifetime statistics"), this))
 {
     setObjectName(u"clearStatistics"_s);
     setWindowTitle(tr("Clear statistics"));

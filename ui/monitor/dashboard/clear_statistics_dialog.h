@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/monitoring/statistics.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 #include <map>
 
@@ -14,7 +13,7 @@ namespace millrace::ui {
 
 /// Asks which statistics to reset. It cannot be accepted with nothing selected, and leaves the
 /// clearing to the caller. UI thread only.
-class ClearStatisticsDialog : public QDialog
+class ClearStatisticsDialog : public Dialog
 {
     Q_OBJECT
 

@@ -98,8 +98,8 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
       m_model(new DashboardModel(channels, *m_history, this)), m_proxy(new DashboardProxy(this)),
       m_filter(new FilterEdit(u"filter"_s, tr("Name, tag, receiver, port…"), this)),
       m_attention(new AttentionList(channels, commands, this)), m_room(new QWidget(this)),
-      m_view(new DashboardView(m_room)), m_empty(new QWidget(this)),
-      m_emptyText(new QLabel(m_empty)), m_emptyLink(new LinkButton({}, m_empty))
+      m_view(new DashboardView(m_room)), m_noMatch(new QWidget(this)),
+      m_noMatchText(new QLabel(m_noMatch))
 {
     m_proxy->setSourceModel(m_model);
     m_proxy->setSortRole(DashboardModel::SortRole);
@@ -108,15 +108,16 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
     makeChartPane();
     connectView();
 
-    auto *emptyLayout = new QHBoxLayout(m_empty);
-    emptyLayout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
-                                    scaled(12, this));
-    emptyLayout->setSpacing(scaled(4, this));
-    emptyLayout->addWidget(m_emptyText, 0, Qt::AlignTop);
-    emptyLayout->addWidget(m_emptyLink, 0, Qt::AlignTop);
-    emptyLayout->addStretch();
-    m_empty->setBackgroundRole(QPalette::Base);
-    m_empty->setAutoFillBackground(true);
+    auto *clear = new LinkButton(tr("Clear"), m_noMatch);
+    connect(clear, &LinkButton::clicked, m_filter, &QLineEdit::clear);
+    auto *noMatchLayout = new QHBoxLayout(m_noMatch);
+    noMatchLayout->setContentsMargins(QMargins() + scaled(12, this));
+    noMatchLayout->setSpacing(scaled(4, this));
+    noMatchLayout->addWidget(m_noMatchText);
+    noMatchLayout->addWidget(clear);
+    noMatchLayout->addStretch();
+    m_noMatch->setBackgroundRole(QPalette::Base);
+    m_noMatch->setAutoFillBackground(true);
 
     auto *roomLayout = new QVBoxLayout(m_room);
     roomLayout->setContentsMargins(0, 0, 0, 0);
@@ -126,18 +127,12 @@ DashboardPage::DashboardPage(const ChannelList &channels, MonitorService &monito
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeHeader());
+    layout->addWidget(m_header = makeHeader());
     layout->addWidget(m_attention);
-    layout->addWidget(m_empty);
+    layout->addWidget(m_noMatch);
     layout->addWidget(m_room, 1);
     layout->addWidget(m_chartPane);
 
-    connect(m_emptyLink, &LinkButton::clicked, this, [this] {
-        if (m_filter->text().isEmpty())
-            Q_EMIT importRequested();
-        else
-            m_filter->clear();
-    });
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setFilterText(text);
         expandGroups();
@@ -164,11 +159,6 @@ DashboardPage::~DashboardPage()
 QTreeView *DashboardPage::view() const
 {
     return m_view;
-}
-
-void DashboardPage::addBelowHeader(QWidget *widget)
-{
-    static_cast<QBoxLayout *>(layout())->insertWidget(1, widget);
 }
 
 void DashboardPage::addMap(const EngineServices &services)
@@ -249,6 +239,12 @@ bool DashboardPage::eventFilter(QObject *watched, QEvent *event)
     if (watched == m_room && event->type() == QEvent::Resize)
         shareRoom();
     return Page::eventFilter(watched, event);
+}
+
+void DashboardPage::setStartPage(std::function<Page *(QWidget *)> make)
+{
+    m_makeStartPage = std::move(make);
+    showEmptyState();
 }
 
 void DashboardPage::setNewChannelMenu(QMenu *menu)
@@ -503,7 +499,8 @@ void DashboardPage::goTo(const NavigationTarget &location)
         selectChannel(m_commands.selection().front());
     }
     selectionChanged(); // The filter may hide that channel.
-    m_view->setFocus(Qt::OtherFocusReason);
+    if (!m_startPage)
+        m_view->setFocus(Qt::OtherFocusReason);
 }
 
 QString DashboardPage::title() const
@@ -639,19 +636,31 @@ void DashboardPage::showAttention(const Attention &attention)
 
 void DashboardPage::showEmptyState()
 {
-    const bool filtered = !m_filter->text().isEmpty();
     const qint64 total = qint64(m_channels.all().size());
-    m_empty->setVisible(m_proxy->rowCount() == 0 || total == 0);
-    const bool hasRows = m_proxy->rowCount() > 0 || total > 0;
-    m_room->setVisible(hasRows);
-    m_empty->setSizePolicy(QSizePolicy::Preferred,
-                           hasRows ? QSizePolicy::Maximum : QSizePolicy::Expanding);
-    m_emptyText->setText(filtered ? tr("No channel matches: all %1 are hidden by “%2”.")
-                                        .arg(grouped(total), m_filter->text())
-                                  : tr("No channels yet."));
-    m_emptyLink->setText(filtered ? tr("Clear") : tr("Import channels…"));
-    m_emptyLink->setAccessibleName(m_emptyLink->text());
-    m_emptyLink->updateGeometry();
+    m_noMatch->setVisible(m_proxy->rowCount() == 0 && total > 0);
+    m_noMatchText->setText(
+        tr("No channel matches: all %1 are hidden by “%2”.").arg(grouped(total), m_filter->text()));
+
+    const bool showsStartPage = total == 0 && m_makeStartPage;
+    if (showsStartPage == (m_startPage != nullptr))
+        return;
+
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
+    m_header->setVisible(!showsStartPage);
+    m_room->setVisible(!showsStartPage);
+    if (showsStartPage) {
+        m_startPage = m_makeStartPage(this);
+        m_filter->clear();
+        m_chartPane->hide();
+        static_cast<QBoxLayout *>(layout())->addWidget(m_startPage, 1);
+        connect(m_startPage, &Page::navigationRequested, this, &Page::navigationRequested);
+        return;
+    }
+
+    if (hadFocus)
+        m_view->setFocus(Qt::OtherFocusReason);
+    m_startPage->hide();
+    std::exchange(m_startPage, nullptr)->deleteLater();
 }
 
 // Expands the groups that the user has not collapsed, or all groups while filtering.

@@ -7,6 +7,8 @@
 
 #include <QModelIndex>
 
+#include <functional>
+
 class QLabel;
 class QPushButton;
 class QTreeView;
@@ -24,7 +26,6 @@ class DashboardModel;
 class DashboardProxy;
 class DashboardView;
 class FilterEdit;
-class LinkButton;
 class MapView;
 class PaneHeader;
 class VolumeChart;
@@ -57,10 +58,10 @@ public:
     /// Adds the map, which fills the room below a short list, and the switch that gives it the
     /// whole page. The services must outlive this object.
     void addMap(const EngineServices &services);
+    /// Sets what makes the page that takes the place of the list while there are no channels.
+    void setStartPage(std::function<Page *(QWidget *parent)> make);
     /// Sets the menu of the button New channel.
     void setNewChannelMenu(QMenu *menu);
-    /// Inserts `widget`, a child of this page, above everything whose height can change.
-    void addBelowHeader(QWidget *widget);
     void showAttention(const Attention &attention);
 
 Q_SIGNALS:
@@ -99,15 +100,17 @@ private:
     DashboardModel *m_model;
     DashboardProxy *m_proxy;
     QPushButton *m_new = nullptr;
+    QWidget *m_header = nullptr;
     FilterEdit *m_filter;
     AttentionList *m_attention;
     QWidget *m_room; ///< Holds m_view and m_map.
     DashboardView *m_view;
     MapView *m_map = nullptr; ///< Takes the place of m_view if m_showsMap.
     bool m_showsMap = false;
-    QWidget *m_empty;
-    QLabel *m_emptyText;
-    LinkButton *m_emptyLink;
+    QWidget *m_noMatch; ///< Says that the filter hides all channels.
+    QLabel *m_noMatchText;
+    std::function<Page *(QWidget *)> m_makeStartPage;
+    Page *m_startPage = nullptr; ///< Exists only while there are no channels.
     QWidget *m_chartPane = nullptr; ///< Shows the current row of m_view.
     PaneHeader *m_chartHeader = nullptr;
     VolumeChart *m_chart = nullptr;

@@ -13,7 +13,7 @@
 namespace millrace::ui {
 
 BadFrameDialog::BadFrameDialog(const QString &reason, const ByteExcerpt &bytes, QWidget *parent)
-    : QDialog(parent)
+    : Dialog(parent)
 {
     setObjectName(u"badFrameDialog"_s);
     setWindowTitle(tr("Received bytes"));

@@ -2,13 +2,12 @@
 #pragma once
 
 #include "engine/model/monitoring/channel_state.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 namespace millrace::ui {
 
 /// Shows the received bytes that a connection failure is about. It cannot fail. UI thread only.
-class BadFrameDialog : public QDialog
+class BadFrameDialog : public Dialog
 {
     Q_OBJECT
 

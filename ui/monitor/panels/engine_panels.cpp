@@ -35,7 +35,9 @@ MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService 
                      const ChannelList &channels, QWidget *parent)
     : StatePanel({u"maps"_s,
                   tr("Maps"),
-                  tr("The global maps and the configuration map are empty."),
+                  {u"braces"_s, tr("The maps are empty"),
+                   tr("What scripts put into the global map or a global channel map appears here, "
+                      "with the configuration map.")},
                   {tr("Map"), tr("Key"), tr("Type"), tr("Value")},
                   {200, 200, 80}},
                  parent),
@@ -127,7 +129,8 @@ ThreadsPanel::ThreadsPanel(MonitorService &monitorService, const ChannelList &ch
                            QWidget *parent)
     : StatePanel({u"threads"_s,
                   tr("Threads"),
-                  tr("No channel is deployed."),
+                  {u"lines"_s, tr("No channel is deployed"),
+                   tr("This page shows what each thread of a deployed channel is doing.")},
                   {tr("Channel"), tr("Connector"), tr("Message"), tr("Duration"), tr("Activity"),
                    tr("Thread")},
                   {230, 140, 90, 90, 310},

@@ -161,7 +161,6 @@ void EventsPage::makeTable()
     m_table->setItemDelegate(new TextDelegate(m_table));
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->verticalHeader()->setMinimumSectionSize(scaled(26, this));

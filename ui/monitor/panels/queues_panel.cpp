@@ -76,7 +76,9 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
                          QWidget *parent)
     : StatePanel({u"queues"_s,
                   tr("Queues"),
-                  tr("No messages are queued."),
+                  {u"stack"_s, tr("No messages are queued"),
+                   tr("Messages that wait for a receiver appear here, with their attempts and the "
+                      "last error.")},
                   {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message"),
                    tr("Attempts"), tr("Next attempt"), tr("Last error")},
                   {240, 130, 64, 64, 64, 64, 96},

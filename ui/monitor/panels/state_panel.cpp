@@ -5,6 +5,7 @@
 #include "ui/common/core/dock_table.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 
 #include <QHBoxLayout>
@@ -22,11 +23,12 @@ constexpr int readMillis = 1000;
 } // namespace
 
 StatePanel::StatePanel(const Form &form, QWidget *parent)
-    : QWidget(parent), m_settingsKey(form.name + u"/header2"_s), m_emptyText(form.empty),
-      m_link(form.link), m_model(new StateModel(form.columns, form.numbers, form.link, this)),
+    : QWidget(parent), m_settingsKey(form.name + u"/header2"_s), m_link(form.link),
+      m_model(new StateModel(form.columns, form.numbers, form.link, this)),
       m_proxy(new QSortFilterProxyModel(this)),
       m_filter(new FilterEdit(u"filter"_s, tr("Filter rows"), this)), m_body(new QWidget(this)),
-      m_view(new QTableView(m_body)), m_empty(makeDockNotice(this))
+      m_view(new QTableView(m_body)), m_noMatch(makeDockNotice(this)),
+      m_empty(new EmptyState(form.empty.iconName, form.empty.title, form.empty.text, this))
 {
     setObjectName(form.name + u"Panel"_s);
     m_proxy->setSourceModel(m_model);
@@ -45,7 +47,8 @@ StatePanel::StatePanel(const Form &form, QWidget *parent)
         connect(link, &CountDelegate::activated, this, &StatePanel::open);
     }
 
-    m_head = new QHBoxLayout;
+    auto *head = new QWidget(this);
+    m_head = new QHBoxLayout(head);
     m_head->setContentsMargins(scaled(8, this), scaled(4, this), scaled(8, this), scaled(4, this));
     m_head->addWidget(m_filter, 1);
     m_head->addStretch(1);
@@ -56,9 +59,11 @@ StatePanel::StatePanel(const Form &form, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(m_head);
+    layout->addWidget(head);
     layout->addWidget(m_body, 1);
+    layout->addWidget(m_noMatch, 1);
     layout->addWidget(m_empty, 1);
+    m_empty->setReplaced({m_body, head});
 
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_proxy->setFilterFixedString(text);
@@ -66,7 +71,7 @@ StatePanel::StatePanel(const Form &form, QWidget *parent)
     });
     connect(m_view, &QTableView::activated, this, &StatePanel::open);
     connect(&m_timer, &QTimer::timeout, this, [this] { read(); });
-    showEmptyState();
+    m_noMatch->hide();
 }
 
 StatePanel::~StatePanel()
@@ -95,10 +100,11 @@ void StatePanel::open(const QModelIndex &index)
 
 void StatePanel::showEmptyState()
 {
-    const bool isEmpty = m_proxy->rowCount() == 0;
-    m_empty->setText(m_model->rowCount() == 0 ? m_emptyText : allHiddenText(m_model->rowCount()));
-    m_empty->setVisible(isEmpty);
-    m_body->setVisible(!isEmpty);
+    const int count = m_model->rowCount();
+    m_empty->setEmpty(count == 0);
+    m_noMatch->setText(allHiddenText(count));
+    m_noMatch->setVisible(count > 0 && m_proxy->rowCount() == 0);
+    m_body->setVisible(m_proxy->rowCount() > 0);
 }
 
 void StatePanel::showEvent(QShowEvent *event)

@@ -18,6 +18,7 @@ class QTableView;
 
 namespace millrace::ui {
 
+class EmptyState;
 class FilterEdit;
 
 /// The base class of tool panes that show current engine state in a filterable table. It calls
@@ -30,12 +31,19 @@ class StatePanel : public QWidget
     Q_OBJECT
 
 public:
+    /// What the EmptyState says while there are no rows.
+    struct EmptyText
+    {
+        QString iconName;
+        QString title;
+        QString text;
+    };
     /// The pane's labels and columns. See StateModel for `numbers` and `link`.
     struct Form
     {
         QString name; ///< The prefix of object names and settings keys.
         QString title; ///< The accessible name.
-        QString empty; ///< The placeholder shown when there are no rows.
+        EmptyText empty;
         QStringList columns;
         QList<double> widths; ///< For all columns but the last.
         QList<int> numbers = {};
@@ -82,14 +90,14 @@ private:
     void showEmptyState();
 
     QString m_settingsKey;
-    QString m_emptyText;
     int m_link;
     StateModel *m_model;
     QSortFilterProxyModel *m_proxy;
     FilterEdit *m_filter;
     QWidget *m_body;
     QTableView *m_view;
-    QLabel *m_empty;
+    QLabel *m_noMatch;
+    EmptyState *m_empty;
     QTimer m_timer;
     QHBoxLayout *m_head = nullptr;
     bool m_isReading = false;

@@ -9,6 +9,7 @@
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/cell_delegates.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/segmented_switch.h"
 #include "ui/common/widgets/text.h"
@@ -187,7 +188,8 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
     : QWidget(parent), m_settingsKey(settingsName + u"/header1"_s),
       m_model(new TailModel(columns, messageColumn, this)), m_proxy(new TailProxy(this)),
       m_header(new QHBoxLayout), m_filter(new FilterEdit(u"filter"_s, tr("Filter rows"), this)),
-      m_view(new QTableView(this)), m_empty(makeDockNotice(this)), m_follow(new QToolButton(this))
+      m_view(new QTableView(this)), m_noMatch(makeDockNotice(this)),
+      m_empty(new EmptyState(u"scroll"_s, {}, {}, this)), m_follow(new QToolButton(this))
 {
     m_proxy->setSourceModel(m_model);
     m_filter->setObjectName(settingsName + u"Filter"_s);
@@ -237,6 +239,7 @@ TailPanel::TailPanel(const QString &settingsName, const QStringList &columns, in
     layout->setSpacing(0);
     layout->addLayout(m_header);
     layout->addWidget(m_view, 1);
+    layout->addWidget(m_noMatch, 1);
     layout->addWidget(m_empty, 1);
 
     connect(m_filter, &QLineEdit::textChanged, this, [this](const QString &text) {
@@ -287,9 +290,9 @@ void TailPanel::start()
     m_timer.start(pollMillis);
 }
 
-void TailPanel::setEmptyText(const QString &text)
+void TailPanel::setEmptyText(const QString &title, const QString &text)
 {
-    m_emptyText = text;
+    m_empty->setText(title, text);
 }
 
 void TailPanel::poll()
@@ -311,10 +314,11 @@ void TailPanel::addRows(const std::vector<TailRow> &rows)
 
 void TailPanel::showEmptyState()
 {
-    const bool empty = m_proxy->rowCount() == 0;
-    m_empty->setText(m_model->rowCount() == 0 ? m_emptyText : allHiddenText(m_model->rowCount()));
-    m_empty->setVisible(empty);
-    m_view->setVisible(!empty);
+    const int count = m_model->rowCount();
+    m_empty->setEmpty(count == 0);
+    m_noMatch->setText(allHiddenText(count));
+    m_noMatch->setVisible(count > 0 && m_proxy->rowCount() == 0);
+    m_view->setVisible(m_proxy->rowCount() > 0);
 }
 
 void TailPanel::followEnd()
@@ -332,7 +336,8 @@ LogPanel::LogPanel(MonitorService &monitorService, const ChannelList &channels, 
       m_levels(new SegmentedSwitch(SegmentedSwitch::Mode::Independent, this))
 {
     view()->setAccessibleName(tr("Log"));
-    setEmptyText(tr("Nothing has been logged yet."));
+    setEmptyText(tr("Nothing has been logged yet"),
+                 tr("What the engine and your scripts log appears here."));
     m_levels->setObjectName(u"logLevels"_s);
     const LogLevel levels[] = {LogLevel::Error, LogLevel::Warning, LogLevel::Info, LogLevel::Debug};
     m_levels->addSegment(tr("Error"), u"error"_s, tr("Failures that need attention"));
@@ -411,7 +416,9 @@ ConnectionsPanel::ConnectionsPanel(MonitorService &monitorService, QWidget *pare
       m_monitorService(monitorService)
 {
     view()->setAccessibleName(tr("Connections"));
-    setEmptyText(tr("No connection events since startup."));
+    setEmptyText(
+        tr("No connections yet"),
+        tr("Each time a connector connects, receives, sends or disconnects, it is listed here."));
     start();
 }
 

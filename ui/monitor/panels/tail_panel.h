@@ -19,6 +19,7 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class EmptyState;
 class FilterEdit;
 class SegmentedSwitch;
 class TailProxy;
@@ -98,7 +99,7 @@ protected:
     void start();
     QHBoxLayout *header() const { return m_header; }
     TailProxy *proxy() const { return m_proxy; }
-    void setEmptyText(const QString &text);
+    void setEmptyText(const QString &title, const QString &text);
 
 private:
     void poll();
@@ -111,8 +112,8 @@ private:
     QHBoxLayout *m_header;
     FilterEdit *m_filter;
     QTableView *m_view;
-    QLabel *m_empty;
-    QString m_emptyText;
+    QLabel *m_noMatch;
+    EmptyState *m_empty;
     QToolButton *m_follow;
     QTimer m_timer;
     bool m_isRequesting = false;

@@ -84,7 +84,9 @@ TimingsPanel::TimingsPanel(MonitorService &monitorService, const ChannelList &ch
                            QWidget *parent)
     : StatePanel({u"timings"_s,
                   tr("Timings"),
-                  tr("No channel has processed a message since it was deployed."),
+                  {u"clock"_s, tr("No timings yet"),
+                   tr("When a deployed channel processes a message, this page shows how long each "
+                      "stage and step takes.")},
                   {tr("Channel"), tr("Connector"), tr("Stage or step"), tr("Share"),
                    tr("Average (ms)"), tr("Longest (ms)"), tr("Runs")},
                   {240, 130, 220, 64, 104, 104},

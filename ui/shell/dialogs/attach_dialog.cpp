@@ -13,7 +13,7 @@
 
 namespace millrace::ui {
 
-AttachDialog::AttachDialog(QWidget *parent) : QDialog(parent)
+AttachDialog::AttachDialog(QWidget *parent) : Dialog(parent)
 {
     setObjectName(u"attachDialog"_s);
     setWindowTitle(tr("Attach to a remote engine"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QLineEdit;
 
@@ -17,7 +17,7 @@ struct RemoteAddress
 };
 
 /// Asks for a RemoteAddress, offering the one that was last accepted. UI thread only.
-class AttachDialog : public QDialog
+class AttachDialog : public Dialog
 {
     Q_OBJECT
 

@@ -127,9 +127,9 @@ void ChannelDialogs::showMade(const ChannelId &id)
 
     if (id == exampleChannelId(Example::Broker)) {
         Q_EMIT navigationRequested({PageId::Broker, {}, TabPlace{AdminTabId::OutboundStore}});
-        m_notice->show(
-            MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
-            tr("Take the broker offline and click Publish 20 to watch the outbound store fill."));
+        m_notice->show(MessageBar::Kind::Good, tr("%1 is running.").arg(channel->name),
+                       tr("Take the broker offline and publish 20 documents to watch the outbound "
+                          "store fill."));
         limitNotice(id, hasStopped);
         return;
     }

@@ -39,7 +39,7 @@ bool hasBeenUsed(const InstalledExample &before, const InstalledExample &now)
 
 RemoveExamplesDialog::RemoveExamplesDialog(const EngineServices &services,
                                            const ChannelDocuments &documents, QWidget *parent)
-    : QDialog(parent), m_channels(services.channels), m_history(services.history),
+    : Dialog(parent), m_channels(services.channels), m_history(services.history),
       m_messages(services.messages), m_monitor(services.monitor), m_tests(services.tests),
       m_documents(documents), m_list(new QTreeWidget(this)), m_error(new ErrorLine(this))
 {

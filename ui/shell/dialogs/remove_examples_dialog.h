@@ -3,8 +3,7 @@
 
 #include "engine/api/engine_services.h"
 #include "ui/common/channel_commands/installed_examples.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QPushButton;
 class QTreeWidget;
@@ -17,7 +16,7 @@ class ErrorLine;
 /// Lists the channels of the examples, and deletes the checked ones. Those that the user has edited
 /// or used start unchecked. It shows its own errors, and deletes itself when closed. UI thread
 /// only.
-class RemoveExamplesDialog : public QDialog
+class RemoveExamplesDialog : public Dialog
 {
     Q_OBJECT
 

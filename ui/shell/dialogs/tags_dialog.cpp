@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/common/core/edit_merge.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/tokens.h"
@@ -61,7 +62,7 @@ protected:
             painter.setBrush(Qt::NoBrush);
             painter.drawEllipse(QRectF(rect()).adjusted(ring, ring, -ring, -ring));
         }
-        if (hasFocus())
+        if (showsFocus(this))
             paintFocusRing(&painter, rect(), tokens[Token::Accent], 4);
     }
 
@@ -95,7 +96,7 @@ QIcon dotIcon(const TagColor &color, const QWidget *widget)
 } // namespace
 
 TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
-    : QDialog(parent), m_stored(tags), m_tags(std::move(tags)), m_list(new QListWidget(this)),
+    : Dialog(parent), m_stored(tags), m_tags(std::move(tags)), m_list(new QListWidget(this)),
       m_empty(new ColorLabel(Token::Text2, m_list->viewport())),
       m_remove(new LinkButton(tr("Delete tag"), this))
 {

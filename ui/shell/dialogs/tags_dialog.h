@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/workspace/workspace.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 #include <vector>
 
@@ -22,7 +21,7 @@ class LinkButton;
 /// saves tags() when the dialog is accepted.
 ///
 /// An invalid name is explained in the form and disables saving. UI thread only.
-class TagsDialog : public QDialog
+class TagsDialog : public Dialog
 {
     Q_OBJECT
 

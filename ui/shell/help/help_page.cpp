@@ -8,10 +8,12 @@
 #include "ui/shell/help/help_view.h"
 
 #include <QAction>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QListWidget>
 #include <QPainter>
 #include <QSplitter>
+#include <QToolButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
@@ -60,9 +62,9 @@ public:
 
 } // namespace
 
-HelpPage::HelpPage(QWidget *parent) : Page(parent)
+HelpPage::HelpPage(Role role, QWidget *parent) : Page(parent), m_role(role)
 {
-    setObjectName(u"helpPage"_s);
+    setObjectName(role == Role::Page ? u"helpPage"_s : u"helpPanel"_s);
     m_splitter = new QSplitter(this);
     m_splitter->addWidget(makeSide());
     m_view = new HelpView(m_library, m_splitter);
@@ -75,6 +77,7 @@ HelpPage::HelpPage(QWidget *parent) : Page(parent)
     layout->addWidget(m_splitter);
     setFocusProxy(m_view);
     listTopics();
+    search();
 
     auto *find = new QAction(icon(u"search"_s), tr("Search the documentation"), this);
     find->setObjectName(u"page.searchHelp"_s);
@@ -102,16 +105,58 @@ HelpPage::HelpPage(QWidget *parent) : Page(parent)
     });
 }
 
-// Beside another page, the text needs the whole width.
+void HelpPage::keyPressEvent(QKeyEvent *event)
+{
+    if (m_role == Role::Panel && event->matches(QKeySequence::Cancel))
+        Q_EMIT closeRequested();
+    else
+        Page::keyPressEvent(event);
+}
+
 void HelpPage::resizeEvent(QResizeEvent *event)
 {
     Page::resizeEvent(event);
-    const bool isNarrow = width() < scaled(3 * sideWidth, this);
-    if (isNarrow == (m_splitter->orientation() == Qt::Vertical))
+    arrange();
+}
+
+// Beside another page, the text needs the whole width. In a panel, it also gets the whole height
+// unless there are search results.
+void HelpPage::arrange()
+{
+    const bool isNarrow = m_role == Role::Panel || width() < scaled(3 * sideWidth, this);
+    const bool hasList = !m_topics->isHidden() || !m_results->isHidden();
+    QWidget *side = m_splitter->widget(0);
+    const int sideLimit = hasList ? QWIDGETSIZE_MAX : side->minimumSizeHint().height();
+    if (isNarrow == (m_splitter->orientation() == Qt::Vertical)
+        && sideLimit == side->maximumHeight())
         return;
+
+    side->setMaximumHeight(sideLimit);
     m_splitter->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
-    const int side = scaled(isNarrow ? sideWidth / 2 : sideWidth, this);
-    m_splitter->setSizes({side, (isNarrow ? height() : width()) - side});
+    const int extent = std::min(isNarrow ? height() / 3 : scaled(sideWidth, this), sideLimit);
+    m_splitter->setSizes({extent, (isNarrow ? height() : width()) - extent});
+}
+
+void HelpPage::addPanelButtons(QBoxLayout *row)
+{
+    const auto add = [this, row](const QString &name, const QString &text, const QString &symbol) {
+        auto *button = new QToolButton(this);
+        button->setObjectName(name);
+        button->setIcon(icon(symbol, Token::Text2));
+        button->setToolTip(text);
+        button->setAccessibleName(text);
+        button->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(button);
+        return button;
+    };
+    row->setSpacing(scaled(2, this));
+    connect(add(u"helpAsPage"_s, tr("Open as a page, with all topics"), u"book"_s),
+            &QToolButton::clicked, this, [this] {
+                Q_EMIT closeRequested();
+                Q_EMIT navigationRequested(location());
+            });
+    connect(add(u"helpClose"_s, tr("Close (Esc)"), u"close"_s), &QToolButton::clicked, this,
+            &HelpPage::closeRequested);
 }
 
 QWidget *HelpPage::makeSide()
@@ -147,6 +192,8 @@ QWidget *HelpPage::makeSide()
     searchRow->setContentsMargins(scaled(8, this), scaled(6, this), scaled(8, this),
                                   scaled(6, this));
     searchRow->addWidget(m_search);
+    if (m_role == Role::Panel)
+        addPanelButtons(searchRow);
     auto *layout = new QVBoxLayout(side);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -178,7 +225,7 @@ void HelpPage::search()
 
     m_results->setCurrentRow(-1);
     m_results->clear();
-    if (const Result<std::vector<HelpHit>> hits = m_index.search(words)) {
+    if (const auto hits = isSearching ? m_index.search(words) : std::vector<HelpHit>()) {
         for (const HelpHit &hit : *hits)
             addResult(hit);
         m_noResults->setText(tr("No section contains any of these words."));
@@ -187,10 +234,11 @@ void HelpPage::search()
             tr("The documentation cannot be searched: %1").arg(hits.error().message));
     }
 
-    m_topics->setVisible(!isSearching);
+    m_topics->setVisible(!isSearching && m_role == Role::Page);
     m_results->setVisible(isSearching);
     m_noResults->setVisible(isSearching && m_results->count() == 0);
     m_view->setMarkedWords(words);
+    arrange();
 }
 
 void HelpPage::addResult(const HelpHit &hit)

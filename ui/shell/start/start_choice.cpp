@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/start/start_choice.h"
 
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style.h"
@@ -83,7 +84,7 @@ void StartChoice::paintEvent(QPaintEvent *)
     painter.setPen(tokens[Token::Text2]);
     painter.drawText(line, Qt::AlignVCenter | Qt::TextSingleLine,
                      painter.fontMetrics().elidedText(m_description, Qt::ElideRight, line.width()));
-    if (hasFocus())
+    if (showsFocus(this))
         paintFocusRing(&painter, rect(), tokens[Token::Accent], 0);
 }
 

@@ -85,14 +85,21 @@ StartPage::StartPage(const ChannelList &channels, StorageService &storage,
     auto *layout = new QVBoxLayout(column);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    auto *titleRow = new QHBoxLayout;
-    titleRow->addWidget(m_title, 1);
-    layout->addLayout(titleRow);
-    layout->addSpacing(scaled(4, this));
     m_lead = secondary({}, column);
     m_lead->setWordWrap(true);
     showAttention({});
-    layout->addWidget(m_lead);
+    auto *logo = new QLabel(column);
+    logo->setPixmap(programIcon().pixmap(QSize(1, 1) * scaled(56, this), devicePixelRatio()));
+    auto *learn = new LinkButton(tr("Tutorial"), column);
+    connect(learn, &LinkButton::clicked, this, [this] { Q_EMIT navigationRequested(tutorial()); });
+    auto *heading = new QGridLayout;
+    heading->setHorizontalSpacing(scaled(12, this));
+    heading->addWidget(logo, 0, 0, 2, 1);
+    heading->addWidget(m_title, 0, 1);
+    heading->addWidget(learn, 0, 2);
+    heading->addWidget(m_lead, 1, 1, 1, 2);
+    heading->setColumnStretch(1, 1);
+    layout->addLayout(heading);
     layout->addSpacing(scaled(24, this));
     layout->addWidget(makeChoices());
     layout->addSpacing(scaled(16, this));
@@ -109,9 +116,6 @@ StartPage::StartPage(const ChannelList &channels, StorageService &storage,
         tr("You can also drop channel and message files anywhere on this window."), column));
     hint->addStretch();
     layout->addLayout(hint);
-    auto *learn = new LinkButton(tr("Tutorial"), column);
-    connect(learn, &LinkButton::clicked, this, [this] { Q_EMIT navigationRequested(tutorial()); });
-    titleRow->addWidget(learn);
     scroll->setWidget(page);
 
     connect(&channels, &ChannelList::listChanged, this, &StartPage::refresh);

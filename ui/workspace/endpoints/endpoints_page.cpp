@@ -7,6 +7,7 @@
 #include "ui/common/core/channel_list.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/exclusive_choice.h"
 #include "ui/common/widgets/link_button.h"
@@ -81,6 +82,12 @@ EndpointsPage::EndpointsPage(EndpointService &service, MessageService &messages,
     column->addLayout(makeHeading());
     column->addWidget(m_status);
     column->addWidget(m_tree, 1);
+    m_empty = new EmptyState(u"plug"_s, tr("No endpoints yet"),
+                             tr("The hosts, databases and folders that your channels use are "
+                                "listed here."),
+                             this);
+    m_empty->setReplaced({m_tree});
+    column->addWidget(m_empty, 1);
 
     connect(m_tree, &EndpointTree::clicked, this,
             [this](const QModelIndex &cell) { activateCell(cell.column()); });
@@ -110,7 +117,6 @@ QLayout *EndpointsPage::makeHeading()
     variable->setToolTip(tr("Save a value that scripts get from System.getenv()"));
     connect(variable, &LinkButton::clicked, this, [this] { m_dialogs.editVariable({}); });
     row->addWidget(variable);
-    setTabOrder(variable, m_tree);
     if (m_isolation == Isolation::Isolated) {
         summary->setText(tr("Channels in this workspace reach only what you redirect. Their "
                             "settings stay unchanged."));
@@ -121,8 +127,6 @@ QLayout *EndpointsPage::makeHeading()
     auto *map = new LinkButton(tr("Map a folder…"), this);
     connect(map, &LinkButton::clicked, this, [this] { m_dialogs.mapFolder(); });
     row->addWidget(map);
-    setTabOrder(variable, map);
-    setTabOrder(map, m_tree);
     return row;
 }
 
@@ -168,9 +172,10 @@ void EndpointsPage::reload()
         return;
 
     const auto take = [this](const Result<EndpointList> &list) {
-        m_status->setText(list ? tr("No channel uses a host, a database or a folder yet.")
-                               : list.error().message);
-        m_status->setVisible(!list || (list->rows.empty() && list->variables.empty()));
+        m_status->setText(list ? QString() : list.error().message);
+        m_status->setVisible(!list);
+        if (list)
+            m_empty->setEmpty(list->rows.empty() && list->variables.empty());
         if (list && *list != m_list) {
             m_list = *list;
             showList();

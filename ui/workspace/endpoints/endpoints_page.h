@@ -12,6 +12,7 @@ class QTimer;
 namespace millrace::ui {
 
 class ChannelList;
+class EmptyState;
 class EndpointTree;
 
 /// The page "endpoints", which lists what the channels use outside the workspace, and changes what
@@ -81,6 +82,7 @@ private:
     QLabel *m_status; ///< Says why the list is empty or out of date.
     MessageBar *m_bar;
     QTimer *m_timer;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

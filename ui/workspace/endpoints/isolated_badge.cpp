@@ -2,6 +2,7 @@
 #include "ui/workspace/endpoints/isolated_badge.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/tokens.h"
 
@@ -31,7 +32,8 @@ void IsolatedBadge::paintEvent(QPaintEvent *)
     const QRectF outline = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(tokens[Token::Accent], 2) : QPen(tokens[Token::Warning]));
+    painter.setPen(showsFocus(this) ? QPen(tokens[Token::Accent], 2)
+                                    : QPen(tokens[Token::Warning]));
     painter.setBrush(tokens[Token::WarningFill]);
     painter.drawRoundedRect(outline, outline.height() / 2, outline.height() / 2);
 

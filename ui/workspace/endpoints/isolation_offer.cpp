@@ -35,7 +35,7 @@ QString suggestedIsolatedFolder(const QString &workspace)
 
 } // namespace
 
-IsolationOffer::IsolationOffer(const QString &workspace, QWidget *parent) : QDialog(parent)
+IsolationOffer::IsolationOffer(const QString &workspace, QWidget *parent) : Dialog(parent)
 {
     setObjectName(u"isolationOffer"_s);
     setAttribute(Qt::WA_DeleteOnClose);

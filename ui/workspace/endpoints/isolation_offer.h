@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/model/workspace/oie_server.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 namespace millrace::ui {
 
@@ -17,7 +16,7 @@ struct PendingImport
 
 /// Asks whether channels go to a new isolated workspace or to the open one. It deletes itself when
 /// closed. UI thread only.
-class IsolationOffer : public QDialog
+class IsolationOffer : public Dialog
 {
     Q_OBJECT
 

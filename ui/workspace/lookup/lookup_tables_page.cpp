@@ -12,6 +12,7 @@
 #include "ui/common/widgets/cell_editing.h"
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/conflict_notice.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
@@ -74,12 +75,20 @@ LookupTablesPage::LookupTablesPage(ConfigurationService &service, QWidget *paren
     auto *splitter = new QSplitter(this);
     splitter->addWidget(buildSide());
     m_pages = new QStackedWidget(splitter);
-    m_pages->addWidget(buildEmpty());
+    m_pages->addWidget(new QWidget);
     m_pages->addWidget(buildForm());
     splitter->setStretchFactor(1, 1);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({scaled(240, this), scaled(900, this)});
     layout->addWidget(splitter, 1);
+    m_empty = new EmptyState(u"columns"_s, tr("No lookup tables yet"),
+                             tr("A lookup table translates codes. Several channels can use it, and "
+                                "it can change without a deployment."),
+                             this);
+    m_empty->setButton(actions().first());
+    m_empty->addLink(tr("Import…"), [this] { chooseImport(); });
+    m_empty->setReplaced({splitter});
+    layout->addWidget(m_empty, 1);
     setFocusProxy(m_list);
 
     const auto overwrite = [this] {
@@ -154,29 +163,6 @@ QWidget *LookupTablesPage::buildSide()
     layout->addWidget(header);
     layout->addWidget(m_list, 1);
     return side;
-}
-
-QWidget *LookupTablesPage::buildEmpty()
-{
-    auto *empty = new QWidget(m_pages);
-    auto *layout = new QVBoxLayout(empty);
-    const int margin = scaled(24, this);
-    layout->setContentsMargins(margin, margin, margin, margin);
-    layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(tr("There are no lookup tables. Use them for codes that several "
-                               "channels translate, or that change without a deployment."),
-                            empty);
-    text->setWordWrap(true);
-    layout->addWidget(text);
-    for (QAction *action : actions()) {
-        if (m_tableActions.contains(action))
-            continue;
-        auto *link = new LinkButton(action->text(), empty);
-        connect(link, &LinkButton::clicked, action, &QAction::trigger);
-        layout->addWidget(link, 0, Qt::AlignLeft);
-    }
-    layout->addStretch(1);
-    return empty;
 }
 
 QWidget *LookupTablesPage::buildForm()
@@ -550,7 +536,7 @@ void LookupTablesPage::showCurrent()
     for (QAction *action : actions())
         action->setEnabled(m_tableActions.contains(action) ? draft != nullptr : isLoaded);
     m_pages->setCurrentIndex(draft ? 1 : 0);
-    m_pages->widget(0)->setEnabled(isLoaded);
+    m_empty->setEmpty(isLoaded && m_drafts.empty());
     if (draft && m_description->text() != draft->description)
         m_description->setText(draft->description);
     if (draft && draft->rows != m_shownRows) {

@@ -16,6 +16,7 @@ namespace millrace::ui {
 
 class CodeTableEditor;
 class ConflictNotice;
+class EmptyState;
 class MessageBar;
 
 /// The page "lookupTables", which edits the tables that scripts read with `LookupHelper`.
@@ -76,7 +77,6 @@ private:
     QAction *addCommand(const char *name, const QString &text, const char *iconName,
                         void (LookupTablesPage::*run)());
     QWidget *buildSide();
-    QWidget *buildEmpty();
     QWidget *buildForm();
     const Draft *current() const;
     void commitEditors();
@@ -111,6 +111,7 @@ private:
     QStackedWidget *m_pages = nullptr;
     QLineEdit *m_description = nullptr;
     CodeTableEditor *m_editor = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -8,6 +8,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 #include "ui/editor/review/effects/review_view.h"
 
@@ -36,7 +37,7 @@ QPushButton *openConfirmation(const QString &title, const QString &text, QWidget
                               const QString &action, QWidget *parent,
                               const std::function<void()> &confirmed)
 {
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(u"serverConfirmation"_s);
     dialog->setWindowTitle(title);

@@ -9,6 +9,7 @@
 #include "ui/common/diff/import_review_dialog.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
 #include "ui/common/widgets/tool_command.h"
@@ -54,12 +55,21 @@ ServersPage::ServersPage(ServerService &service, const ConfigurationService &con
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addWidget(makeServerRow());
-    layout->addWidget(makeChannelRow());
+    const QWidgetList rows{makeServerRow(), makeChannelRow()};
+    for (QWidget *row : rows)
+        layout->addWidget(row);
     layout->addWidget(m_progress);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
     layout->addWidget(m_proofView, 2);
+    m_empty = new EmptyState(
+        u"plug"_s, tr("No servers yet"),
+        tr("Pull the channels of an OIE or Mirth Connect server, test them here with its messages, "
+           "and push them back. Nothing on the server changes until you allow it."),
+        this);
+    m_empty->setButton(m_add);
+    m_empty->setReplaced(QWidgetList{m_table} + rows);
+    layout->addWidget(m_empty, 1);
 
     connect(m_table, &QTreeWidget::itemSelectionChanged, this, &ServersPage::showSelection);
     connect(m_table, &QTreeWidget::itemActivated, this, [this] {
@@ -192,6 +202,7 @@ void ServersPage::loadProfiles(const QString &current, Then then)
                           return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
                                              profiles.error().message);
                       m_profiles = *profiles;
+                      m_empty->setEmpty(m_profiles.empty());
                       m_server->clear();
                       for (const ServerProfile &each : m_profiles)
                           m_server->addItem(each.name);
@@ -230,13 +241,8 @@ void ServersPage::refresh()
 {
     m_reading.cancel();
     m_status->clear();
-    if (!profile()) {
-        return m_bar->showState(
-            BarKind::Info, tr("Work on the channels of an OIE or Mirth Connect server."),
-            tr("Pull them with a sample of their messages, debug and test them here, and push them "
-               "back. Nothing on the server changes until you allow it."),
-            {{tr("Add a server"), [this] { editProfile({}); }}});
-    }
+    if (!profile())
+        return;
 
     m_status->setText(tr("Connecting…"));
     const auto reading = m_service.overview(profile()->name);

@@ -21,6 +21,7 @@ namespace millrace::ui {
 
 class ChannelList;
 class CompactRow;
+class EmptyState;
 class MessageBar;
 class ReviewView;
 class ServerChannelTable;
@@ -129,6 +130,7 @@ private:
     QAction *m_deploy = nullptr;
     QAction *m_rollBack = nullptr;
     QAction *m_reprocess = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

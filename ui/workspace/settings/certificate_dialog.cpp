@@ -15,7 +15,7 @@
 namespace millrace::ui {
 
 CertificateDialog::CertificateDialog(const QString &title, const QString &alias, QWidget *parent)
-    : QDialog(parent), m_form(new QFormLayout), m_error(new ErrorLine(this))
+    : Dialog(parent), m_form(new QFormLayout), m_error(new ErrorLine(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(title);

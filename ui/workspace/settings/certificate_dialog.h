@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 #include <functional>
 
@@ -17,7 +16,7 @@ class ErrorLine;
 
 /// Asks for the details of a new entry of the certificate store, and adds it. If that fails, it
 /// stays open and shows the reason. Deletes itself when closed. UI thread only.
-class CertificateDialog : public QDialog
+class CertificateDialog : public Dialog
 {
     Q_OBJECT
 

@@ -8,6 +8,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/tool_command.h"
 #include "ui/workspace/settings/certificate_dialog.h"
@@ -75,6 +76,14 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     layout->addWidget(row);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
+    m_empty = new EmptyState(u"lock"_s, tr("No certificates yet"),
+                             tr("Connectors use certificates for TLS, and AS4 for signing and "
+                                "encryption. Import yours, or create one for development."),
+                             this);
+    m_empty->setButton(tr("Import a certificate…"), [choose] { choose->trigger(); });
+    m_empty->setReplaced({m_table, m_details});
+    m_empty->hideDisabledButtonsOf(row);
+    layout->addWidget(m_empty, 1);
 
     connect(choose, &QAction::triggered, this, [this] {
         importFiles(QFileDialog::getOpenFileNames(
@@ -194,11 +203,9 @@ void CertificatesPage::showSelection()
     const CertificateInfo *certificate = selected();
     m_export->setEnabled(certificate && !isDamaged(*certificate));
     m_remove->setEnabled(certificate != nullptr);
-    if (!certificate) {
-        m_details->setText(tr("Import or create a certificate, then enter its alias in the TLS "
-                              "settings of a connector."));
-        return;
-    }
+    m_empty->setEmpty(m_certificates.empty());
+    if (!certificate)
+        return m_details->clear();
     if (isDamaged(*certificate)) {
         m_details->setText(tr("The stored entry can't be read. Import it again, or remove it."));
         return;

@@ -9,6 +9,7 @@ class QTreeWidget;
 
 namespace millrace::ui {
 
+class EmptyState;
 class MessageBar;
 
 /// The page "certificates", which manages the workspace's certificate store.
@@ -43,6 +44,7 @@ private:
     MessageBar *m_bar;
     QAction *m_export = nullptr;
     QAction *m_remove = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -11,6 +11,7 @@
 #include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/conflict_notice.h"
 #include "ui/common/widgets/elided_label.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
@@ -76,7 +77,11 @@ ConfigurationMap entriesFromJson(const QJsonValue &entries)
 ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService, QWidget *parent)
     : Page(parent), m_configurationService(configurationService), m_undo(new QUndoStack(this)),
       m_model(new ConfigurationModel(this)), m_view(new QTableView(this)),
-      m_empty(makeEmptyState()), m_bar(new MessageBar(this))
+      m_empty(new EmptyState(u"braces"_s, tr("No values yet"),
+                             tr("Use the configuration map for settings that vary by environment, "
+                                "such as hosts and folders."),
+                             this)),
+      m_bar(new MessageBar(this))
 {
     m_add = addPageAction(u"configuration.add"_s, tr("Add value"), u"plus"_s, u"Ctrl+Return"_s,
                           &ConfigurationPage::addEntry);
@@ -90,8 +95,12 @@ ConfigurationPage::ConfigurationPage(ConfigurationService &configurationService,
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeHeader());
-    layout->addWidget(m_empty);
+    QWidget *header = makeHeader();
+    m_empty->setButton(m_add);
+    m_empty->setReplaced({m_view});
+    m_empty->hideDisabledButtonsOf(header);
+    layout->addWidget(header);
+    layout->addWidget(m_empty, 1);
     layout->addWidget(m_view, 1);
 
     connect(m_model, &ConfigurationModel::edited, this,
@@ -163,28 +172,6 @@ QWidget *ConfigurationPage::makeHeader()
     return header;
 }
 
-QWidget *ConfigurationPage::makeEmptyState()
-{
-    auto *empty = new QWidget(this);
-    empty->setBackgroundRole(QPalette::Base);
-    empty->setAutoFillBackground(true);
-    auto *layout = new QVBoxLayout(empty);
-    layout->setContentsMargins(scaled(12, this), scaled(12, this), scaled(12, this),
-                               scaled(12, this));
-    layout->setSpacing(scaled(4, this));
-    auto *text = new QLabel(tr("There are no values. Use this map for settings that vary by "
-                               "environment, such as hosts and folders."),
-                            empty);
-    text->setWordWrap(true);
-    layout->addWidget(text);
-    auto *link = new LinkButton(tr("Add value"), empty);
-    link->setObjectName(u"configurationAddFirst"_s);
-    link->setAccessibleName(link->text());
-    connect(link, &LinkButton::clicked, this, &ConfigurationPage::addEntry);
-    layout->addWidget(link);
-    return empty;
-}
-
 void ConfigurationPage::makeTable()
 {
     m_view->setObjectName(u"configurationTable"_s);
@@ -196,7 +183,6 @@ void ConfigurationPage::makeTable()
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_view->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed
                             | QAbstractItemView::AnyKeyPressed);
-    m_view->setTabKeyNavigation(true);
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setDefaultSectionSize(scaled(28, this));
     QHeaderView *header = m_view->horizontalHeader();
@@ -441,7 +427,7 @@ void ConfigurationPage::rebase(const ConfigurationMap &stored, const Configurati
 
 void ConfigurationPage::refresh()
 {
-    m_empty->setVisible(m_model->rowCount() == 0);
+    m_empty->setEmpty(m_model->rowCount() == 0);
     m_remove->setEnabled(m_view->selectionModel()->hasSelection());
     m_export->setEnabled(m_model->rowCount() > 0);
 }

@@ -15,6 +15,7 @@ namespace millrace::ui {
 
 class ConfigurationModel;
 class ConflictNotice;
+class EmptyState;
 class MessageBar;
 
 /// The page "configurationMap", which edits the values that scripts read with `$cfg('key')`.
@@ -51,7 +52,6 @@ public:
 
 private:
     QWidget *makeHeader();
-    QWidget *makeEmptyState();
     void makeTable();
     QAction *addPageAction(const QString &id, const QString &text, const QString &iconName,
                            const QString &keys, void (ConfigurationPage::*run)());
@@ -72,7 +72,7 @@ private:
     QTableView *m_view;
     ConfigurationMap m_base; ///< The stored version that the edits are based on.
     CoalescedTask m_saving;
-    QWidget *m_empty;
+    EmptyState *m_empty;
     MessageBar *m_bar;
     ConflictNotice *m_conflict = nullptr;
     QToolButton *m_save = nullptr;

@@ -19,7 +19,7 @@ namespace millrace::ui {
 
 ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResource &resource,
                                QWidget *parent)
-    : QDialog(parent), m_service(service), m_id(resource.id), m_seen(stored())
+    : Dialog(parent), m_service(service), m_id(resource.id), m_seen(stored())
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(resource.name.isEmpty() ? tr("Add resource") : tr("Edit resource"));

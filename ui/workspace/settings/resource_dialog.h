@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/api/configuration_service.h"
-
-#include <QDialog>
+#include "ui/common/widgets/tab_order.h"
 
 class QCheckBox;
 class QDialogButtonBox;
@@ -15,7 +14,7 @@ class ErrorLine;
 
 /// Edits a new or existing resource and saves it. If that fails, it stays open and shows the
 /// reason. Deletes itself when closed. UI thread only.
-class ResourceDialog : public QDialog
+class ResourceDialog : public Dialog
 {
     Q_OBJECT
 

@@ -6,6 +6,7 @@
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/color_label.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/tool_command.h"
 #include "ui/workspace/settings/resource_dialog.h"
@@ -55,6 +56,10 @@ ResourcesPage::ResourcesPage(ConfigurationService &service, QWidget *parent)
     column->addWidget(m_table, 2);
     column->addWidget(m_libraries, 3);
     column->addWidget(m_status);
+    m_empty = new EmptyState(u"folder"_s, {}, {}, this);
+    m_empty->setReplaced({m_libraries, m_status});
+    m_empty->hideDisabledButtonsOf(tools);
+    column->addWidget(m_empty, 3);
 
     connect(add, &QAction::triggered, this,
             [this] { edit({QUuid::createUuid().toString(QUuid::WithoutBraces), {}}); });
@@ -151,6 +156,7 @@ void ResourcesPage::showLibraries(const Result<ResourceLibraries> &libraries)
     m_status->setColorToken(libraries ? Token::Text2 : Token::Error);
     if (!libraries) {
         m_status->setText(libraries.error().message);
+        m_empty->setEmpty(false);
         return;
     }
     const QDir directory(libraries->directory);
@@ -160,6 +166,8 @@ void ResourcesPage::showLibraries(const Result<ResourceLibraries> &libraries)
         ? tr("Channels that use this resource load the JAR files in %1 when they are deployed.")
         : tr("The folder %1 does not exist. Create it and put JAR files into it.");
     m_status->setText(text.arg(libraries->directory));
+    m_empty->setText(tr("No libraries in this resource"), m_status->text());
+    m_empty->setEmpty(libraries->files.isEmpty());
 }
 
 } // namespace millrace::ui

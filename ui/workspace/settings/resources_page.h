@@ -10,6 +10,7 @@ class QTreeWidget;
 namespace millrace::ui {
 
 class ColorLabel;
+class EmptyState;
 class MessageBar;
 
 /// The page "resources", which manages the workspace's folders of Java libraries and lists their
@@ -44,6 +45,7 @@ private:
     ColorLabel *m_status = nullptr;
     MessageBar *m_bar = nullptr;
     QAction *m_remove = nullptr;
+    EmptyState *m_empty = nullptr;
 };
 
 } // namespace millrace::ui

@@ -221,6 +221,7 @@ SettingsPage::SettingsPage(MessageService &messageService,
 
     m_scroll = new QScrollArea(this);
     m_scroll->setObjectName(u"settingsScroll"_s);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setAlignment(Qt::AlignLeft | Qt::AlignTop);

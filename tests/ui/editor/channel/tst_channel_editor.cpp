@@ -19,6 +19,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/channel/channel_header.h"
 #include "ui/editor/channel/channel_page.h"
 #include "ui/editor/channel/connector_pane.h"
@@ -498,16 +499,8 @@ private Q_SLOTS:
         };
         const auto keysPath = [](QWidget *window) {
             QStringList path;
-            QWidget *const first = window->findChild<ChannelPage *>();
-            for (QWidget *next = first->nextInFocusChain(); next != first;
-                 next = next->nextInFocusChain()) {
-                if (next->isVisible() && next->isEnabled() && !next->focusProxy()
-                    && (next->focusPolicy() & Qt::TabFocus))
-                    path += QLatin1String(next->metaObject()->className()) + QLatin1Char('#')
-                        + next->objectName();
-                if (next->objectName() == QLatin1String("behind"))
-                    break;
-            }
+            for (const QWidget *stop : tabStops(*window))
+                path += QLatin1String(stop->metaObject()->className()) + u'#' + stop->objectName();
             return path;
         };
         for (const QString &tab : tabs) {

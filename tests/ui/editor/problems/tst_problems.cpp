@@ -445,8 +445,8 @@ void tst_Problems::filterAndSeverities()
     QCOMPARE(rows().size(), 2);
     QVERIFY(rows()[0].startsWith(u"Beta"_s));
     QTest::keyClicks(filter, u" nothing"_s);
-    QVERIFY(view()->isHidden());
-    auto *link = find<LinkButton>("problemsEmptyLink");
+    QVERIFY(view()->isVisible() && rows().isEmpty());
+    auto *link = find<LinkButton>("problemsShowAll");
     QVERIFY(link->isVisible());
     QTest::mouseClick(link, Qt::LeftButton);
     QCOMPARE(rows().size(), 4);
@@ -488,11 +488,12 @@ void tst_Problems::emptyStateOffersTheNextStep()
     QVERIFY(waitForIdle());
     QVERIFY(m_list->isCurrent(id));
     QVERIFY(view()->isHidden());
-    QVERIFY(!find<LinkButton>("problemsEmptyLink")->isVisible()); // of which channel?
-    QVERIFY(!find<QPushButton>("checkDestinations")->isEnabled());
+    QVERIFY(find<QWidget>("emptyState")->isVisible());
+    auto *check = find<QPushButton>("checkDestinations");
+    QVERIFY(!check->isVisible()); // It needs a channel.
     m_commands->setSelection({id});
-    QVERIFY(find<LinkButton>("problemsEmptyLink")->isVisible());
-    QCOMPARE(find<LinkButton>("problemsEmptyLink")->text(), u"Check destinations of Good"_s);
+    QVERIFY(check->isVisible() && check->isEnabled());
+    QVERIFY(check->toolTip().endsWith(u" of Good"_s));
 }
 
 void tst_Problems::destinationsAreTriedOnRequest()

@@ -119,9 +119,9 @@ private Q_SLOTS:
     void fromNothing()
     {
         open();
-        QVERIFY(find<QLabel>("codeTemplatesEmpty")->isVisible());
+        QVERIFY(find<QWidget>("emptyState")->isVisible());
         shoot("templates-empty");
-        click("codeTemplatesEmptyNew");
+        click("emptyStateButton");
         auto *name = find<QLineEdit>("libraryName");
         QVERIFY(waitForIdle());
         QVERIFY(name->hasFocus());
@@ -273,7 +273,7 @@ private Q_SLOTS:
         m_page->goTo(ui::test::targetAt(u"codeTemplates"_s, {}, {u"lib1"_s}));
         tree()->setFocus();
         QTest::keyClick(tree(), Qt::Key_Delete);
-        QVERIFY(find<QLabel>("codeTemplatesEmpty")->isVisible());
+        QVERIFY(find<QWidget>("emptyState")->isVisible());
         m_page->undoStack()->undo();
         QCOMPARE(tree()->currentIndex().data().toString(), u"Dates"_s);
         QVERIFY(!m_page->isModified());

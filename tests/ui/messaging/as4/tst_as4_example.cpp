@@ -26,15 +26,6 @@ private Q_SLOTS:
         MessageBar bar;
         bar.setRole(MessageBar::Role::Content);
         As4Example example(services, bar);
-        const auto choose = [&bar](const QString &text) {
-            for (QAbstractButton *link : bar.findChildren<QAbstractButton *>()) {
-                if (link->isVisible() && link->text() == text) {
-                    link->click();
-                    return waitForIdle();
-                }
-            }
-            return false;
-        };
         const auto sent = [&services] {
             return *await(services.as4.transfers({.direction = as4::Direction::Outbound}));
         };
@@ -54,15 +45,18 @@ private Q_SLOTS:
         as4::Configuration changed = *await(services.as4.configuration());
         changed.policies.at(0).retry.count = 99;
         QVERIFY(await(services.as4.save(changed.policies, {}, Unconditional())));
-        QVERIFY(choose(u"Stop the archive"_s));
+        example.switchReceiver(ChannelAction::Stop);
+        QVERIFY(waitForIdle());
         example.open();
         QVERIFY(waitForIdle());
         QCOMPARE(*await(services.as4.configuration()), changed);
         QCOMPARE(services.channels.snapshots().size(), 3u);
 
-        QVERIFY(choose(u"Send a file"_s));
+        example.sendFile();
+        QVERIFY(waitForIdle());
         QTRY_VERIFY_WITH_TIMEOUT(!sent().front().error.isEmpty(), pollTimeoutMs);
-        QVERIFY(choose(u"Start the archive"_s));
+        example.switchReceiver(ChannelAction::Start);
+        QVERIFY(waitForIdle());
         QVERIFY(await(services.as4.retryNow()));
         QTRY_COMPARE_WITH_TIMEOUT(acknowledged(), 2, pollTimeoutMs);
         QCOMPARE(sent().size(), 2u);

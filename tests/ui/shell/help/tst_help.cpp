@@ -146,13 +146,15 @@ private Q_SLOTS:
             {u"settings"_s, {}, u"reference/workspace.md#workspace-settings"_s}};
         for (const auto &[page, subpath, expected] : expectations) {
             QVERIFY(window.open(page, subpath) && window.press(Qt::Key_F1));
-            QCOMPARE(pathOf(window.page()->location()).join(u'#'), expected);
+            QCOMPARE(pathOf(window.find<Page>("helpPanel")->location()).join(u'#'), expected);
+            QCOMPARE(pageName(window.page()->location().page), page);
+            QVERIFY(window.press(Qt::Key_Escape) && !window.find("helpPanel"));
         }
         for (const PageType &type : pageTypes()) {
             if (pageName(type.id) == u"help"_s || !window.open(pageName(type.id)))
                 continue;
             QVERIFY(window.press(Qt::Key_F1));
-            QVERIFY2(pathOf(window.page()->location()).front() != u"README.md"_s,
+            QVERIFY2(pathOf(window.find<Page>("helpPanel")->location()).front() != u"README.md"_s,
                      qPrintable(pageName(type.id) + u" has no heading; see context_help.cpp"_s));
         }
     }
@@ -160,6 +162,7 @@ private Q_SLOTS:
     void followsLinksAndGoesBack()
     {
         ExampleWindow window({1280, 720});
+        QVERIFY(window.open(u"help"_s));
         QVERIFY(
             window.open(u"help"_s, {u"reference/connectors/database.md"_s, u"database-writer"_s}));
         auto *view = window.find<HelpView>("helpText");
@@ -213,9 +216,13 @@ private Q_SLOTS:
         QVERIFY(window.open(u"start"_s) && window.clickLink(u"Tutorial"_s));
         auto *view = window.find<HelpView>("helpText");
         QCOMPARE(view->position().file, u"guide/tutorial.md"_s);
-        QVERIFY(view->width() < window.page()->width());
-        QVERIFY(window.press(Qt::Key_Backslash, Qt::ControlModifier));
-        QCOMPARE(view->width(), window.find("helpPage")->width());
+
+        QVERIFY(window.open(u"channel"_s, {u"source"_s}));
+        QVERIFY(view->isVisible() && view->width() >= 300 && !window.find("helpTopics"));
+        QVERIFY(window.find("pageRail") && !window.find("outlineButton"));
+
+        QVERIFY(window.click(window.find("helpAsPage")) && !view->isVisible());
+        QCOMPARE(pathOf(window.page()->location()).front(), u"guide/tutorial.md"_s);
     }
 
     void searchesAllTopics()

@@ -156,7 +156,7 @@ void tst_SettingsPages::valuesAreAddedByKey()
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
     QVERIFY(!page.isModified());
-    QTest::mouseClick(find<LinkButton>(page, "configurationAddFirst"), Qt::LeftButton);
+    QTest::mouseClick(find<QAbstractButton>(page, "emptyStateButton"), Qt::LeftButton);
     auto *table = find<QTableView>(page, "configurationTable");
     auto *editor = table->viewport()->findChild<QLineEdit *>();
     QVERIFY(editor);

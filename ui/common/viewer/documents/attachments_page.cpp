@@ -17,10 +17,10 @@
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/small_rows.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 
 #include <QAction>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QHeaderView>
@@ -253,7 +253,7 @@ void AttachmentsPage::showFullSize()
 
     if (!m_list->currentItem())
         m_list->setCurrentItem(m_list->topLevelItem(0));
-    m_fullSize = new QDialog(this);
+    m_fullSize = new Dialog(this);
     m_fullSize->setObjectName(u"fullSizeAttachment"_s);
     m_fullSize->setWindowTitle(tr("Attachment of message %1").arg(grouped(m_message)));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);

@@ -5,11 +5,11 @@
 #include "engine/base/literals.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/steps/step_inputs.h"
 #include "ui/editor/steps/typed_values.h"
 
 #include <QCoreApplication>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QPushButton>
@@ -19,14 +19,14 @@ namespace millrace::ui {
 namespace {
 
 // The inputs edit a Rule Builder that stands for the condition.
-class ConditionDialog : public QDialog
+class ConditionDialog : public Dialog
 {
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::ConditionDialog)
 
 public:
     ConditionDialog(const std::optional<mapping::Condition> &present, FieldLookup lookup,
                     QWidget *parent, ApplyCondition apply)
-        : QDialog(parent), m_lookup(std::move(lookup)), m_apply(std::move(apply)),
+        : Dialog(parent), m_lookup(std::move(lookup)), m_apply(std::move(apply)),
           m_form(new QFormLayout(this)), m_error(new ErrorLine(this))
     {
         setObjectName(u"conditionDialog"_s);

@@ -8,13 +8,13 @@
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/tab_order.h"
 #include "ui/editor/steps/mapping_table/row_text.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLabel>
@@ -115,11 +115,11 @@ mapping::Assignment withConversion(mapping::Assignment assignment, Conversion::K
 }
 
 // Asks for the settings of one conversion. `read` returns nothing while they are not valid.
-class ConversionDialog : public QDialog
+class ConversionDialog : public Dialog
 {
 public:
     ConversionDialog(Conversion::Kind kind, QWidget *parent)
-        : QDialog(parent), form(new QFormLayout(this))
+        : Dialog(parent), form(new QFormLayout(this))
     {
         setObjectName(u"conversionDialog"_s);
         setAttribute(Qt::WA_DeleteOnClose);

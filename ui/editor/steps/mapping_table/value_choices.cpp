@@ -6,12 +6,12 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/base/literals.h"
 #include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/tab_order.h"
 
 #include <QActionGroup>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QCoreApplication>
-#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QLineEdit>
@@ -61,7 +61,7 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
                      const AcceptSource &accept)
 {
     lookup.untypedIndex = mapping::PathPart::single;
-    auto *dialog = new QDialog(parent);
+    auto *dialog = new Dialog(parent);
     dialog->setObjectName(u"qualifierDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(shownField(source.field, lookup.format, mapping::FirstItem::Named));
