@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens every page and its dialogs, and checks their layout. CI does so twice: in German on the
-// smallest screen, and with too much of everything at 200%. MILLRACE_NIGHTLY=1 adds the other
-// sites, themes, sizes and languages. So does MILLRACE_SCREENSHOTS, which names a folder for a
-// picture of each screen and for contact sheets.
+// Opens every page and its dialogs, and checks their layout, tab order and accessible names. CI
+// does so in a blank workspace, with the examples, in German on the smallest screen, and with too
+// much of everything at 200%. MILLRACE_NIGHTLY=1 adds the other sites, themes, sizes and languages.
+// So does MILLRACE_SCREENSHOTS, which names a folder for a picture of each screen; see
+// packaging/gallery.sh.
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "tests/stories/simulated_user.h"
@@ -10,6 +11,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/usability_flaws.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/common/document/channel_documents.h"
 #include "ui/common/document/channel_edits.h"
@@ -22,11 +24,11 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QListWidget>
-#include <QPainter>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSpinBox>
 #include <QTimer>
+#include <QToolButton>
 
 namespace tst_every_page_fits {
 
@@ -44,9 +46,10 @@ const QStringList names{u"ADT Inbound from Main Hospital"_s, u"ADT to FHIR Patie
 const QString longName = u"Admissions, discharges and transfers of St. Elsewhere's "
                          "cardiology ward to the regional exchange"_s;
 
-// What the workspace holds. With Twelve, a realistic site, the layout must have no flaw at all.
-// The others may scroll sideways and shorten names, but must not cut a label.
-enum class Site { Empty, Typical, Overfull, Faulty, Twelve };
+// What the workspace holds. Blank has nothing, Examples the five examples, and Twelve a realistic
+// site with every type of connector and step. These must have no flaw at all. The others may scroll
+// sideways and shorten names, but must not cut a label.
+enum class Site { Empty, Typical, Overfull, Faulty, Twelve, Blank, Examples };
 
 enum class Extent { EveryPage, PagesOfChannel };
 
@@ -287,6 +290,18 @@ class EveryPageFitsTest : public QObject
 
     Page *page() const { return m_window->pages()->current(); }
 
+    bool isStrict() const { return m_site >= Site::Twelve; }
+
+    void openExamples()
+    {
+        for (const QString &example :
+             {u"as4"_s, u"broker"_s, u"database"_s, u"fhir"_s, u"admissions"_s}) {
+            m_window->registry()->run(u"help.%1Example"_s.arg(example));
+            QVERIFY(waitForIdle());
+        }
+        m_ids << exampleChannelId() << exampleChannelId(Example::Fhir);
+    }
+
     void openSite()
     {
         Engine &engine = m_workspace->engine();
@@ -299,10 +314,9 @@ class EveryPageFitsTest : public QObject
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()) && waitForIdle());
         switch (m_site) {
+        case Site::Blank: break;
+        case Site::Examples: openExamples(); break;
         case Site::Empty:
-            inspectWindow(u"start without channels"_s);
-            m_window->navigateTo({PageId::Dashboard});
-            inspectWindow(u"dashboard without channels"_s);
             m_ids << import(engine,
                             fillTemplate(channelTemplates().back(), {u"New channel"_s, 0, {}}));
             break;
@@ -316,7 +330,7 @@ class EveryPageFitsTest : public QObject
 
     Screens screens() const
     {
-        const ChannelId id = m_ids[0];
+        const ChannelId id = m_ids.value(0, u"none"_s);
         Screens all{{u"summary"_s, {PageId::Channel, id, SummaryPlace()}},
                     {u"source"_s, {PageId::Channel, id, ConnectorPlace{sourceMetaDataId}}},
                     {u"scripts"_s, {PageId::Channel, id, ScriptPlace()}},
@@ -348,6 +362,12 @@ class EveryPageFitsTest : public QObject
                                                                         : PageId::As4;
             all.push_back(
                 {u"%1 %2"_s.arg(pageName(page)).arg(tab), {page, {}, TabPlace{AdminTabId(tab)}}});
+        }
+        if (m_site == Site::Blank) {
+            std::erase_if(all, [](const Screens::value_type &screen) {
+                return !screen.second.subject.isEmpty() || screen.second.page == PageId::Compare;
+            });
+            return all;
         }
         const Screens more = m_site == Site::Twelve ? screensOfEveryType() : screensWithSelection();
         all.insert(all.end(), more.begin(), more.end());
@@ -388,30 +408,40 @@ class EveryPageFitsTest : public QObject
 
     void inspect(QWidget &window, const QString &screen)
     {
-        const auto check = m_site == Site::Twelve ? LayoutCheck::Everything : LayoutCheck::Labels;
         ++m_screenCount;
-        for (const QString &flaw : layoutFlaws(window, check, names)) {
+        if (keepsScreens())
+            keepPicture(window, screen);
+
+        QStringList flaws = layoutFlaws(
+            window, isStrict() ? LayoutCheck::Everything : LayoutCheck::Labels, names);
+        if (isStrict() && !qobject_cast<QMenu *>(&window))
+            flaws << accessibleNameFlaws(window) << tabOrderFlaws(window);
+        for (const QString &flaw : std::as_const(flaws)) {
             if (!m_flaws.contains(flaw))
                 m_flaws[flaw] = screen;
         }
         if (window.width() > m_size.width() || window.height() > m_size.height())
             m_flaws[u"larger than the screen: "_s + screen] = screen;
-        if (keepsScreens()) {
-            const QString name = QString(screen).replace(QRegularExpression(u"[^\\w.]+"_s), u"-"_s);
-            m_pictures[name] << picturePath(name + u'-' + QLatin1String(QTest::currentDataTag()));
-            QVERIFY(window.grab().save(m_pictures[name].last()));
-        }
+    }
+
+    void keepPicture(QWidget &window, const QString &screen)
+    {
+        const QString name = QString(screen).replace(QRegularExpression(u"[^\\w.]+"_s), u"-"_s);
+        const QString file = u"%1@%2.png"_s.arg(name, QLatin1String(QTest::currentDataTag()));
+        QVERIFY(
+            window.grab().save(QDir(qEnvironmentVariable("MILLRACE_SCREENSHOTS")).filePath(file)));
+    }
+
+    void inspectEmptyPage(const QString &screen)
+    {
+        for (const QString &flaw : emptyPageFlaws(*page()))
+            m_flaws.insert(flaw + u" on "_s + screen, screen);
     }
 
     void inspectWindow(const QString &screen)
     {
         QVERIFY(waitForIdle());
         inspect(*m_window, screen);
-    }
-
-    static QString picturePath(const QString &name)
-    {
-        return QDir(qEnvironmentVariable("MILLRACE_SCREENSHOTS")).filePath(name + u".png"_s);
     }
 
     // Inspects and cancels the dialog or menu that is open. Returns false if there is none.
@@ -451,6 +481,17 @@ class EveryPageFitsTest : public QObject
         m_window->activateWindow();
     }
 
+    // A tool button has the name of its command, so that their dialog is opened only once.
+    static QString nameOfOpener(const QObject &opener)
+    {
+        const auto *button = qobject_cast<const QToolButton *>(&opener);
+        if (button && button->defaultAction())
+            return nameOfOpener(*button->defaultAction());
+        const bool hasOwnName = !opener.objectName().isEmpty()
+            && opener.objectName() != u"emptyStateButton";
+        return hasOwnName ? opener.objectName() : opener.property("text").toString();
+    }
+
     // By convention, the text of whatever asks for more input ends in an ellipsis.
     void followEllipses(const QString &screen, const NavigationTarget &target)
     {
@@ -465,8 +506,7 @@ class EveryPageFitsTest : public QObject
             const bool isOffered = command ? command->isEnabled() && command->isVisible()
                                            : button && button->isEnabled() && button->isVisible();
             const QString text = isOffered ? opener->property("text").toString() : QString();
-            const QString name = isOffered && !opener->objectName().isEmpty() ? opener->objectName()
-                                                                              : text;
+            const QString name = isOffered ? nameOfOpener(*opener) : QString();
             if (!text.endsWith(u'…') || name.startsWith(u"go."_s) || m_followed.contains(name))
                 continue;
             m_followed << name;
@@ -563,6 +603,8 @@ class EveryPageFitsTest : public QObject
         QStringList commands{u"view.panel.problems"_s, u"view.panel.log"_s};
         if (m_site == Site::Twelve)
             commands << u"view.channelList"_s;
+        else if (isStrict())
+            commands << u"help.tutorial"_s;
         for (const QString &command : std::as_const(commands)) {
             QAction *action = m_window->registry()->find(command);
             QVERIFY(action && action->isEnabled() && waitForIdle());
@@ -578,7 +620,6 @@ class EveryPageFitsTest : public QObject
     QSize m_size;
     QStringList m_followed;
     QMap<QString, QString> m_flaws; ///< The first screen on which each was seen.
-    QMap<QString, QStringList> m_pictures; ///< The files of each screen.
     int m_screenCount = 0;
 
 private Q_SLOTS:
@@ -586,28 +627,6 @@ private Q_SLOTS:
     {
         m_window.reset();
         m_workspace.reset();
-    }
-
-    // Writes a contact sheet of each screen. Most have a column for each site, and a row for each
-    // theme and scale.
-    void cleanupTestCase()
-    {
-        constexpr QSize cell(960, 600);
-        constexpr int columns = 4;
-        for (auto screen = m_pictures.cbegin(); screen != m_pictures.cend(); ++screen) {
-            const int count = int(screen->size());
-            QImage sheet(cell.width() * columns, cell.height() * ((count + columns - 1) / columns),
-                         QImage::Format_RGB32);
-            sheet.fill(Qt::gray);
-            QPainter painter(&sheet);
-            for (int at = 0; at < count; ++at)
-                painter.drawImage(
-                    at % columns * cell.width(), at / columns * cell.height(),
-                    QImage(screen->at(at))
-                        .scaled(cell - QSize(8, 8), Qt::KeepAspectRatio, Qt::SmoothTransformation));
-            painter.end();
-            QVERIFY(sheet.save(picturePath(u"sheet-"_s + screen.key())));
-        }
     }
 
     void findsPlantedFlaws()
@@ -633,6 +652,27 @@ private Q_SLOTS:
             QVERIFY2(!flaws.filter(flaw).isEmpty(), qPrintable(flaw));
     }
 
+    void findsPlantedFlawsOfUse()
+    {
+        QWidget window;
+        window.resize(200, 300);
+        for (const int top : {0, 120, 40, 160, 80})
+            (new QLineEdit(&window))->setGeometry(0, top, 100, 30);
+        auto *list = new QListWidget(&window);
+        list->setGeometry(0, 200, 100, 50);
+        list->setTabKeyNavigation(true);
+        auto *button = new QPushButton(u"Delete"_s, &window);
+        button->setGeometry(0, 260, 100, 30);
+        button->setEnabled(false);
+        window.show();
+        QVERIFY(waitForIdle());
+        const QStringList flaws = tabOrderFlaws(window) + accessibleNameFlaws(window)
+            + emptyPageFlaws(window);
+        for (const QString &flaw : {u"goes back"_s, u"cannot leave"_s, u"no accessible name"_s,
+                                    u"without rows"_s, u"disabled command"_s})
+            QVERIFY2(!flaws.filter(flaw).isEmpty(), qPrintable(flaw));
+    }
+
     void everyPageFits_data()
     {
         QTest::addColumn<Site>("site");
@@ -643,6 +683,8 @@ private Q_SLOTS:
         QTest::addColumn<Extent>("extent");
         const bool hasAllRows = isNightly() || keepsScreens();
         const QMap<QString, Extent> rowsOfCi{
+            {u"blank-light-100-en-1280"_s, Extent::EveryPage},
+            {u"examples-light-100-en-1280"_s, Extent::EveryPage},
             {u"twelve-dark-100-de-1280"_s, Extent::EveryPage},
             {u"overfull-light-200-en-2880"_s, Extent::EveryPage},
             {u"empty-light-100-en-1440"_s, Extent::PagesOfChannel},
@@ -650,8 +692,8 @@ private Q_SLOTS:
         qsizetype countInCi = 0;
         const auto add = [&](Site site, const QString &theme, int scale, const QString &language,
                              QSize size) {
-            const QStringList sites{u"empty"_s, u"typical"_s, u"overfull"_s, u"faulty"_s,
-                                    u"twelve"_s};
+            const QStringList sites{u"empty"_s,  u"typical"_s, u"overfull"_s, u"faulty"_s,
+                                    u"twelve"_s, u"blank"_s,   u"examples"_s};
             const QString tag = u"%1-%2-%3-%4-%5"_s.arg(sites[int(site)], theme,
                                                         QString::number(scale), language,
                                                         QString::number(size.width()));
@@ -667,7 +709,10 @@ private Q_SLOTS:
             }
         }
         for (const QSize size : {QSize(1280, 720), QSize(1920, 1080)}) {
-            add(Site::Twelve, u"light"_s, 100, u"en"_s, size);
+            for (const Site site : {Site::Blank, Site::Examples, Site::Twelve}) {
+                add(site, u"light"_s, 100, u"en"_s, size);
+                add(site, u"dark"_s, 100, u"en"_s, size);
+            }
             add(Site::Twelve, u"dark"_s, 100, u"de"_s, size);
         }
         QVERIFY(hasAllRows || countInCi == rowsOfCi.size());
@@ -699,16 +744,22 @@ private Q_SLOTS:
                 continue;
             m_window->navigateTo(target);
             inspectWindow(screen);
-            if (site == Site::Twelve) {
+            const bool isNeverEmpty = target.page == PageId::Keys
+                || target.page == PageId::GlobalScripts;
+            if (site == Site::Blank && !isNeverEmpty)
+                inspectEmptyPage(screen);
+            if (isStrict()) {
                 QVERIFY2(page()->location().isSamePage(target), qPrintable(screen));
                 followEllipses(screen, target);
             }
         }
         if (site == Site::Twelve) {
             visitSources();
+        } else if (site == Site::Blank) {
+            follow(u"about"_s, [this] { m_window->registry()->run(u"help.about"_s); });
         } else {
             visitDialogs();
-            if (extent == Extent::EveryPage)
+            if (extent == Extent::EveryPage && !isStrict())
                 visitSplitView();
         }
         if (site == Site::Typical && keepsScreens())

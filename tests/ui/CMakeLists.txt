@@ -7,6 +7,7 @@ millrace_add_module(millrace_layout_flaws COLD
         Qt6::Test
     SOURCES
         layout_flaws.cpp
+        usability_flaws.cpp
 )
 
 millrace_add_module_tests(ui_tests

@@ -221,9 +221,10 @@ bool LayoutInspector::hasName(const QString &text) const
 
 } // namespace
 
-static bool isInNoticeDetails(const QWidget *widget)
+static bool isFloating(const QWidget *widget)
 {
-    while (widget && widget->objectName() != u"noticeDetails")
+    while (widget && widget->objectName() != u"noticeDetails"
+           && widget->objectName() != u"locatorList")
         widget = widget->parentWidget();
     return widget;
 }
@@ -283,8 +284,9 @@ QStringList layoutFlaws(const QWidget &window, LayoutCheck check, const QStringL
         inspector.inspectLabel(widget);
     if (check == LayoutCheck::Everything) {
         widgets.removeIf([&window](const QWidget *widget) { return widget->window() != &window; });
-        // The full text of a notice floats over the page until the next click.
-        widgets.removeIf(isInNoticeDetails);
+        // The full text of a notice and the locator's list float over the page until the next
+        // click.
+        widgets.removeIf(isFloating);
         inspector.inspectPlaces(widgets);
 
         for (const QWidget *widget : std::as_const(widgets)) {
