@@ -47,6 +47,19 @@ Fault duplicateFragmentFault(qint64 number)
     return {EbmsCode::DuplicateFragment, u"Another fragment has the number %1"_s.arg(number)};
 }
 
+// Appends to the `detail` of an event what Incoming::verify() has required of the message.
+QString withSecurity(const QString &detail, const UserMessage &message, const Agreement &agreement)
+{
+    QStringList parts{detail};
+    if (agreement.policy.security.signs)
+        parts << u"signature verified"_s;
+    if (agreement.policy.security.encrypts && !message.payloads.empty())
+        parts << u"decrypted"_s;
+    parts.removeAll(QString());
+    const QString text = parts.join(u", "_s);
+    return text.left(1).toUpper() + text.mid(1);
+}
+
 bool isSecurityFault(const Fault &fault)
 {
     return fault.ebms >= EbmsCode::FailedAuthentication
@@ -149,7 +162,10 @@ Result<Inbound::Accepted, Fault> Inbound::acceptWhole(const UserMessage &message
         record.fragmentCount = record.fragmentsDone = 1;
         record.position = m_table.nextSerial();
         state = record.keepMessage(m_options.spool, message);
-        change.note("MESSAGE_RECEIVED", u"%1 bytes"_s.arg(record.size)).envelope = envelope;
+        change
+            .note("MESSAGE_RECEIVED",
+                  withSecurity(u"%1 bytes"_s.arg(record.size), message, agreement))
+            .envelope = envelope;
     } else {
         noteDuplicate(change);
     }
@@ -230,7 +246,10 @@ Result<Inbound::Accepted, Fault> Inbound::acceptFragment(const Message &message,
             accepted.isNew = true;
             const QString warning = response.errors.empty() ? QString()
                                                             : response.errors.front().text();
-            change.note("FRAGMENT_RECEIVED", warning, header.number).envelope = envelope;
+            change
+                .note("FRAGMENT_RECEIVED", withSecurity(warning, *message.user, agreement),
+                      header.number)
+                .envelope = envelope;
             stored = m_table.commit(std::move(change));
         }
         if (!added || !stored) {

@@ -532,7 +532,14 @@ void Outbound::applyReceipt(Change &change, const Agreement &agreement,
         change.noteError("RECEIPT_INVALID", faultText(valid.error())).envelope = receipt.envelope();
         return fail(change, agreement, faultText(valid.error()));
     }
-    Change::NewEvent &event = change.note("RECEIPT_RECEIVED");
+
+    const Policy &policy = agreement.policy;
+    QStringList verified; // The callers have verified the signature.
+    if (policy.security.signs && policy.receipts.isSigned)
+        verified << u"Signature verified"_s;
+    if (policy.receipts.nonRepudiation && !receipt.header().signal->receipt->references.empty())
+        verified << u"Digests match what was sent"_s;
+    Change::NewEvent &event = change.note("RECEIPT_RECEIVED", verified.join(u". "_s));
     event.envelope = receipt.envelope();
     event.isReceipt = true;
     change.notify(agreement, &Policy::Notify::receipt);

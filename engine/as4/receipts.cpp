@@ -44,6 +44,18 @@ Timestamp retryTimeOf(const QByteArray &retryAfter, Timestamp now)
     return date.isValid() ? std::min(date.toMSecsSinceEpoch(), now + 1000 * maxSeconds) : 0;
 }
 
+// Returns the start of a body that is not ebMS, to follow the HTTP status.
+QString explanationIn(const Blob &body)
+{
+    constexpr qsizetype maxCharacters = 200;
+    constexpr qint64 maxBytes = 4 * maxCharacters;
+    const Result<QByteArray> start = body.mid(0, maxBytes).read(maxBytes);
+    QString text = start ? QString::fromUtf8(*start).simplified().left(maxCharacters) : QString();
+    std::ranges::replace_if(
+        text, [](QChar c) { return c.category() == QChar::Other_Control; }, QChar(u'?'));
+    return text.isEmpty() ? text : u": "_s + text;
+}
+
 } // namespace
 
 Result<SourceDigests> SourceDigests::of(const QString &id, const Blob &body,
@@ -170,6 +182,8 @@ Result<Answer> Answer::to(const Package &package, qint64 maxBytes, const Agreeme
     if (!parsed) {
         if (answer.kind == Kind::Accepted)
             answer.problem = u"The response is not valid: "_s + faultText(parsed.error());
+        else
+            answer.problem += explanationIn(reply->package.body);
         return answer;
     }
 

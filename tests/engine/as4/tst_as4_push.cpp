@@ -332,7 +332,7 @@ private Q_SLOTS:
             p.settle(3600);
         QCOMPARE(count, requests);
         QCOMPARE(p.sender.transfer().state, State::Failed);
-        QVERIFY(p.sender.transfer().error.contains(QString::number(status)));
+        QVERIFY(p.sender.transfer().error.contains(u"status %1: <p>No"_s.arg(status)));
     }
 
     void resubmitsACanceledTransferOnlyByItsId()
