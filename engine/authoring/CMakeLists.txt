@@ -21,6 +21,7 @@ millrace_add_module(millrace_authoring
         adt_example.cpp
         alerts.cpp
         as4_example.cpp
+        broker_address.cpp
         broker_example.cpp
         built_in_channels.cpp
         channel_parts.cpp

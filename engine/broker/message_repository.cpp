@@ -4,6 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/model/settings/broker_settings.h"
 #include "engine/net/amqp/message_codec.h"
 
 #include <QDateTime>
@@ -19,9 +20,11 @@ bool exceeds(qint64 value, qint64 limit)
 
 Error limitError(const QString &owner, const char *setting, qint64 limit)
 {
+    const QString place = parseAddress(owner) ? u"Queues and topics"_s : u"Settings"_s;
     return {
         ErrorCode::Exhausted,
-        u"%1: the message exceeds %2, which is %3"_s.arg(owner, QLatin1String(setting)).arg(limit)};
+        u"%1: the message exceeds %2, which is %3. The limit is on the Broker page, under %4"_s.arg(
+            owner, QLatin1String(setting), QString::number(limit), place)};
 }
 
 // Unlike a full destination, this does not pass, so a producer must not wait for it.
@@ -275,6 +278,8 @@ Sequence MessageRepository::add(Change &change, Destination &destination, const 
     change.committed.push_back([=, this, id = destination.id] {
         if (isStored)
             m_trace.record(sequence, Step::Stored);
+        if (ids.empty())
+            m_trace.recordDeath(sequence, noSubscriber);
         if (Destination *owner = m_catalog.destination(id))
             ++owner->messagesIn;
         conclude(sequence, place, ids, Fate::Committed);

@@ -32,7 +32,8 @@ namespace millrace {
 
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
                                     const amqp::ConnectLocally &connectLocally,
-                                    const PublishDocument &publish, const As4Access &as4Access)
+                                    const PublishDocument &publish, const As4Access &as4Access,
+                                    const DocumentChecks &documentChecks)
 {
     std::vector<ConnectorType> types = {
         TcpListener::descriptor(),
@@ -50,7 +51,7 @@ ConnectorRegistry builtinConnectors(const ConnectorLimits &limits,
         As4Sender::descriptor(as4Access),
         DatabaseWriter::descriptor(),
         DicomSender::descriptor(),
-        DocumentPublisher::descriptor(publish),
+        DocumentPublisher::descriptor(publish, documentChecks),
         DocumentWriter::descriptor(),
         FileWriter::descriptor(),
         HttpSender::descriptor(),

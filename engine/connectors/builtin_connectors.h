@@ -14,6 +14,7 @@ namespace millrace {
 ConnectorRegistry builtinConnectors(const ConnectorLimits &limits = {},
                                     const amqp::ConnectLocally &connectLocally = {},
                                     const PublishDocument &publish = {},
-                                    const As4Access &as4Access = {});
+                                    const As4Access &as4Access = {},
+                                    const DocumentChecks &documentChecks = {});
 
 } // namespace millrace

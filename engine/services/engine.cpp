@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/services/engine.h"
 
+#include "engine/authoring/broker_address.h"
 #include "engine/base/folder_lock.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -286,6 +287,17 @@ struct Engine::Components
         return result;
     }
 
+    DocumentChecks documentChecks()
+    {
+        return {[this](const publisher::PublishRequest &request) {
+                    return documents.validate(request);
+                },
+                [this](const QString &type) {
+                    return !documents.isExternal(type)
+                        && embeddedBroker.lacksSubscriber(authoring::topicOfDocuments(type));
+                }};
+    }
+
     Result<QStringList> findDamaged()
     {
         ASSIGN_OR_RETURN(const DamagedItems items, DamagedItems::find(*store));
@@ -469,7 +481,7 @@ struct Engine::Components
         [this](const publisher::PublishRequest &request, const std::stop_token &stop) {
             return documents.publish(request, {stop});
         },
-        as4Handler.access(serverId()));
+        as4Handler.access(serverId()), documentChecks());
     const DataTypeRegistry dataTypes;
 
     SharedMap globalMap;

@@ -7,7 +7,18 @@
 
 namespace millrace {
 
-ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
+namespace {
+
+Response publishFailure(MessageStatus status, SendResult result, const QString &detail)
+{
+    return sendFailure(status, result, u"Document Publisher"_s, u"Error publishing the document"_s,
+                       detail);
+}
+
+} // namespace
+
+ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish,
+                                            const DocumentChecks &checks)
 {
     const std::vector<PropertySpec> own = {
         {.key = "documentType",
@@ -53,21 +64,30 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish)
     type.summaryLabel = SpecText::tr("Document type");
     type.payloadKey = "template";
     type.expectsPayload = true;
-    type.createDestination = [publish](ConnectorContext &context) {
+    type.completeSimulatedResponse = [validate = checks.validate](const OutgoingMessage &message,
+                                                                  Response &response) {
+        if (!validate || response.status != MessageStatus::Sent)
+            return;
+        const Result<void> valid = validate({message.properties->trimmed("documentType"),
+                                             message.value("template"),
+                                             message.properties->trimmed("recipient")});
+        // A test may run in a workspace without the type, and validation reports a missing one.
+        if (!valid && valid.error().code == ErrorCode::Invalid)
+            response = publishFailure(MessageStatus::Error, SendResult::Refused,
+                                      valid.error().message);
+    };
+    type.createDestination = [publish, checks](ConnectorContext &context) {
         return std::unique_ptr<DestinationConnector>(
-            std::make_unique<DocumentPublisher>(context, publish));
+            std::make_unique<DocumentPublisher>(context, publish, checks));
     };
     return type;
 }
 
 Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token stop)
 {
-    const auto fail = [](MessageStatus status, SendResult result, const QString &detail) {
-        return sendFailure(status, result, u"Document Publisher"_s,
-                           u"Error publishing the document"_s, detail);
-    };
     if (!m_publish)
-        return fail(MessageStatus::Error, SendResult::NotSent, u"there is no workspace"_s);
+        return publishFailure(MessageStatus::Error, SendResult::NotSent,
+                              u"there is no workspace"_s);
 
     const publisher::PublishRequest request{
         message.properties->trimmed("documentType"), message.value("template"),
@@ -78,8 +98,8 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
 
     // A document that is meant for one client must not go to all subscribers.
     if (request.recipient.isEmpty() && !properties().trimmed("recipient").isEmpty())
-        return fail(MessageStatus::Error, SendResult::NotSent,
-                    u"the recipient is empty for this message"_s);
+        return publishFailure(MessageStatus::Error, SendResult::NotSent,
+                              u"the recipient is empty for this message"_s);
 
     const Result<publisher::Receipt> receipt = m_publish(request, stop);
     if (!receipt) {
@@ -89,9 +109,9 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
         // These can end the wait for a commit or for the broker.
         const bool isUnclear = code == ErrorCode::Io || code == ErrorCode::Stopped
             || code == ErrorCode::Timeout;
-        return fail(mayPass ? MessageStatus::Queued : MessageStatus::Error,
-                    isUnclear ? SendResult::MayHaveArrived : SendResult::Refused,
-                    receipt.error().message);
+        return publishFailure(mayPass ? MessageStatus::Queued : MessageStatus::Error,
+                              isUnclear ? SendResult::MayHaveArrived : SendResult::Refused,
+                              receipt.error().message);
     }
 
     ValueMap &map = message.message->connectorMap;
@@ -102,6 +122,12 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
     response.statusMessage = receipt->route == publisher::Receipt::Route::Broker
         ? u"The broker accepted document %1"_s.arg(receipt->id)
         : u"Document %1 is in the outbound store"_s.arg(receipt->id);
+    const bool isBroadcast = receipt->route == publisher::Receipt::Route::Broker
+        && request.recipient.isEmpty();
+    if (isBroadcast && m_checks.lacksSubscriber && m_checks.lacksSubscriber(request.documentType))
+        response.statusMessage +=
+            u", but the type %1 has no subscriber. Such a document is discarded."_s.arg(
+                request.documentType);
     return response;
 }
 

@@ -166,4 +166,24 @@ std::optional<DestinationName> parseAddress(const QString &address)
     return std::nullopt;
 }
 
+bool matchesPattern(const QString &pattern, const QString &topic)
+{
+    const QList<QStringView> segments = QStringView(topic).split(u'.');
+    // Whether the pattern so far matches the first n segments.
+    std::vector<bool> matches(size_t(segments.size()) + 1);
+    matches[0] = true;
+    for (const QStringView part : QStringView(pattern).split(u'.')) {
+        const bool repeats = part == u"**" || part == u">";
+        std::vector<bool> next(matches.size());
+        next[0] = part == u">" && matches[0];
+        for (size_t n = 1; n < next.size(); ++n) {
+            const bool fits = repeats || part == u"*" || part == segments[qsizetype(n) - 1];
+            next[n] = (fits && matches[n - 1]) || (repeats && next[n - 1])
+                || (part == u">" && matches[n]);
+        }
+        matches = std::move(next);
+    }
+    return matches.back();
+}
+
 } // namespace millrace::broker

@@ -24,5 +24,11 @@ Result<Settings> withValues(Settings settings, const SettingValues &values);
 
 /// Parses "queue://name" or "topic://name". Returns nothing for any other text.
 std::optional<DestinationName> parseAddress(const QString &address);
+/// Returns whether a subscription to `pattern` gets the messages of `topic`. In a pattern, "*"
+/// stands for one segment, "**" for one or more, and ">" for any number.
+bool matchesPattern(const QString &pattern, const QString &topic);
+
+/// The MessageTrace::deathReason of a message for a topic that no subscription wanted.
+inline constexpr QLatin1String noSubscriber{"NO_SUBSCRIBER"};
 
 } // namespace millrace::broker

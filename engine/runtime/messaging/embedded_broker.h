@@ -44,6 +44,8 @@ public:
     bool isLoaded() const;
     /// Creates the required topics that are missing, now or else when the broker is loaded.
     void createRequiredTopics();
+    /// Returns true if the broker is loaded, and answers promptly that `topic` has no subscription.
+    bool lacksSubscriber(const broker::DestinationName &topic) const;
     /// Adds the state, the URL and any problem with the port.
     void describe(broker::Status &status) const;
 

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/authoring/broker_address.h"
+
+#include "engine/base/literals.h"
+#include "engine/connectors/jms/jms_provider.h"
+
+#include <QRegularExpression>
+#include <QUuid>
+
+namespace millrace::authoring {
+
+broker::DestinationName topicOfDocuments(const QString &documentType)
+{
+    return {broker::DestinationKind::Topic, u"doc."_s + documentType};
+}
+
+broker::DestinationName queueOfRecipient(const QString &recipient)
+{
+    return {broker::DestinationKind::Queue, u"client."_s + recipient};
+}
+
+bool isJmsConnector(const QString &transportName)
+{
+    return transportName == u"JMS Listener" || transportName == u"JMS Sender";
+}
+
+bool usesEmbeddedBroker(const PropertyTree &properties)
+{
+    return JmsProvider::isEmbedded(properties);
+}
+
+std::optional<broker::DestinationName> embeddedDestinationOf(const ConnectorConfig &connector)
+{
+    if (!isJmsConnector(connector.transportName) || !usesEmbeddedBroker(connector.properties))
+        return std::nullopt;
+    const bool isTopic = connector.properties.flag("topic", false);
+    return broker::DestinationName{isTopic ? broker::DestinationKind::Topic
+                                           : broker::DestinationKind::Queue,
+                                   connector.properties.trimmed("destinationName")};
+}
+
+bool isUnusedProviderSetting(const QByteArray &key, const PropertyTree &properties)
+{
+    static const QByteArrayList provider{"useJndi", "connectionFactoryClass",
+                                         "connectionProperties"};
+    const bool isLogin = key == "username" || key == "password";
+    const bool hasLogin = !properties.value("username").isEmpty()
+        || !properties.value("password").isEmpty();
+    return (provider.contains(key) || (isLogin && !hasLogin)) && usesEmbeddedBroker(properties);
+}
+
+QString newClientId(const QString &name)
+{
+    static const QRegularExpression others(u"[^a-z0-9]+"_s);
+    QStringList words = name.toLower().split(others, Qt::SkipEmptyParts);
+    words << QUuid::createUuid().toString(QUuid::Id128).left(6);
+    return words.join(u'-');
+}
+
+} // namespace millrace::authoring
