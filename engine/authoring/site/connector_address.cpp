@@ -101,8 +101,8 @@ ConnectorAddress addressOfDatabase(const PropertyTree &settings)
 
 ConnectorAddress addressOfQueue(const PropertyTree &settings, const QString &summary)
 {
-    const QString protocol = settings.flag("topic", false) ? u"JMS topic"_s : u"JMS"_s;
-    ConnectorAddress address{AddressKind::Storage, protocol, summary};
+    using enum broker::DestinationKind;
+    ConnectorAddress address = addressOf({settings.flag("topic", false) ? Topic : Queue, summary});
     if (JmsProvider::isEmbedded(settings))
         return address;
     const Result<JmsProvider> provider = JmsProvider::from(settings);
@@ -155,7 +155,7 @@ ConnectorAddress addressInSettings(const ConnectorTypeInfo &type, const Property
         return addressOfQueue(settings, summary);
     if (family == u"Kafka")
         return {AddressKind::Storage, family, summary, {}, Encryption::None};
-    if (family == u"AS4")
+    if (name == u"AS4 Sender")
         return {AddressKind::Other, family, summary, {}, Encryption::Elsewhere};
     if (name == u"Document Publisher")
         return {AddressKind::Other, name, summary};
@@ -167,6 +167,17 @@ ConnectorAddress addressInSettings(const ConnectorTypeInfo &type, const Property
 }
 
 } // namespace
+
+ConnectorAddress addressOf(const broker::DestinationName &destination)
+{
+    const bool isTopic = destination.kind == broker::DestinationKind::Topic;
+    return {AddressKind::Storage, isTopic ? u"JMS topic"_s : u"JMS"_s, destination.name};
+}
+
+ConnectorAddress addressOfAs4Partner(const QString &url)
+{
+    return addressOfWebServer(u"AS4"_s, url);
+}
 
 QString withConfiguration(const QString &text, const ConfigurationMap &configuration)
 {

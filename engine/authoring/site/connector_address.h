@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/model/config/channel_config.h"
+#include "engine/model/messaging/broker.h"
 #include "engine/model/workspace/workspace.h"
 
 namespace millrace::site {
@@ -34,6 +35,11 @@ struct ConnectorAddress
 /// Returns the address in the settings of `connector`. Cannot fail. Thread-safe.
 ConnectorAddress addressOf(const ConnectorConfig &connector, const ConfigurationMap &configuration,
                            ConfigurationValues values);
+
+/// Returns the address of a queue or topic of the embedded broker. Thread-safe.
+ConnectorAddress addressOf(const broker::DestinationName &destination);
+/// Returns the address that an AS4 profile with this URL connects to. Thread-safe.
+ConnectorAddress addressOfAs4Partner(const QString &url);
 
 /// Returns a copy of `source` for each topic that it reads, or else only `source`. Thread-safe.
 std::vector<ConnectorConfig> splitByAddress(const ConnectorConfig &source);

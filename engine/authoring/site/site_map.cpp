@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/site/site_map.h"
 
+#include "engine/api/as4_service.h"
+#include "engine/api/publisher_service.h"
+#include "engine/authoring/broker_address.h"
 #include "engine/authoring/channel_routes.h"
+#include "engine/authoring/site/await_result.h"
 #include "engine/authoring/site/connector_address.h"
 #include "engine/model/config/property_spec.h"
+#include "engine/model/settings/broker_settings.h"
 #include "engine/model/settings/property_values.h"
 #include "engine/model/workspace/shown_path.h"
 
@@ -73,6 +78,8 @@ public:
             addSource(channel);
         for (const ChannelConfig &channel : m_site.channels)
             addOutputs(channel);
+        for (const ChannelConfig &channel : m_site.channels)
+            addMatchingTopics(channel);
         for (const EndpointRow &row : used.rows)
             addScriptUses(row);
         nameReceivers();
@@ -87,8 +94,41 @@ private:
             : english;
     }
 
+    // Returns the profile of an AS4 Sender, or else null.
+    const as4::Profile *profileOf(const ConnectorConfig &connector) const
+    {
+        const auto found = std::ranges::find(m_site.as4Profiles,
+                                             connector.properties.trimmed("exchangeProfile"),
+                                             &as4::Profile::name);
+        const bool isKnown = connector.transportName == u"AS4 Sender"
+            && found != m_site.as4Profiles.end();
+        return isKnown && found->direction == as4::Direction::Outbound ? &*found : nullptr;
+    }
+
+    // Returns the queue or topic of the embedded broker that a destination always sends to.
+    std::optional<broker::DestinationName> brokerTargetOf(const ConnectorConfig &destination) const
+    {
+        if (destination.transportName != u"Document Publisher")
+            return authoring::embeddedDestinationOf(destination);
+        const QString name = destination.properties.trimmed("documentType");
+        const QString recipient = destination.properties.trimmed("recipient");
+        const auto type = std::ranges::find(m_site.documentTypes, name,
+                                            &publisher::DocumentType::name);
+        const bool isExternal = type != m_site.documentTypes.end()
+            && type->connection != publisher::localConnection;
+        if (name.isEmpty() || isExternal || hasVariable(QString(name + recipient).toUtf8()))
+            return std::nullopt;
+        return recipient.isEmpty() ? authoring::topicOfDocuments(name)
+                                   : authoring::queueOfRecipient(recipient);
+    }
+
     ConnectorAddress address(const ConnectorConfig &connector) const
     {
+        if (const as4::Profile *profile = profileOf(connector);
+            profile && profile->binding == as4::Binding::Push)
+            return addressOfAs4Partner(profile->url);
+        if (connector.transportName == u"Document Publisher" && brokerTargetOf(connector))
+            return addressOf(*brokerTargetOf(connector));
         return addressOf(connector, m_site.configuration,
                          m_use == MapUse::Window ? ConfigurationValues::Shown
                                                  : ConfigurationValues::Omitted);
@@ -211,6 +251,51 @@ private:
             {MapNode::Kind::Unknown, route.target, text(SpecText::tr("not in this workspace"))});
     }
 
+    std::set<size_t> listenersAt(const ConnectorAddress &target) const
+    {
+        const auto found = isSentToHost(target) ? m_listeners.find(socketKey(target))
+                                                : m_listeners.end();
+        return found == m_listeners.end() ? std::set<size_t>() : found->second;
+    }
+
+    std::optional<size_t> channelOf(const as4::Profile &profile) const
+    {
+        for (const std::map<QString, size_t> *channels : {&m_byId, &m_byName}) {
+            if (const auto found = channels->find(profile.channel); found != channels->end())
+                return found->second;
+        }
+        return std::nullopt;
+    }
+
+    std::set<size_t> channelsThatPull(const as4::Profile &offering) const
+    {
+        std::set<size_t> found;
+        const std::optional<size_t> endpoint = channelOf(offering);
+        for (const as4::Profile &each : m_site.as4Profiles) {
+            const bool isCounterpart = each.direction == as4::Direction::Inbound
+                && each.binding == as4::Binding::Pull && each.own.id == offering.partner.id
+                && each.partner.id == offering.own.id && each.service == offering.service
+                && each.action == offering.action && each.mpc == offering.mpc;
+            if (isCounterpart && endpoint && channelOf(each)
+                && listenersAt(addressOfAs4Partner(each.url)).contains(*endpoint))
+                found.insert(*channelOf(each));
+        }
+        return found;
+    }
+
+    // A subscriber with a wildcard also gets the topics that have boxes of their own.
+    void addMatchingTopics(const ChannelConfig &channel)
+    {
+        const auto subscribed = authoring::embeddedDestinationOf(channel.source);
+        if (!subscribed || subscribed->kind != broker::DestinationKind::Topic)
+            return;
+        const QString pattern = withConfiguration(subscribed->name, m_site.configuration);
+        for (const auto &[topic, name] : m_topics) {
+            if (broker::matchesPattern(pattern, name))
+                connect(topic, m_byId[channel.id], channel.id, sourceMetaDataId);
+        }
+    }
+
     void addOutputs(const ChannelConfig &channel)
     {
         const size_t from = m_byId[channel.id];
@@ -225,16 +310,21 @@ private:
             const ConnectorAddress target = address(destination);
             if (!destination.enabled || target.kind == ConnectorAddress::Kind::None)
                 continue;
-            const auto own = isSentToHost(target) ? m_listeners.find(socketKey(target))
-                                                  : m_listeners.end();
-            if (own == m_listeners.end()) {
+            const as4::Profile *profile = profileOf(destination);
+            const std::set<size_t> own = profile && profile->binding == as4::Binding::Pull
+                ? channelsThatPull(*profile)
+                : listenersAt(target);
+            if (own.empty()) {
                 const size_t receiver = nodeOf(channel.id, destination, target);
+                if (const auto sent = brokerTargetOf(destination);
+                    sent && sent->kind == broker::DestinationKind::Topic && !target.isComputed)
+                    m_topics[receiver] = withConfiguration(sent->name, m_site.configuration);
                 connect(from, receiver, channel.id, destination.metaDataId);
                 if (target.kind != ConnectorAddress::Kind::Unknown) // That has the name already.
                     addReceiverName(m_receiverNames[receiver], destination);
                 continue;
             }
-            for (const size_t receiver : own->second) {
+            for (const size_t receiver : own) {
                 const size_t route = connect(from, receiver, channel.id, destination.metaDataId);
                 addReceiverName(m_routeNames[route], destination);
             }
@@ -297,13 +387,14 @@ private:
     std::map<QString, size_t> m_byName;
     std::map<QString, std::set<size_t>> m_listeners; // Channels, by socketKey().
     std::set<QString> m_calledSockets; // The socketKey() of each host that a destination calls.
+    std::map<size_t, QString> m_topics; // Those that channels send to, by node.
     std::map<size_t, QStringList> m_receiverNames; // By node.
     std::map<size_t, QStringList> m_routeNames;
 };
 
 } // namespace
 
-Site readSite(const EngineServices &services)
+Site readSite(const EngineServices &services, const std::stop_token &stop)
 {
     Site site{{},
               services.configuration.codeTemplateLibraries(),
@@ -314,6 +405,12 @@ Site readSite(const EngineServices &services)
         if (Result<ChannelConfig> channel = services.channels.channelConfig(snapshot.id))
             site.channels.push_back(std::move(*channel)); // Otherwise it has just been deleted.
     }
+    if (const auto types = awaitResult(services.publisher.documentTypes(), stop);
+        types && types->ok())
+        site.documentTypes = **types;
+    if (const auto exchanges = awaitResult(services.as4.configuration(), stop);
+        exchanges && exchanges->ok())
+        site.as4Profiles = (*exchanges)->profiles;
     return site;
 }
 

@@ -6,8 +6,12 @@
 /// functions are thread-safe and cannot fail. See docs/reference/site_map.md.
 
 #include "engine/api/engine_services.h"
+#include "engine/model/messaging/as4.h"
+#include "engine/model/messaging/publisher.h"
 
 #include <QRectF>
+
+#include <stop_token>
 
 namespace millrace::site {
 
@@ -19,10 +23,13 @@ struct Site
     ChannelScripts globalScripts = {};
     ConfigurationMap configuration = {};
     QString folder = {}; ///< That of the workspace. Paths inside it are shown relative to it.
+    std::vector<publisher::DocumentType> documentTypes = {};
+    std::vector<as4::Profile> as4Profiles = {};
 };
 
-/// Copies the configuration. For many channels, that is too slow for the UI thread.
-Site readSite(const EngineServices &services);
+/// Copies the configuration. For many channels, that is too slow for the UI thread. The result is
+/// incomplete once `stop` is requested.
+Site readSite(const EngineServices &services, const std::stop_token &stop);
 
 /// A box on the map.
 struct MapNode

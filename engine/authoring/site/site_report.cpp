@@ -325,7 +325,7 @@ Result<SiteReport> makeReport(const EngineServices &services, const ReportReques
                               const std::stop_token &stop)
 {
     const Error canceled{ErrorCode::Stopped, u"The report was canceled"_s};
-    const Site site = readSite(services);
+    const Site site = readSite(services, stop);
     const auto pruner = awaitResult(services.messages.prunerSettings(), stop);
     if (!pruner)
         return canceled;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks `millrace report`: the arrows of its map, what it says, and what it must leave out."""
 import html
+import json
 import os
 import pathlib
 import re
@@ -177,6 +178,90 @@ def receivers_have_the_names_of_their_destinations(box):
         },
     )
     assert "<td>File out/archive</td>" in page
+
+
+@check
+def publishers_reach_their_subscribers(box):
+    def publisher(name, **settings):
+        file = box.channel(name, None, ("Document Publisher", "DocumentPublisher", settings))
+        file.write_text(file.read_text().replace("<name>none<", "<name>Destination 1<"))
+        return file
+
+    def subscriber(name, destination, topic=True):
+        settings = {"destinationName": destination, "topic": topic}
+        return box.channel(name, ("JMS Listener", "JmsReceiver", settings))
+
+    box.run(
+        "import",
+        publisher("orders", documentType="Order"),
+        publisher("for lab", documentType="Order", recipient="lab"),
+        publisher("for any", documentType="Order", recipient="${who}"),
+        subscriber("ward", "doc.Order"),
+        subscriber("all", "doc.*"),
+        subscriber("wrong name", "Order"),
+        subscriber("wrong kind", "doc.Order", topic=False),
+        subscriber("lab", "client.lab", topic=False),
+    )
+    expect(
+        arrows(report(box)),
+        {
+            ("orders", "doc.Order JMS topic"),
+            ("doc.Order JMS topic", "ward"),
+            ("doc.Order JMS topic", "all"),
+            ("doc.* JMS topic", "all"),
+            ("Order JMS topic", "wrong name"),
+            ("doc.Order JMS", "wrong kind"),
+            ("for lab", "client.lab JMS"),
+            ("client.lab JMS", "lab"),
+            ("for any", "Order Document Publisher"),
+        },
+    )
+
+
+@check
+def as4_senders_reach_our_listeners(box):
+    def endpoint(name, port):
+        settings = {"host": "127.0.0.1", "port": port}
+        return box.channel(name, ("AS4 Listener", "As4Listener", settings))
+
+    def sending(name):
+        destination = "AS4 Sender", "As4Sender", {"exchangeProfile": name}
+        return box.channel(name, None, destination, settings={DESTINATION + "name": "Partner"})
+
+    def profile(name, url, direction="outbound", **more):
+        parties = [{"id": "a", "role": "Sender"}, {"id": "b", "role": "Receiver"}]
+        own, partner = parties if direction == "outbound" else reversed(parties)
+        values = {"name": name, "policy": "plain", "direction": direction, "own": own}
+        values |= {"partner": partner, "service": "urn:s", "action": "Store"}
+        return values | ({"http": {"url": url}} if url else {}) | more
+
+    channels = [endpoint("in", 7001), endpoint("offers", 7002), endpoint("pulls", 7003)]
+    box.run("import", *channels, sending("near"), sending("far"), sending("pulled"))
+    pull = {"binding": "pull", "pull": {"user": "u", "password": "p"}}
+    security = {"sign": {"enabled": False}, "encrypt": {"enabled": False}}
+    receipts = {"enabled": False, "signed": False, "nonRepudiation": False}
+    configuration = {
+        "policies": [{"name": "plain", "security": security, "receipts": receipts}],
+        "profiles": [
+            profile("near", "http://localhost:7001/as4"),
+            profile("far", "https://archive:7001/as4?key=SECRET"),
+            profile("pulled", None, channel="offers", **pull),
+            profile("pulling", "http://localhost:7002/as4", "inbound", channel="pulls", **pull),
+        ],
+    }
+    box.run("as4", "import", *box.files([json.dumps(configuration)]))
+    page = report(box)
+    expect(
+        arrows(page),
+        {
+            ("near", "in"),
+            ("far", "Partner AS4 with TLS archive:7001"),
+            ("pulled", "pulls"),
+            ("Port 7002 AS4", "offers"),
+            ("Port 7003 AS4", "pulls"),
+        },
+    )
+    assert "SECRET" not in page
 
 
 @check

@@ -27,7 +27,7 @@ namespace {
 site::SiteMap readWholeMap(const EngineServices &services, const std::stop_token &stop)
 {
     const auto used = site::awaitResult(services.endpoints.endpoints(), stop);
-    return site::mapOf(site::readSite(services), site::MapUse::Window,
+    return site::mapOf(site::readSite(services, stop), site::MapUse::Window,
                        used && used->ok() ? **used : EndpointList());
 }
 
