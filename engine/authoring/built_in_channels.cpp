@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/built_in_channels.h"
 
+#include "engine/authoring/documents.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
@@ -36,6 +37,17 @@ QByteArray filledTemplate(const QString &resource, const TemplateValues &values)
     fill("port", QString::number(values.port));
     fill("folder", values.folder);
     return xml;
+}
+
+Result<PropertyTree> newChannelFrom(const QString &resource, const TemplateValues &values)
+{
+    ASSIGN_OR_RETURN(PropertyTree channel, readElement(filledTemplate(resource, values)));
+    if (!builtInFile(resource).contains("{{id}}")) {
+        channel.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
+        channel.set("description", {});
+    }
+    channel.set("name", values.name.toUtf8());
+    return channel;
 }
 
 void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns)

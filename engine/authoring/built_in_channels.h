@@ -5,6 +5,7 @@
 /// The channel templates and examples that are compiled into the program. A missing one is a
 /// programming error. The functions are thread-safe.
 
+#include "engine/base/result.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/messaging/publisher.h"
 
@@ -24,6 +25,10 @@ struct TemplateValues
 /// Returns the channel file `resource` with its placeholders filled in. A placeholder for the ID
 /// gets a new one. `values` are escaped but not validated.
 QByteArray filledTemplate(const QString &resource, const TemplateValues &values);
+/// Returns the `<channel>` element of filledTemplate() as a new channel. If `resource` is a part of
+/// an example, it loses that example's ID, name and description. Fails with Invalid for a value
+/// that XML cannot hold.
+Result<PropertyTree> newChannelFrom(const QString &resource, const TemplateValues &values);
 /// Replaces the custom metadata columns in a `<channel>` element.
 void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns);
 

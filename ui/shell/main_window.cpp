@@ -291,8 +291,8 @@ void MainWindow::openFiles(const QStringList &fileNames)
 void MainWindow::makeCentralWidget()
 {
     m_newChannelMenu = new QMenu(tr("New channel from a &template"), this);
-    for (size_t at = 0; at < channelTemplates().size(); ++at) {
-        m_newChannelMenu->addAction(channelTemplates()[at].title, this, [this, at] {
+    for (size_t at = 0; at < offeredTemplates().size(); ++at) {
+        m_newChannelMenu->addAction(offeredTemplates()[at].title, this, [this, at] {
             navigateTo({PageId::Start, {}, TemplatePlace{int(at)}});
         });
     }

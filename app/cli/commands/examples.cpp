@@ -15,7 +15,6 @@
 #include <QDateTime>
 #include <QDir>
 #include <QJsonArray>
-#include <QUuid>
 
 namespace millrace::commands {
 
@@ -96,13 +95,8 @@ Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folde
         folder = absolute;
     }
 
-    ASSIGN_OR_RETURN(
-        PropertyTree channel,
-        authoring::readElement(authoring::filledTemplate(resource, {name, int(port), folder})));
-
-    // The AS4 templates have the identity of the example's channels.
-    channel.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
-    channel.set("name", name.toUtf8());
+    ASSIGN_OR_RETURN(PropertyTree channel,
+                     authoring::newChannelFrom(resource, {name, int(port), folder}));
     channel.set("description", {});
     RETURN_IF_ERROR(
         applyConnectorOptions(line, u"--set-source"_s, channel.find("sourceConnector/properties")));

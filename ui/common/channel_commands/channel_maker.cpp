@@ -4,6 +4,7 @@
 #include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/documents.h"
+#include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/errors/warning_levels.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -184,19 +185,53 @@ void ChannelMaker::prepareFolder(const QString &folder, const std::function<void
 
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
-    const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
-    Result<ChannelConfig> channel = authoring::readChannelFile(fillTemplate(chosen, values));
+    const ChannelTemplate chosen = offeredTemplates()[size_t(templateIndex)];
+    Result<PropertyTree> channel = authoring::newChannelFrom(chosen.resource, values);
     if (!channel) {
         Q_EMIT failed(tr("The channel was not created."), channel.error().message);
         return;
     }
-    setMetaDataColumns(channel->document,
-                       m_configurationService.workspaceSettings().newChannelColumns);
-    const QByteArray xml = writeProperties(channel->document);
-    if (chosen.isBlank)
-        openWhenStored(m_channelService.importXml(xml));
-    else
-        prepareFolder(values.folder, [this, xml] { make(xml); });
+    if (PropertyTree *profile = channel->find(
+            "destinationConnectors/connector/properties/exchangeProfile"))
+        profile->text.clear(); // It is that of the example.
+    setMetaDataColumns(*channel, m_configurationService.workspaceSettings().newChannelColumns);
+    prepareFolder(values.folder, [this, chosen, xml = writeProperties(*channel)] {
+        if (chosen.isBlank || chosen.unfinishedConnector)
+            openWhenStored(m_channelService.importXml(xml), chosen.unfinishedConnector);
+        else
+            make(xml);
+    });
+}
+
+QFuture<Result<ChannelId>> ChannelMaker::install(PropertyTree document, const QString &folder)
+{
+    setMetaDataColumns(document, m_configurationService.workspaceSettings().newChannelColumns);
+    const SharedPromise<Result<ChannelId>> promise;
+    const auto deployStored = [this, promise](const Result<ImportOutcome> &stored) {
+        if (!stored)
+            return promise(stored.error());
+        if (stored->channels.empty())
+            return promise(Error{ErrorCode::Invalid, tr("The channel could not be created.")});
+        const ChannelId id = stored->channels.front();
+        whenReady(this, m_deploymentService.apply(ChannelAction::Deploy, id),
+                  [this, promise, id](const Result<void> &deployed) {
+                      promise(id);
+                      if (!deployed)
+                          Q_EMIT failed(tr("The channel was created but could not be deployed."),
+                                        deployed.error().message);
+                  });
+    };
+    whenReady(this,
+              folder.isEmpty() ? readyFuture(Result<void>())
+                               : m_channelService.createFolder(folder),
+              [this, promise, deployStored,
+               xml = writeProperties(document)](const Result<void> &created) {
+                  if (created)
+                      whenReady(this, m_channelService.importXml(xml), deployStored);
+                  else
+                      promise(created.error());
+              });
+    return promise.future();
 }
 
 void ChannelMaker::clone(const ChannelId &id)
@@ -258,12 +293,15 @@ QString ChannelMaker::copyName(const QString &name,
     return copy;
 }
 
-void ChannelMaker::openWhenStored(const QFuture<Result<ImportOutcome>> &stored)
+void ChannelMaker::openWhenStored(const QFuture<Result<ImportOutcome>> &stored,
+                                  std::optional<MetaDataId> connector)
 {
-    whenReady(this, stored, [this](const Result<ImportOutcome> &result) {
+    whenReady(this, stored, [this, connector](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
             Q_EMIT failed(tr("The channel could not be created."),
                           result.ok() ? QString() : result.error().message);
+        else if (connector)
+            Q_EMIT unfinished(result->channels.front(), *connector);
         else
             Q_EMIT editable(result->channels.front());
     });

@@ -39,9 +39,13 @@ public:
     void publishDocuments(qint64 first);
     /// Starts or stops the channel that Example::Admissions sends to.
     void switchExampleLab(ChannelAction action);
-    /// Creates a channel and deploys it unless the template is blank. `templateIndex` must be a
-    /// valid index into channelTemplates().
+    /// Creates a channel and deploys it unless the template is blank or unfinished. `templateIndex`
+    /// must be a valid index into offeredTemplates().
     void makeFromTemplate(int templateIndex, const TemplateValues &values);
+    /// Creates `folder` unless it is empty, stores the `<channel>` element `document` and deploys
+    /// it. Returns its ID, or why it was not stored. Emits no signal but failed(), if it is stored
+    /// and cannot be deployed.
+    QFuture<Result<ChannelId>> install(PropertyTree document, const QString &folder);
     /// Stores a copy of the channel under a new name without deploying it.
     void clone(const ChannelId &id);
     /// Returns an unused name such as "Lab copy" or "Lab copy 2".
@@ -55,6 +59,8 @@ Q_SIGNALS:
     void made(const QString &channelId);
     /// Emitted when a blank or cloned channel is stored and should be opened in the editor.
     void editable(const QString &channelId);
+    /// Emitted instead of editable() for a ChannelTemplate::unfinishedConnector.
+    void unfinished(const QString &channelId, millrace::MetaDataId connector);
     /// Emitted when the channel is deployed and all messages have been sent.
     void finished(const QString &channelId);
     /// Reports an error with a headline and its cause.
@@ -71,7 +77,8 @@ private:
     void installExample(Example example, const QString &folder);
     void storeCopy(const Result<QByteArray> &file);
     void copyWarningLevels(const ChannelId &from, const ChannelId &to);
-    void openWhenStored(const QFuture<Result<ImportOutcome>> &stored);
+    void openWhenStored(const QFuture<Result<ImportOutcome>> &stored,
+                        std::optional<MetaDataId> connector = {});
     void deploy(const ChannelId &id, std::deque<QByteArray> messages,
                 const QStringList &acceptedQueues = {});
     void sendInOrder(const ChannelId &id, std::deque<QByteArray> messages,

@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
@@ -55,6 +56,40 @@ std::vector<ChannelTemplate> channelTemplates()
         {ChannelTemplateTr::tr("Blank"), u":/templates/blank.xml"_s,
          ChannelTemplateTr::tr("New channel"), false, false, true},
     };
+}
+
+std::vector<ChannelTemplate> offeredTemplates()
+{
+    constexpr MetaDataId firstDestination = 1;
+    std::vector<ChannelTemplate> all = channelTemplates();
+    all.push_back({.title = ChannelTemplateTr::tr("Channel → Queue"),
+                   .resource = u":/templates/reader_to_queue.xml"_s,
+                   .defaultName = ChannelTemplateTr::tr("Reader to Queue"),
+                   .unfinishedConnector = firstDestination});
+    all.push_back({.title = ChannelTemplateTr::tr("Queue → File"),
+                   .resource = u":/templates/queue_to_file.xml"_s,
+                   .defaultName = ChannelTemplateTr::tr("Queue to File"),
+                   .writesFiles = true,
+                   .unfinishedConnector = sourceMetaDataId});
+    all.push_back({.title = ChannelTemplateTr::tr("File → AS4"),
+                   .resource = u":/templates/as4_send.xml"_s,
+                   .defaultName = ChannelTemplateTr::tr("File to AS4"),
+                   .unfinishedConnector = firstDestination,
+                   .readsFiles = true});
+    all.push_back({.title = ChannelTemplateTr::tr("AS4 → File"),
+                   .resource = u":/templates/as4_receive.xml"_s,
+                   .defaultName = ChannelTemplateTr::tr("AS4 to File"),
+                   .listens = true,
+                   .writesFiles = true,
+                   .unfinishedConnector = sourceMetaDataId});
+    return all;
+}
+
+QString folderFor(const QString &name, const QString &parent)
+{
+    static const QRegularExpression others(uR"([^\p{L}\p{N}]+)"_s);
+    const QString words = name.toLower().split(others, Qt::SkipEmptyParts).join(u'-');
+    return QDir(parent).filePath(words.isEmpty() ? u"files"_s : words);
 }
 
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values)

@@ -10,6 +10,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <optional>
 #include <vector>
 
 namespace millrace::ui {
@@ -23,10 +24,18 @@ struct ChannelTemplate
     bool listens = false; ///< Needs a port.
     bool writesFiles = false; ///< Needs a folder.
     bool isBlank = false; ///< Is opened in the editor instead of being deployed.
+    /// If set, the channel is not deployed, but opened at this connector, which needs the name of a
+    /// queue or an exchange profile.
+    std::optional<MetaDataId> unfinishedConnector = {};
+    bool readsFiles = false; ///< Needs a folder of its own, whose files it deletes.
 };
 
-/// Returns all templates, with translated titles.
+/// Returns the templates that need nothing else in the workspace, with translated titles.
 std::vector<ChannelTemplate> channelTemplates();
+/// Returns channelTemplates(), followed by those for the broker and AS4.
+std::vector<ChannelTemplate> offeredTemplates();
+/// Returns a folder below `parent` for the channel or profile called `name`.
+QString folderFor(const QString &name, const QString &parent);
 
 using authoring::TemplateValues;
 

@@ -94,6 +94,11 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         m_channels.reload();
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
+    connect(&maker, &ChannelMaker::unfinished, this,
+            [this](const QString &id, MetaDataId connector) {
+                m_channels.reload();
+                Q_EMIT navigationRequested({PageId::Channel, id, ConnectorPlace{connector}});
+            });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
 }
 

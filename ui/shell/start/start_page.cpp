@@ -49,6 +49,11 @@ QLabel *secondary(const QString &text, QWidget *parent)
     return label;
 }
 
+bool opensEditor(const ChannelTemplate &chosen)
+{
+    return chosen.isBlank || chosen.unfinishedConnector;
+}
+
 QString withHome(const QString &path)
 {
     const QString home = QDir::homePath();
@@ -177,19 +182,20 @@ QWidget *StartPage::makeChoices()
         tr("A workspace, a clone of Millrace or mirthSync files, or an empty folder."),
         tr("Ctrl+O"));
 
-    auto *buttons = new QHBoxLayout;
+    const int columns = int(channelTemplates().size());
+    auto *buttons = new QGridLayout;
     buttons->setSpacing(scaled(8, this));
-    for (size_t at = 0; at < channelTemplates().size(); ++at) {
-        auto *button = new QPushButton(channelTemplates()[at].title, m_template);
+    for (size_t at = 0; at < offeredTemplates().size(); ++at) {
+        auto *button = new QPushButton(offeredTemplates()[at].title, m_template);
         button->setObjectName(u"template%1"_s.arg(at));
-        button->setAccessibleName(tr("New channel %1").arg(channelTemplates()[at].title));
+        button->setAccessibleName(tr("New channel %1").arg(offeredTemplates()[at].title));
         button->setAutoDefault(true);
         button->setCursor(Qt::ArrowCursor);
         connect(button, &QPushButton::clicked, this, [this, at] { askForName(int(at)); });
-        buttons->addWidget(button);
+        buttons->addWidget(button, int(at) / columns, int(at) % columns);
         m_templateButtons << button;
     }
-    buttons->addStretch();
+    buttons->setColumnStretch(columns, 1);
     m_template->extra()->addLayout(buttons);
     m_template->extra()->addWidget(makeNameForm());
 
@@ -382,7 +388,7 @@ void StartPage::goTo(const NavigationTarget &location)
     if (!place)
         return;
     if (place->index)
-        askForName(std::clamp(*place->index, 0, int(channelTemplates().size()) - 1));
+        askForName(std::clamp(*place->index, 0, int(offeredTemplates().size()) - 1));
     else
         m_templateButtons.first()->setFocus(Qt::TabFocusReason);
 }
@@ -399,7 +405,7 @@ QString StartPage::iconName() const
 
 void StartPage::askForName(int templateIndex)
 {
-    const ChannelTemplate chosen = channelTemplates()[size_t(templateIndex)];
+    const ChannelTemplate chosen = offeredTemplates()[size_t(templateIndex)];
     m_templateIndex = templateIndex;
     auto taken = [this](const QString &name) {
         return std::any_of(m_channels.all().begin(), m_channels.all().end(),
@@ -422,12 +428,13 @@ void StartPage::askForName(int templateIndex)
             facts << tr("listens on 127.0.0.1:%1").arg(port);
         if (chosen.writesFiles)
             facts << tr("writes to %1").arg(withHome(m_values.folder));
-        m_formText->setText(chosen.isBlank ? tr("The channel opens in the editor.")
-                                           : tr("The channel %1.").arg(facts.join(tr(" and "))));
+        m_formText->setText(opensEditor(chosen)
+                                ? tr("The channel opens in the editor.")
+                                : tr("The channel %1.").arg(facts.join(tr(" and "))));
         m_template->updateGeometry();
     });
 
-    m_create->setText(chosen.isBlank ? tr("Create") : tr("Create and deploy"));
+    m_create->setText(opensEditor(chosen) ? tr("Create") : tr("Create and deploy"));
     m_create->setAccessibleName(m_create->text());
     setNameProblem({});
     m_form->show();
@@ -458,6 +465,8 @@ void StartPage::create()
         m_name->setFocus(Qt::OtherFocusReason);
         return;
     }
+    if (offeredTemplates()[size_t(m_templateIndex)].readsFiles)
+        m_values.folder = folderFor(m_values.name, QDir(m_folder).filePath(u"in"_s));
     whenReady(this, m_port, [this, index = m_templateIndex, values = m_values](int port) mutable {
         values.port = port;
         Q_EMIT channelRequested(index, values);
