@@ -46,6 +46,7 @@ add_subdirectory(monitor/alerts)
 add_subdirectory(monitor/panels)
 add_subdirectory(editor/test_peer)
 add_subdirectory(common/tabbed_page)
+add_subdirectory(messaging/prerequisites)
 add_subdirectory(messaging/broker)
 add_subdirectory(messaging/as4)
 add_subdirectory(workspace/servers)
@@ -65,6 +66,6 @@ millrace_group_modules(ui_messages ui_message_filter ui_viewer ui_messages)
 millrace_group_modules(ui_editors ui_effects ui_preview ui_send ui_shared_code ui_steps
     ui_channel)
 millrace_group_modules(ui_pages ui_lookup ui_dashboard ui_settings ui_alerts ui_panels ui_test_peer
-    ui_tabbed_page ui_broker ui_as4 ui_servers ui_endpoints)
+    ui_tabbed_page ui_prerequisites ui_broker ui_as4 ui_servers ui_endpoints)
 millrace_group_modules(ui_window ui_revisions ui_replace ui_start ui_tests_page ui_review
     ui_shell)

@@ -82,6 +82,16 @@ bool beginsAddress(const PropertySpec &spec)
         || target == Channel || spec.key == "url";
 }
 
+QString listenerUrl(const PropertyTree &settings, const QString &path)
+{
+    QString host = settings.trimmed("listenerConnectorProperties/host");
+    if (host.isEmpty() || host == u"0.0.0.0" || host == u"::")
+        host = u"<server>"_s;
+    return u"%1://%2:%3%4"_s.arg(isTlsEnabled(settings) ? u"https"_s : u"http"_s,
+                                 host.contains(u':') ? u"[%1]"_s.arg(host) : host,
+                                 settings.trimmed("listenerConnectorProperties/port"), path);
+}
+
 } // namespace
 
 std::vector<PropertySpec> formSpecs(const ConnectorTypeInfo &type, const PropertyTree &properties)
@@ -140,14 +150,14 @@ QString wsdlAddressOf(const ConnectorConfig &connector)
 {
     if (connector.transportName != u"Web Service Listener")
         return {};
-    const PropertyTree &settings = connector.properties;
-    QString host = settings.trimmed("listenerConnectorProperties/host");
-    if (host.isEmpty() || host == u"0.0.0.0" || host == u"::")
-        host = u"<server>"_s;
-    return u"%1://%2:%3/services/%4?wsdl"_s.arg(
-        isTlsEnabled(settings) ? u"https"_s : u"http"_s,
-        host.contains(u':') ? u"[%1]"_s.arg(host) : host,
-        settings.trimmed("listenerConnectorProperties/port"), settings.trimmed(serviceNameKey));
+    return listenerUrl(connector.properties,
+                       u"/services/%1?wsdl"_s.arg(connector.properties.trimmed(serviceNameKey)));
+}
+
+QString as4AddressOf(const ConnectorConfig &listener)
+{
+    const QString path = listener.properties.trimmed("contextPath", u"/as4"_s);
+    return listenerUrl(listener.properties, path.startsWith(u'/') ? path : u"/"_s + path);
 }
 
 void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &edited,

@@ -23,6 +23,8 @@ std::vector<PropertySpec> addressSpecs(const std::vector<PropertySpec> &specs);
 QString wsdlAddressOf(const ConnectorConfig &connector);
 /// The setting with the last part of that address.
 inline constexpr char serviceNameKey[] = "serviceName";
+/// Returns the URL of an AS4 Listener, in the same form.
+QString as4AddressOf(const ConnectorConfig &listener);
 
 /// Returns false if other settings keep the setting `key` from having an effect; see isInUse().
 bool settingApplies(const ConnectorTypeInfo &type, const QByteArray &key,

@@ -286,6 +286,8 @@ void StoryInspector::inspectOrder(const QPushButton &button)
 {
     if (const QString text = button.text().remove(u'&'); text != u"Cancel" && text != u"Close")
         return;
+    if (button.objectName() == u"formCancel") // A page's header ends with its main button.
+        return;
     const QPoint beside(button.geometry().right() + 24, button.geometry().center().y());
     if (const auto *next = qobject_cast<QPushButton *>(button.parentWidget()->childAt(beside)))
         report(u"order of buttons"_s, button, next->text());

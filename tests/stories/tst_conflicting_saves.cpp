@@ -59,6 +59,23 @@ void checkDialog(ExampleWindow &window, const QString &command, const QString &t
     QCOMPARE(read(), 11);
 }
 
+// Likewise for a page of settings, in which the user types 33 into the field `label`.
+void checkSettings(ExampleWindow &window, const QString &page, const QString &tab,
+                   const QString &label, const std::function<QFuture<Result<void>>(int)> &save,
+                   const std::function<qint64()> &read)
+{
+    QVERIFY(await(save(11)) && window.open(page, {tab}));
+    const auto fields = window.page()->findChildren<QLineEdit *>();
+    QLineEdit *field = *std::ranges::find(fields, label, &QWidget::accessibleName);
+    QVERIFY(field->text().startsWith(u"11"_s));
+    field->setText(u"33"_s);
+    QVERIFY(await(save(22)));
+    QVERIFY(window.click(window.find("formSubmit")) && warns(window));
+    QCOMPARE(read(), 22);
+    QVERIFY(window.click(window.find("formSubmit")));
+    QCOMPARE(read(), 33);
+}
+
 class TestConflictingSaves : public QObject
 {
     Q_OBJECT
@@ -326,8 +343,8 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         BrokerService &service = window.engine().services().broker;
-        checkDialog(
-            window, u"broker.settings"_s, {},
+        checkSettings(
+            window, u"broker"_s, u"settings"_s, u"Maximum messages"_s,
             [&](int number) {
                 return service.setSettings({.limits = {.maxMessages = number}}, Unconditional());
             },
@@ -379,8 +396,8 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         As4Service &service = window.engine().services().as4;
-        checkDialog(
-            window, u"as4.settings"_s, {},
+        checkSettings(
+            window, u"as4"_s, u"as4Settings"_s, u"Keep records and receipts"_s,
             [&](int number) {
                 return service.saveSettings({.retentionDays = number}, Unconditional());
             },

@@ -357,7 +357,7 @@ class EveryPageFitsTest : public QObject
                 target.place = ItemPlace{m_site == Site::Overfull ? u"age"_s : u"msg"_s};
             all.emplace_back(pageName(type.id), target);
         }
-        for (int tab = 0; tab <= int(AdminTabId::Profiles); ++tab) {
+        for (int tab = 0; tab <= int(AdminTabId::As4Settings); ++tab) {
             const PageId page = AdminTabId(tab) < AdminTabId::Transfers ? PageId::Broker
                                                                         : PageId::As4;
             all.push_back(

@@ -101,7 +101,8 @@ private Q_SLOTS:
         }
 
         QVERIFY(window.run(u"broker.purge"_s) && window.clickLink(u"Discard messages"_s));
-        QCOMPARE(window.find<RowTable>("brokerMessages")->model()->rowCount(), 0);
+        QVERIFY(!window.find("brokerMessages"));
+        QCOMPARE(window.find<QLabel>("emptyStateTitle")->text(), u"No messages are waiting"_s);
     }
 
     void summariesIncludeTheOutboundStore()

@@ -3,12 +3,17 @@
 
 #include "engine/base/literals.h"
 #include "tests/ui/targets.h"
+#include "tests/ui/workspace_fixture.h"
+#include "ui/common/channel_commands/channel_maker.h"
 #include "ui/common/tabbed_page/admin_page.h"
 #include "ui/common/tabbed_page/feed.h"
 #include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/tabbed_page/row_table.h"
 #include "ui/common/viewer/content_pane.h"
+#include "ui/common/widgets/empty_state.h"
+#include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/messaging/prerequisites/prerequisites.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -16,6 +21,23 @@
 #include <QTreeWidget>
 
 namespace millrace::ui::test {
+
+/// The real workspace around a page whose own services are fake. UI thread only.
+class PageSurroundings : public Workspace
+{
+public:
+    MessagingWorkspace parts()
+    {
+        return {m_services.configuration, m_services.channels, m_channels, m_maker,
+                m_services.dataDir};
+    }
+
+private:
+    const EngineServices m_services = engine().services();
+    ChannelList m_channels{m_services.channels, m_services.configuration};
+    ChannelMaker m_maker{m_services.channels,      m_services.deployment, m_services.messages,
+                         m_services.configuration, m_services.publisher,  m_channels};
+};
 
 /// Operates an AdminPage whose services answer at once. UI thread only.
 class AdminPageDriver
@@ -55,7 +77,24 @@ protected:
         qFatal("There is no field %s", accessibleName);
     }
     MessageBar *bar() const { return m_page->findChild<MessageBar *>(type() + u"Bar"_s); }
-    FormDialog *dialog() const { return m_page->findChild<FormDialog *>(); }
+    // Returns the topmost form that is shown.
+    FormDialog *dialog() const
+    {
+        FormDialog *top = nullptr;
+        for (FormDialog *each : m_page->findChildren<FormDialog *>())
+            top = each->isVisible() ? each : top;
+        return top;
+    }
+    // Returns the titles of the empty states that are shown.
+    QStringList emptyStates() const
+    {
+        QStringList titles;
+        for (const EmptyState *state : m_page->findChildren<EmptyState *>()) {
+            if (state->isVisible())
+                titles << state->title();
+        }
+        return titles;
+    }
     void run(const char *command)
     {
         m_page->findChild<QAction *>(type() + u'.' + QLatin1String(command))->trigger();
@@ -63,7 +102,7 @@ protected:
     }
     void submit()
     {
-        find<QPushButton>("formSubmit")->click();
+        dialog()->findChild<QPushButton *>(u"formSubmit"_s)->click();
         settle();
     }
     void choose(const char *text)
@@ -105,6 +144,8 @@ protected:
         QString text;
         for (const ContentPane *pane : m_page->findChildren<ContentPane *>())
             text += pane->isVisible() ? pane->text()->toPlainText() : QString();
+        for (const ErrorLine *error : m_page->findChildren<ErrorLine *>(u"contentError"_s))
+            text += error->isVisible() ? error->text() : QString();
         for (QTreeWidget *tree : m_page->findChildren<QTreeWidget *>()) {
             for (QTreeWidgetItemIterator row(tree); *row && tree->isVisible(); ++row)
                 text += (*row)->text(1);

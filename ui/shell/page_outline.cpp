@@ -2,6 +2,7 @@
 #include "ui/shell/page_outline.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/core/page.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/exclusive_choice.h"
@@ -31,6 +32,10 @@ void showOutlineRow(QTreeWidgetItem &item, const OutlineRow &row)
     QStringList description{row.text, row.detail, row.longDetail, problems};
     description.removeAll(QString());
     item.setText(SectionColumn, row.text);
+    if (row.isHeading()) {
+        item.setFlags(Qt::NoItemFlags);
+        return;
+    }
     item.setData(SectionColumn, startsGroupRole, row.startsGroup);
     item.setData(SectionColumn, TextColorTokenRole,
                  int(row.isEnabled ? Token::Text : Token::Text2));
@@ -58,6 +63,8 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override
     {
+        if (index.flags() == Qt::NoItemFlags)
+            return paintHeading(*painter, option, index.data().toString());
         const QModelIndex detail = index.siblingAtColumn(DetailColumn);
         QStyleOptionViewItem part = option;
         const int wanted = detail.data().toString().isEmpty()
@@ -85,6 +92,18 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         return {TextDelegate::sizeHint(option, index).width(), scaled(26, option.font)};
+    }
+
+private:
+    static void paintHeading(QPainter &painter, const QStyleOptionViewItem &option,
+                             const QString &text)
+    {
+        painter.save();
+        painter.setFont(semibold(counterFont(option.font)));
+        painter.setPen(Tokens::of(option.palette)[Token::Text2]);
+        painter.drawText(option.rect.adjusted(scaled(8, option.font), 0, 0, 0), Qt::AlignVCenter,
+                         text.toUpper());
+        painter.restore();
     }
 };
 
@@ -116,6 +135,8 @@ PageOutline::PageOutline(const EditedChannel::Sources &sources, QWidget *parent)
 
 void PageOutline::openKeepingFocus(const QTreeWidgetItem *item)
 {
+    if (targetOf(item).isNull())
+        return;
     Q_EMIT navigationRequested(targetOf(item));
     if (isVisible()) // A wide page takes the place of the outline.
         setFocus(Qt::OtherFocusReason);
@@ -130,6 +151,12 @@ QTreeWidgetItem *PageOutline::itemFor(const NavigationTarget &location) const
 {
     const std::vector<size_t> path = outlinePath(m_rows, location);
     return path.empty() ? nullptr : m_items[qsizetype(path.back())];
+}
+
+void PageOutline::setPage(const Page *page)
+{
+    m_page = page;
+    setLocation(page ? page->location() : NavigationTarget());
 }
 
 void PageOutline::setLocation(const NavigationTarget &location)
@@ -171,6 +198,8 @@ void PageOutline::refresh()
     std::vector<OutlineRow> rows = m_channel ? outlineRows(*m_channel, m_sources.channels)
                                              : railOutlineRows(m_location);
     for (OutlineRow &row : rows) {
+        if (m_page && row.target.at<TabPlace>())
+            row.detail = m_page->outlineDetail(row.target);
         if (!m_channel && m_modified.contains(row.target)) {
             row.detail = u"●"_s;
             row.longDetail = tr("not saved");
@@ -240,6 +269,10 @@ void PageOutline::fillMenu(QMenu *menu)
     for (size_t at = 0; at < m_rows.size(); ++at) {
         const OutlineRow &row = m_rows[at];
         QString text = QString(row.text).replace(u'&', u"&&"_s);
+        if (row.isHeading()) {
+            menu->addSection(text);
+            continue;
+        }
         QMenu *parent = row.depth == 2 ? destination : menu;
         if (row.depth == 1)
             text.prepend(u"    "_s);
@@ -278,7 +311,7 @@ void PageOutline::contextMenuEvent(QContextMenuEvent *event)
 {
     QTreeWidgetItem *item = event->reason() == QContextMenuEvent::Mouse ? itemAt(event->pos())
                                                                         : currentItem();
-    if (!item)
+    if (!item || targetOf(item).isNull())
         return;
     const NavigationTarget target = targetOf(item);
     QMenu *menu = newContextMenu(this);

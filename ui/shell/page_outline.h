@@ -3,6 +3,7 @@
 
 #include "ui/editor/channel/outline_rows.h"
 
+#include <QPointer>
 #include <QTreeWidget>
 
 #include <memory>
@@ -10,6 +11,8 @@
 class QMenu;
 
 namespace millrace::ui {
+
+class Page;
 
 /// Lists the sections of a channel with their problems, or the pages behind a button of the rail,
 /// and marks the one that is open. A click or an arrow key opens another and leaves the focus here,
@@ -23,6 +26,8 @@ public:
 
     /// Shows the outline that contains `location`, if there is one, and marks its row.
     void setLocation(const NavigationTarget &location);
+    /// Calls setLocation() for `page`, which may be null, and shows its Page::outlineDetail().
+    void setPage(const Page *page);
     /// Marks the rows of pages with unsaved edits. A channel is marked in its tab instead.
     void setModified(const QList<NavigationTarget> &pages);
     bool isEmpty() const { return m_rows.empty(); }
@@ -53,6 +58,7 @@ private:
 
     const EditedChannel::Sources m_sources;
     std::unique_ptr<EditedChannel> m_channel;
+    QPointer<const Page> m_page;
     NavigationTarget m_location;
     QList<NavigationTarget> m_modified;
     QList<NavigationTarget> m_expanded; ///< The expanded destinations, also of other channels.

@@ -307,7 +307,7 @@ void PagePane::add(Page *page)
     for (const auto signal : {&Page::moved, &Page::statusTextChanged}) {
         connect(page, signal, this, [this, page] {
             if (page == current())
-                m_outline->setLocation(page->location());
+                m_outline->setPage(page);
         });
     }
     refreshTabs();
@@ -404,7 +404,7 @@ void PagePane::showCurrent()
     m_tabs->setProperty("folded", tab < 0);
     m_tabs->setCurrentIndex(tab);
     m_tabs->update();
-    m_outline->setLocation(page ? page->location() : NavigationTarget());
+    m_outline->setPage(page);
     layOutFrame();
     if (page)
         m_stack->setCurrentWidget(scrollOf(page));

@@ -94,6 +94,7 @@ Page *makeStart(const NavigationTarget &, const PageContext &context, QWidget *p
     QObject::connect(page, &StartPage::channelRequested, &context.maker,
                      &ChannelMaker::makeFromTemplate);
     QObject::connect(&context.maker, &ChannelMaker::made, page, &StartPage::closeForm);
+    QObject::connect(&context.maker, &ChannelMaker::unfinished, page, &StartPage::closeForm);
     QObject::connect(&context.maker, &ChannelMaker::editable, page, &StartPage::closeForm);
     CommandRegistry *registry = &context.registry;
     QObject::connect(page, &StartPage::as4ExampleRequested, registry,
@@ -171,6 +172,7 @@ Page *makeChannel(const NavigationTarget &location, const PageContext &context, 
                                  context.services.configuration, context.channels, context.problems,
                                  location.place, parent);
     page->follow(context.services.channels, context.undelivered);
+    page->setBroker(context.services.broker);
     return withPreview(page, context);
 }
 
@@ -359,19 +361,27 @@ Page *makeTestPeer(const NavigationTarget &, const PageContext &context, QWidget
     return new TestPeerPage(context.services.testPeer, context.channels, parent);
 }
 
+MessagingWorkspace messagingWorkspace(const PageContext &context)
+{
+    return {context.services.configuration, context.services.channels, context.channels,
+            context.maker, context.services.dataDir};
+}
+
 Page *makeBroker(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    auto *page = new BrokerPage(
-        context.services.broker, context.services.publisher,
-        std::bind_front(&ConfigurationService::certificates, &context.services.configuration),
-        parent);
+    auto *page = new BrokerPage(context.services.broker, context.services.publisher,
+                                messagingWorkspace(context), parent);
+    QObject::connect(page, &AdminPage::commandRequested, &context.registry, &CommandRegistry::run);
+    QObject::connect(page, &BrokerPage::sendRequested, &context.commands,
+                     &ChannelCommands::sendRequested);
     return page;
 }
 
 Page *makeAs4(const NavigationTarget &, const PageContext &context, QWidget *parent)
 {
-    return new As4Page(context.services.as4, context.services.configuration, context.channels,
-                       parent);
+    auto *page = new As4Page(context.services.as4, messagingWorkspace(context), parent);
+    QObject::connect(page, &AdminPage::commandRequested, &context.registry, &CommandRegistry::run);
+    return page;
 }
 
 Page *makeServers(const NavigationTarget &, const PageContext &context, QWidget *parent)

@@ -9,6 +9,35 @@
 
 namespace millrace::ui {
 
+namespace {
+
+std::vector<OutlineRow> messagingOutlineRows(PageId page)
+{
+    using enum AdminTabId;
+    const auto row = [page](const QString &title, AdminTabId tab) {
+        return OutlineRow{title, {page, {}, TabPlace{tab}}};
+    };
+    if (page == PageId::As4) {
+        return {row(PageRail::tr("Transfers"), Transfers),
+                row(PageRail::tr("Exchange profiles"), Profiles),
+                row(PageRail::tr("Conformance policies"), Policies),
+                row(PageRail::tr("Settings"), As4Settings)};
+    }
+    return {{PageRail::tr("Broker"), {}},
+            row(PageRail::tr("Queues and topics"), Destinations),
+            row(PageRail::tr("Dead messages"), DeadMessages),
+            row(PageRail::tr("Clients"), Clients),
+            row(PageRail::tr("Deliveries"), Deliveries),
+            row(PageRail::tr("Users"), Users),
+            row(PageRail::tr("Settings"), BrokerSettings),
+            {PageRail::tr("Publisher"), {}},
+            row(PageRail::tr("Document types"), DocumentTypes),
+            row(PageRail::tr("Outbound store"), OutboundStore),
+            row(PageRail::tr("Audit log"), AuditLog)};
+}
+
+} // namespace
+
 const std::vector<RailGroup> &railGroups()
 {
     using enum PageId;
@@ -47,6 +76,8 @@ const RailGroup *railGroupOf(const NavigationTarget &location)
 
 std::vector<OutlineRow> railOutlineRows(const NavigationTarget &location)
 {
+    if (location.page == PageId::Broker || location.page == PageId::As4)
+        return messagingOutlineRows(location.page);
     const RailGroup *group = railGroupOf(location);
     if (!group || group->pages.size() == 1)
         return {};

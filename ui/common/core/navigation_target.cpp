@@ -51,9 +51,10 @@ constexpr std::array pageNames{"",
                                "keys"};
 static_assert(pageNames.size() == size_t(PageId::Keys) + 1);
 constexpr std::array partNames{"filter", "transformer", "response"};
-constexpr std::array tabNames{"destinations", "dead",  "clients",   "deliveries", "types",
-                              "outbound",     "audit", "transfers", "policies",   "profiles"};
-static_assert(tabNames.size() == size_t(AdminTabId::Profiles) + 1);
+constexpr std::array tabNames{"destinations", "dead",     "clients",    "deliveries", "users",
+                              "settings",     "types",    "outbound",   "audit",      "transfers",
+                              "profiles",     "policies", "as4Settings"};
+static_assert(tabNames.size() == size_t(AdminTabId::As4Settings) + 1);
 
 template<typename Enum, size_t count>
 QString nameIn(const std::array<const char *, count> &names, Enum value)

@@ -173,12 +173,15 @@ enum class AdminTabId {
     DeadMessages,
     Clients,
     Deliveries,
+    Users,
+    BrokerSettings,
     DocumentTypes,
     OutboundStore,
     AuditLog,
     Transfers,
-    Policies,
     Profiles,
+    Policies,
+    As4Settings,
 };
 
 /// A tab of the Broker or AS4 page.
@@ -187,6 +190,7 @@ struct TabPlace
     AdminTabId tab = AdminTabId::Destinations;
     qint64 transfer = 0; ///< The AS4 transfer to select, or 0.
     bool addsItem = false; ///< Also runs the tab's command New. This is never saved.
+    ChannelId listener = {}; ///< The listening channel of that new AS4 profile, if any.
     bool operator==(const TabPlace &) const = default;
 };
 

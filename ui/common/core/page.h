@@ -33,6 +33,9 @@ public:
     virtual QString iconName() const = 0;
     /// Returns the text for the status bar while the page is current.
     virtual QString statusText() const { return {}; }
+    /// Returns what the outline shows beside a part of this page, such as a count. Its changes are
+    /// announced by statusTextChanged().
+    virtual QString outlineDetail(const NavigationTarget &) const { return {}; }
     /// Returns the term that F1 looks up in the documentation's headings, such as a connector type.
     virtual QString helpKeyword() const { return {}; }
 

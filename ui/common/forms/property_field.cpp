@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/forms/property_field.h"
 
+#include "engine/authoring/broker_address.h"
 #include "engine/base/literals.h"
 #include "engine/model/settings/authentication_keys.h"
 #include "ui/common/forms/file_fields.h"
@@ -146,7 +147,8 @@ PropertyField *makePropertyField(const PropertySpec &spec,
     case PropertyKind::NumberList:
     case PropertyKind::CronJobs: return new RowsField(spec, parent);
     case PropertyKind::Text:
-        if (spec.namedItem != WorkspaceItem::None)
+        if (spec.namedItem != WorkspaceItem::None
+            || spec.key.endsWith(authoring::destinationNameKey))
             return new ItemNameField(spec, parent);
         if (!spec.choices.empty() && !spec.choices.back().value.isEmpty())
             return new EditableChoiceField(spec, parent);

@@ -13,5 +13,6 @@ millrace_add_module(millrace_ui_tabbed_page AUTOMOC COLD
         content_preview.cpp
         feed.cpp
         form_dialog.cpp
+        quantity.cpp
         row_table.cpp
 )

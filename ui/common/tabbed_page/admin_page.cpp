@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "ui/common/tabbed_page/admin_tab.h"
+#include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/compact_row.h"
@@ -10,45 +11,35 @@
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QFocusEvent>
 #include <QStackedWidget>
-#include <QTabBar>
 #include <QTimer>
 #include <QToolButton>
 
 namespace millrace::ui {
 
-AdminPage::AdminPage(PageId page, const QString &tabsName, QWidget *parent)
+AdminPage::AdminPage(PageId page, QWidget *parent)
     : Page(parent), m_page(page), m_timer(new QTimer(this)), m_bar(new MessageBar(this)),
-      m_problem(new ErrorLine(this)), m_tabBar(new QTabBar(this)), m_tabRow(new QHBoxLayout),
-      m_commandRow(new QHBoxLayout), m_toolRows(new QStackedWidget(this)),
-      m_bodies(new QStackedWidget(this))
+      m_problem(new ErrorLine(this)), m_commandRow(new QHBoxLayout),
+      m_toolRows(new QStackedWidget(this)), m_bodies(new QStackedWidget(this))
 {
     const QString type = pageName(page);
     setObjectName(type + u"Page"_s);
     m_bar->setObjectName(type + u"Bar"_s);
     m_problem->setObjectName(type + u"Problem"_s);
     m_problem->setContentsMargins(0, 0, 0, scaled(6, this));
-    m_tabBar->setObjectName(type + u"Tabs"_s);
-    m_tabBar->setAccessibleName(tabsName);
-    m_tabBar->setProperty("tabEdge", Qt::BottomEdge);
-    m_tabBar->setExpanding(false);
-    m_tabBar->setDrawBase(false);
-    setFocusProxy(m_tabBar);
     m_toolRows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 
-    m_tabRow->setContentsMargins(0, 0, scaled(8, this), 0);
-    m_tabRow->setSpacing(scaled(2, this));
-    m_tabRow->addWidget(m_tabBar, 1);
     m_commandRow->setContentsMargins(0, 0, scaled(8, this), 0);
     m_commandRow->setSpacing(scaled(8, this));
-    m_commandRow->addWidget(m_toolRows, 1);
+    m_commandRow->addWidget(m_toolRows, 1000);
+    m_commandRow->addStretch(1);
     auto *problemRow = new QHBoxLayout;
     problemRow->setContentsMargins(scaled(12, this), 0, scaled(12, this), 0);
     problemRow->addWidget(m_problem);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(m_tabRow);
     layout->addLayout(m_commandRow);
     layout->addLayout(problemRow);
     // With a notice that wraps, a layout would otherwise insist on its preferred height.
@@ -69,44 +60,73 @@ QToolButton *AdminPage::addButton(QBoxLayout *row, const QString &id, const QStr
     return button;
 }
 
-void AdminPage::addTab(AdminTabId id, const QString &title, AdminTab *tab)
+void AdminPage::addTab(AdminTabId id, AdminTab *tab)
 {
-    m_tabs << tab;
-    m_tabBar->setTabData(m_tabBar->addTab(title), int(id));
+    m_tabs[id] = tab;
     m_toolRows->addWidget(tab->tools());
     m_bodies->addWidget(tab);
     addActions(tab->actions());
-}
-
-void AdminPage::setTabText(int index, const QString &text)
-{
-    m_tabBar->setTabText(index, text);
+    connect(tab, &AdminTab::navigationRequested, this, &Page::navigationRequested);
+    connect(tab, &AdminTab::commandRequested, this, &AdminPage::commandRequested);
+    connect(tab, &AdminTab::partsChanged, this, &AdminPage::showTools);
+    connect(tab, &AdminTab::partsChanged, this, &Page::titleChanged);
 }
 
 void AdminPage::follow(Feed *feed)
 {
     m_feed = feed;
-    connect(m_tabBar, &QTabBar::currentChanged, this, [this] {
-        m_bar->dismiss();
-        showTab();
-        Q_EMIT moved();
-    });
     connect(m_timer, &QTimer::timeout, m_feed, &Feed::poll);
     connect(m_feed, &Feed::updated, this, &AdminPage::refresh);
-    showTab();
+    showTab(m_tabs.begin()->first);
 }
 
-void AdminPage::showTab()
+void AdminPage::showTab(AdminTabId id)
 {
-    const int current = m_tabBar->currentIndex();
-    m_toolRows->setCurrentIndex(current);
-    m_bodies->setCurrentIndex(current);
-    // Commands must not apply to a selection that the user cannot see.
-    for (int index = 0; index < m_tabs.size(); ++index) {
-        for (QAction *action : m_tabs[index]->actions())
-            action->setVisible(index == current);
-    }
+    m_current = id;
+    m_toolRows->setCurrentWidget(m_tabs.at(id)->tools());
+    m_bodies->setCurrentWidget(m_tabs.at(id));
+    for (const auto &[each, tab] : m_tabs)
+        tab->setCurrent(each == id);
     refresh();
+}
+
+// The row keeps its height if it also has buttons of the page.
+void AdminPage::showTools()
+{
+    QSizePolicy policy = m_toolRows->sizePolicy();
+    policy.setRetainSizeWhenHidden(m_commandRow->count() > 2);
+    m_toolRows->setSizePolicy(policy);
+    m_toolRows->setVisible(m_tabs.at(m_current)->hasTools());
+}
+
+bool AdminPage::isModified() const
+{
+    return std::ranges::any_of(m_tabs, [](const auto &entry) {
+        return entry.second->form() && entry.second->form()->isEdited();
+    });
+}
+
+void AdminPage::save()
+{
+    for (const auto &[id, tab] : m_tabs) {
+        if (!tab->form() || !tab->form()->isEdited())
+            continue;
+        goTo({m_page, {}, TabPlace{id}}); // The form shows why it cannot be saved.
+        tab->form()->submit();
+    }
+}
+
+void AdminPage::discard()
+{
+    for (const auto &[id, tab] : m_tabs) {
+        if (tab->form())
+            tab->form()->reject();
+    }
+}
+
+void AdminPage::focusInEvent(QFocusEvent *event)
+{
+    m_tabs.at(m_current)->setFocus(event->reason());
 }
 
 void AdminPage::refresh()
@@ -114,7 +134,7 @@ void AdminPage::refresh()
     m_problem->setText(m_feed->error().isEmpty() ? problem() : m_feed->error());
     m_problem->setVisible(!m_problem->text().isEmpty());
     showState();
-    m_tabs[m_tabBar->currentIndex()]->refresh();
+    m_tabs.at(m_current)->refresh();
 }
 
 void AdminPage::showEvent(QShowEvent *event)
@@ -132,21 +152,26 @@ void AdminPage::hideEvent(QHideEvent *event)
 
 NavigationTarget AdminPage::location() const
 {
-    return {m_page, {}, TabPlace{AdminTabId(m_tabBar->tabData(m_tabBar->currentIndex()).toInt())}};
+    return {m_page, {}, TabPlace{m_current}};
 }
 
 void AdminPage::goTo(const NavigationTarget &location)
 {
     const auto *place = location.at<TabPlace>();
-    for (int index = 0; place && index < m_tabBar->count(); ++index) {
-        if (m_tabBar->tabData(index).toInt() == int(place->tab))
-            m_tabBar->setCurrentIndex(index);
-    }
-    if (!place || !place->addsItem)
+    if (!place || !m_tabs.contains(place->tab))
         return;
-    // New is a tab's first command. Its dialog offers what the feed has read.
-    connect(m_feed, &Feed::updated, m_tabs[m_tabBar->currentIndex()]->actions().front(),
-            &QAction::trigger, Qt::SingleShotConnection);
+    if (place->tab != m_current) {
+        m_bar->dismiss();
+        showTab(place->tab);
+        Q_EMIT moved();
+    }
+    if (!place->addsItem)
+        return;
+    // The form offers what the feed has read.
+    AdminTab *tab = m_tabs.at(m_current);
+    connect(
+        m_feed, &Feed::updated, tab, [tab, asked = *place] { tab->addItem(asked); },
+        Qt::SingleShotConnection);
     m_feed->poll();
 }
 

@@ -3,9 +3,10 @@
 
 #include "ui/common/core/page.h"
 
+#include <map>
+
 class QBoxLayout;
 class QStackedWidget;
-class QTabBar;
 class QTimer;
 class QToolButton;
 
@@ -16,8 +17,8 @@ class ErrorLine;
 class Feed;
 class MessageBar;
 
-/// The base class of pages that administer a service in tabs, and poll it while they are visible.
-/// UI thread only.
+/// The base class of pages that administer a service, and poll it while they are visible. They show
+/// one AdminTab at a time, which the window's outline chooses. UI thread only.
 class AdminPage : public Page
 {
     Q_OBJECT
@@ -25,23 +26,26 @@ class AdminPage : public Page
 public:
     NavigationTarget location() const override;
     void goTo(const NavigationTarget &location) override;
+    bool isModified() const override;
+    void save() override;
+    void discard() override;
+
+Q_SIGNALS:
+    /// Asks for the command of the window that has this ID.
+    void commandRequested(const QString &id);
 
 protected:
-    /// The name of `page` also begins the names of objects and commands. `tabsName` is
-    /// the accessible name of the tab bar.
-    AdminPage(PageId page, const QString &tabsName, QWidget *parent);
+    /// The name of `page` also begins the names of objects and commands.
+    AdminPage(PageId page, QWidget *parent);
 
     /// Returns the bar for questions, results and errors.
     MessageBar &bar() const { return *m_bar; }
-    /// Returns the row of the tab bar, for buttons that apply to the whole page.
-    QBoxLayout *tabRow() const { return m_tabRow; }
     /// Returns the row of the current tab's buttons.
     QBoxLayout *commandRow() const { return m_commandRow; }
     /// Adds the command "<page>.<id>" and a button for it at the end of `row`.
     QToolButton *addButton(QBoxLayout *row, const QString &id, const QString &text,
                            const QString &symbol);
-    void addTab(AdminTabId id, const QString &title, AdminTab *tab);
-    void setTabText(int index, const QString &text);
+    void addTab(AdminTabId id, AdminTab *tab);
     /// Shows the first tab and follows `feed`, which must be a child. Call it after adding the
     /// tabs.
     void follow(Feed *feed);
@@ -53,9 +57,11 @@ protected:
 
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
 
 private:
-    void showTab();
+    void showTab(AdminTabId id);
+    void showTools();
     void refresh();
 
     const PageId m_page;
@@ -63,12 +69,11 @@ private:
     QTimer *m_timer;
     MessageBar *m_bar;
     ErrorLine *m_problem;
-    QTabBar *m_tabBar;
-    QBoxLayout *m_tabRow;
     QBoxLayout *m_commandRow;
     QStackedWidget *m_toolRows;
     QStackedWidget *m_bodies;
-    QList<AdminTab *> m_tabs;
+    std::map<AdminTabId, AdminTab *> m_tabs;
+    AdminTabId m_current = {};
 };
 
 } // namespace millrace::ui

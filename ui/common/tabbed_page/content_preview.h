@@ -10,6 +10,7 @@ class QTreeWidget;
 namespace millrace::ui {
 
 class ContentPane;
+class ErrorLine;
 
 /// The body of a message or document, and its properties as names and values.
 struct PreviewContent
@@ -20,8 +21,8 @@ struct PreviewContent
     bool isHarmless = false; ///< Whether `body` is shown as it is while Mask is on.
 };
 
-/// Shows content in a pane of the Message Browser, above its properties. No operation can fail. UI
-/// thread only.
+/// Shows content in a pane of the Message Browser, below its error and above its properties. No
+/// operation can fail. UI thread only.
 class ContentPreview : public QSplitter
 {
     Q_OBJECT
@@ -37,6 +38,7 @@ private:
     void showContent();
 
     std::optional<PreviewContent> m_content;
+    ErrorLine *m_error;
     ContentPane *m_pane;
     QTreeWidget *m_properties;
 };

@@ -18,6 +18,7 @@ void Feed::pollAfterChange()
 void Feed::finishRead(const QString &error)
 {
     m_error = error;
+    m_hasState = m_hasState || error.isEmpty();
     if (m_reading.finish())
         poll();
     else

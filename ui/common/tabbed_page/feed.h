@@ -22,6 +22,8 @@ public:
     void pollAfterChange();
     /// Returns the number of the user's changes that the state reflects.
     int changeCount() const { return m_shownChanges; }
+    /// Returns whether a read has succeeded, so that an empty state means something.
+    bool hasState() const { return m_hasState; }
     /// Returns why the last read failed, or an empty string.
     QString error() const { return m_error; }
 
@@ -37,6 +39,7 @@ protected:
 
 private:
     QString m_error;
+    bool m_hasState = false;
     int m_changes = 0;
     int m_shownChanges = 0;
     CoalescedTask m_reading;

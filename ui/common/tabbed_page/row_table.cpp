@@ -45,6 +45,12 @@ void RowTable::setRows(std::vector<StateRow> rows)
 {
     m_isUpdating = true;
     m_model->setRows(std::move(rows));
+    for (int row = 0; !m_awaitedKey.isEmpty() && row < m_model->rowCount(); ++row) {
+        if (m_model->row(m_model->index(row, 0)).key == m_awaitedKey) {
+            m_awaitedKey.clear();
+            setCurrentIndex(m_model->index(row, 0));
+        }
+    }
     if (selectionMode() == SingleSelection && !selectionModel()->hasSelection())
         setCurrentIndex(m_model->index(0, 0));
     m_isUpdating = false;

@@ -30,6 +30,8 @@ public:
              QWidget *parent);
 
     void setRows(std::vector<StateRow> rows);
+    /// Selects the row with `key` as soon as setRows() has one.
+    void selectWhenListed(const QString &key) { m_awaitedKey = key; }
     /// Sets the text shown while there are no rows.
     void setPlaceholder(const QString &text);
     /// Returns the keys of the selected rows, from top to bottom.
@@ -49,6 +51,7 @@ private:
 
     StateModel *m_model = nullptr;
     QString m_placeholder;
+    QString m_awaitedKey;
     QStringList m_announcedKeys;
     bool m_isUpdating = false;
 };

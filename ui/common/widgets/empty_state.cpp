@@ -82,26 +82,26 @@ EmptyState::EmptyState(const QString &iconName, const QString &title, const QStr
     m_links->setSpacing(scaled(24, this));
     m_links->setAlignment(Qt::AlignHCenter);
 
+    // The lines stay short enough to read.
+    m_text->setMaximumWidth(scaled(500, this));
+    auto *textRow = new QHBoxLayout;
+    textRow->addStretch(1);
+    textRow->addWidget(m_text, 100);
+    textRow->addStretch(1);
+
     // The content is a little above the middle, where it looks centered.
-    auto *column = new QVBoxLayout;
+    auto *column = new QVBoxLayout(this);
     column->setSpacing(scaled(8, this));
     column->addStretch(2);
     column->addWidget(m_badge, 0, Qt::AlignHCenter);
     column->addSpacing(scaled(8, this));
     column->addWidget(m_title);
-    column->addWidget(m_text);
+    column->addLayout(textRow);
     column->addSpacing(scaled(8, this));
     column->addWidget(m_button, 0, Qt::AlignHCenter);
     column->addSpacing(scaled(4, this));
     column->addLayout(m_links);
     column->addStretch(3);
-
-    // The lines stay short enough to read.
-    m_text->setMaximumWidth(scaled(500, this));
-    auto *row = new QHBoxLayout(this);
-    row->addStretch(1);
-    row->addLayout(column, 100);
-    row->addStretch(1);
 }
 
 void EmptyState::setText(const QString &title, const QString &text)

@@ -21,6 +21,7 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
     SOURCES
         action_question_dialog.cpp
         attachment_settings.cpp
+        broker_fields.cpp
         bulk_storage_dialog.cpp
         channel_header.cpp
         channel_page.cpp

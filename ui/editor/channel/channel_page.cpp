@@ -234,8 +234,27 @@ void ChannelPage::follow(ChannelService &service, const UndeliveredFeed &undeliv
     loadWorkspaceNames();
 }
 
+// The broker does not announce its queues and topics.
+void ChannelPage::showEvent(QShowEvent *event)
+{
+    Page::showEvent(event);
+    loadWorkspaceNames();
+}
+
+void ChannelPage::setBroker(BrokerService &service)
+{
+    m_broker = &service;
+    loadWorkspaceNames();
+}
+
 void ChannelPage::loadWorkspaceNames()
 {
+    if (m_broker) {
+        whenReady(this, m_broker->status(), [this](const Result<broker::Status> &status) {
+            for (ConnectorPane *pane : findChildren<ConnectorPane *>())
+                pane->setBrokerStatus(status ? *status : broker::Status());
+        });
+    }
     if (!m_channelService)
         return;
     whenReady(this, m_channelService->workspaceNames(), [this](const WorkspaceNames &names) {
@@ -252,11 +271,14 @@ void ChannelPage::connectPane(ConnectorPane *pane)
     pane->setHelpShown(m_showHelp->isChecked());
     connect(m_showHelp, &QAction::toggled, pane, &ConnectorPane::setHelpShown);
     connect(pane, &ConnectorPane::statusTextChanged, this, &Page::statusTextChanged);
-    connect(pane, &ConnectorPane::newItemRequested, this, [this](WorkspaceItem item) {
+    connect(pane, &ConnectorPane::newItemRequested, this, [this, pane](WorkspaceItem item) {
+        const ChannelId listener = pane->connector() == sourceMetaDataId ? m_document->id()
+                                                                         : ChannelId();
         const bool isProfile = item == WorkspaceItem::As4Profile;
         const AdminTabId tab = isProfile ? AdminTabId::Profiles : AdminTabId::DocumentTypes;
-        Q_EMIT navigationRequested(
-            {isProfile ? PageId::As4 : PageId::Broker, {}, TabPlace{.tab = tab, .addsItem = true}});
+        Q_EMIT navigationRequested({isProfile ? PageId::As4 : PageId::Broker,
+                                    {},
+                                    TabPlace{.tab = tab, .addsItem = true, .listener = listener}});
     });
     connect(pane, &ConnectorPane::textPageRequested, this, [this, pane](const QByteArray &key) {
         Q_EMIT navigationRequested(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/api/broker_service.h"
 #include "engine/api/channel_service.h"
 #include "engine/api/configuration_service.h"
 #include "engine/api/message_service.h"
@@ -57,10 +58,15 @@ public:
     /// Shows the channels before this one, and what waits or has failed, and offers the names of
     /// the workspace's items. The arguments must outlive the page.
     void follow(ChannelService &service, const UndeliveredFeed &undelivered);
+    /// Offers the queues and topics of `service` to JMS connectors. It must outlive the page.
+    void setBroker(BrokerService &service);
     /// Adds an exported destination, or replaces the source, as one undo step.
     void importConnector(const QString &fileName);
     /// Writes the source or the current destination, as edited, in OIE's format.
     void exportConnector(const QString &fileName);
+
+protected:
+    void showEvent(QShowEvent *event) override;
 
 private:
     enum class View { Summary, Source, Destinations, Scripts };
@@ -104,6 +110,7 @@ private:
     ChannelScriptsView *m_scripts = nullptr;
     Previews *m_previews = nullptr;
     ChannelService *m_channelService = nullptr;
+    BrokerService *m_broker = nullptr;
     const UndeliveredFeed *m_undelivered = nullptr;
     QList<QAction *> m_destinationCommands; ///< In the order of destinationCommands().
     QAction *m_showHelp = nullptr;

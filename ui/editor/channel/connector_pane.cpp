@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/channel/connector_pane.h"
 
+#include "engine/authoring/broker_address.h"
 #include "engine/authoring/connector_forms.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
@@ -33,6 +34,7 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
@@ -259,6 +261,8 @@ void ConnectorPane::rebuild()
             const QByteArray key = spec.key.mid(propertiesPrefix.size());
             updateOptionalElements(*type, *properties, key);
             authoring::updateDependentSettings(*type, key, *properties);
+            if (authoring::isJmsConnector(type->transportName))
+                completeBrokerEdit(key, *properties);
             recallOptionalElements(document, m_id, *type, config()->properties);
         } else if (spec.key == dataTypeKey) {
             completeDataTypeChange(document, {m_id}, TemplateSide::Inbound,
@@ -267,8 +271,12 @@ void ConnectorPane::rebuild()
     });
     m_form->setApplies([type](const PropertyTree &element, const PropertySpec &spec) {
         const PropertyTree *properties = element.child("properties");
-        return !type || !properties || !spec.key.startsWith(propertiesPrefix)
-            || authoring::settingApplies(*type, spec.key.mid(propertiesPrefix.size()), *properties);
+        if (!type || !properties || !spec.key.startsWith(propertiesPrefix))
+            return true;
+        const QByteArray key = spec.key.mid(propertiesPrefix.size());
+        const bool isForOtherBrokers = authoring::isJmsConnector(type->transportName)
+            && authoring::isUnusedProviderSetting(key, *properties);
+        return !isForOtherBrokers && authoring::settingApplies(*type, key, *properties);
     });
     m_form->tabs()->setGroupStyle(connector->isSource() ? FormTabs::Style::Sections
                                                         : FormTabs::Style::Tabs);
@@ -279,6 +287,9 @@ void ConnectorPane::rebuild()
         addActionButtons(*type);
     if (isKnown && type->needsExchangeProfile)
         addProfileList();
+    if (authoring::isJmsConnector(connector->transportName))
+        m_form->addBelow(propertiesPrefix + authoring::destinationNameKey,
+                         new BrokerNameLine(m_document, m_id, m_form));
     for (PropertyField *field : m_form->findChildren<PropertyField *>()) {
         connect(field, &PropertyField::newItemRequested, this,
                 [this, field] { Q_EMIT newItemRequested(field->spec().namedItem); });
@@ -301,17 +312,49 @@ void ConnectorPane::rebuild()
 void ConnectorPane::setWorkspaceNames(const WorkspaceNames &names)
 {
     m_workspaceNames = names;
+    m_brokerNames.documentTypes = names.documentTypes;
     offerItemNames();
+}
+
+void ConnectorPane::setBrokerStatus(const broker::Status &status)
+{
+    m_brokerNames.status = status;
+    offerItemNames();
+}
+
+// config() still has the settings from before the edit.
+void ConnectorPane::completeBrokerEdit(const QByteArray &key, PropertyTree &properties) const
+{
+    // While a name is typed, it passes through others, so only a choice from the list counts.
+    const auto *typed = m_form->field(propertiesPrefix + key)->findChild<QLineEdit *>();
+    if (key == authoring::destinationNameKey && !typed->isModified()
+        && authoring::usesEmbeddedBroker(properties)) {
+        const std::vector<broker::DestinationName> all = m_brokerNames.destinations();
+        const auto chosen = std::ranges::find(all, properties.trimmed(key),
+                                              &broker::DestinationName::name);
+        if (chosen != all.end()
+            && std::ranges::count(all, chosen->name, &broker::DestinationName::name) == 1)
+            setBrokerDestination(properties, *chosen);
+    }
+    if (config()->isSource() && !config()->properties.flag("topic", false))
+        completeSubscriber(properties, m_document.channel().name);
 }
 
 void ConnectorPane::offerItemNames()
 {
     for (PropertyField *field : m_form->findChildren<PropertyField *>()) {
-        field->setItemNames(field->spec().key == responseKey
-                                ? responseKeys(m_document.channel())
-                                : m_workspaceNames.of(field->spec().namedItem));
+        const PropertySpec &spec = field->spec();
+        if (spec.key == responseKey)
+            field->setItemNames(responseKeys(m_document.channel()));
+        else if (spec.key.endsWith(authoring::destinationNameKey) && config()
+                 && authoring::embeddedDestinationOf(*config()))
+            field->setItemNames(m_brokerNames.names());
+        else
+            field->setItemNames(m_workspaceNames.of(spec.namedItem));
     }
 
+    if (auto *line = m_form->findChild<BrokerNameLine *>())
+        line->setNames(m_brokerNames);
     if (auto *list = m_form->findChild<QLabel *>(u"exchangeProfiles"_s)) {
         const QStringList names = m_workspaceNames.as4ProfilesOf(m_document.id(),
                                                                  m_document.channel().name);

@@ -7,6 +7,7 @@
 #include "engine/base/latest_request.h"
 #include "engine/model/errors/channel_problem.h"
 #include "ui/common/forms/template_variables.h"
+#include "ui/editor/channel/broker_fields.h"
 
 #include <QWidget>
 
@@ -52,6 +53,8 @@ public:
     PropertyForm *form() const { return m_form; }
     /// Sets what the fields that name an item of the workspace offer.
     void setWorkspaceNames(const WorkspaceNames &names);
+    /// Sets what a JMS connector on the embedded broker offers.
+    void setBrokerStatus(const broker::Status &status);
     /// Offers the keys of the configuration map as variables. `service` must outlive the pane.
     void setConfiguration(const ConfigurationService &service);
     /// Marks the engine's errors and warnings at the fields they refer to.
@@ -94,6 +97,7 @@ private:
     void addCsvHeaderBox();
     void addWsdlAddress();
     void addProfileList();
+    void completeBrokerEdit(const QByteArray &key, PropertyTree &properties) const;
     void updateVariables();
     void offerVariables();
     void listVariablesInHelp();
@@ -111,6 +115,7 @@ private:
     MetaDataId m_id = -1;
     Shape m_shape;
     WorkspaceNames m_workspaceNames;
+    BrokerNames m_brokerNames;
     const ConfigurationService *m_configuration = nullptr;
     std::vector<ChannelProblem> m_found;
     bool m_isRebuilding = false;

@@ -51,6 +51,8 @@ bool sectionContains(const NavigationTarget &section, const NavigationTarget &ta
         return false;
     if (const auto *steps = section.at<StepPlace>())
         return steps->isSameList(*target.at<StepPlace>());
+    if (const auto *part = section.at<TabPlace>())
+        return part->tab == target.at<TabPlace>()->tab;
     if (section.at<ItemPlace>())
         return section.place == target.place;
     const auto *settings = section.at<ConnectorPlace>();

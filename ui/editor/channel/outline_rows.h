@@ -20,6 +20,9 @@ struct OutlineRow
     int warnings = 0;
     QString longDetail = {}; ///< Explains `detail` in the tooltip, if it needs that.
     bool startsGroup = false; ///< A line separates it from the row above.
+
+    /// Returns whether the row only names the rows below it, and leads nowhere.
+    bool isHeading() const { return target.isNull(); }
 };
 
 /// Returns whether `target` is one of the pages that share a channel's tab.

@@ -14,7 +14,9 @@ millrace_add_module(millrace_ui_as4 AUTOMOC COLD
         millrace_ui_viewer
         millrace_ui_messages
         millrace_ui_tabbed_page
+        millrace_ui_prerequisites
     SOURCES
+        as4_channels.cpp
         as4_dialogs.cpp
         as4_example.cpp
         as4_feed.cpp
@@ -22,6 +24,8 @@ millrace_add_module(millrace_ui_as4 AUTOMOC COLD
         as4_text.cpp
         configuration_tabs.cpp
         fragment_map.cpp
+        profile_form.cpp
+        starting_policies.cpp
         transfer_delegates.cpp
         transfer_view.cpp
         transfers_tab.cpp

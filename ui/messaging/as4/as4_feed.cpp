@@ -63,6 +63,7 @@ void As4Feed::readTransfers()
          [this, elapsed, asked = m_query](const std::vector<as4::Transfer> &transfers) {
              if (!asked.messageId.isEmpty() && asked == m_query)
                  m_searchPause.setRemainingTime(10 * elapsed.elapsed());
+             m_isFiltered = asked != as4::TransferQuery{.limit = asked.limit};
              m_transfers = transfers;
              m_hasOlder = transfers.size() > pageSize;
              if (m_hasOlder)

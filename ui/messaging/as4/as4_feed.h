@@ -3,18 +3,12 @@
 
 #include "engine/api/as4_service.h"
 #include "ui/common/tabbed_page/feed.h"
+#include "ui/messaging/prerequisites/prerequisites.h"
 
 #include <QDeadlineTimer>
 
-class QAction;
-
-namespace millrace {
-class ConfigurationService;
-}
-
 namespace millrace::ui {
 
-class ChannelList;
 class MessageBar;
 
 /// Holds the AS4 configuration, one page of transfers, and the details of one. UI thread only.
@@ -35,6 +29,8 @@ public:
 
     const as4::Configuration &configuration() const { return m_configuration; }
     const std::vector<as4::Transfer> &transfers() const { return m_transfers; }
+    /// Returns whether transfers() is the result of a query that can leave some out.
+    bool isFiltered() const { return m_isFiltered; }
     /// Returns whether older transfers match the query too.
     bool hasOlder() const { return m_hasOlder; }
     /// Returns the watched transfer, or null if it has not been read. Valid until updated().
@@ -53,6 +49,7 @@ private:
     as4::TransferId m_watched = 0;
     as4::Configuration m_configuration;
     std::vector<as4::Transfer> m_transfers;
+    bool m_isFiltered = false;
     bool m_hasOlder = false;
     as4::TransferDetail m_detail;
 };
@@ -61,8 +58,7 @@ private:
 struct As4Context
 {
     As4Service &service;
-    const ConfigurationService &workspace; ///< For the certificate store.
-    const ChannelList &channels;
+    MessagingWorkspace workspace;
     As4Feed &feed;
     MessageBar &bar; ///< For questions, results and errors.
 };

@@ -2,38 +2,34 @@
 #include "ui/messaging/as4/as4_page.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/messaging/as4/configuration_tabs.h"
 #include "ui/messaging/as4/transfers_tab.h"
 
-#include <QAction>
-#include <QToolButton>
-
 namespace millrace::ui {
 
-As4Page::As4Page(As4Service &service, const ConfigurationService &workspace,
-                 const ChannelList &channels, QWidget *parent)
-    : AdminPage(PageId::As4, tr("Parts of the AS4 page"), parent)
+As4Page::As4Page(As4Service &service, const MessagingWorkspace &workspace, QWidget *parent)
+    : AdminPage(PageId::As4, parent)
 {
     auto *feed = new As4Feed(service, this);
-    const As4Context context{service, workspace, channels, *feed, bar()};
-    const QToolButton *settings = addButton(tabRow(), u"settings"_s, tr("AS4 settings…"),
-                                            u"settings"_s);
-    connect(settings->defaultAction(), &QAction::triggered, this, [this, context] {
-        // Not from the feed, which has only the defaults until its first read has succeeded.
-        whenReady(this, context.service.configuration(),
-                  [this, context](const Result<as4::Configuration> &configuration) {
-                      if (configuration)
-                          As4Dialogs::editSettings(context, configuration->settings, this);
-                      else
-                          bar().show(MessageBar::Kind::Error, configuration.error().message);
-                  });
-    });
-
+    const As4Context context{service, workspace, *feed, bar()};
     m_transfers = new TransfersTab(context, this);
-    connect(m_transfers, &TransfersTab::navigationRequested, this, &Page::navigationRequested);
-    addTab(AdminTabId::Transfers, tr("Transfers"), m_transfers);
-    addTab(AdminTabId::Policies, tr("Conformance policies"), new PoliciesTab(context, this));
-    addTab(AdminTabId::Profiles, tr("Exchange profiles"), new ProfilesTab(context, this));
+    auto *profiles = new ProfilesTab(context, this);
+    connect(profiles, &ProfilesTab::testSubmitted, this, [this](as4::TransferId id) {
+        goTo({PageId::As4, {}, TabPlace{AdminTabId::Transfers}});
+        m_transfers->selectNew(id);
+        bar().show(MessageBar::Kind::Info, tr("The test checks the URL, parties and signatures."),
+                   tr("Only a real message checks the service, action and encryption."));
+    });
+    connect(m_transfers, &TransfersTab::profileRequested, this,
+            [this, profiles](const QString &name) {
+                goTo({PageId::As4, {}, TabPlace{AdminTabId::Profiles}});
+                profiles->open(name);
+            });
+    addTab(AdminTabId::Transfers, m_transfers);
+    addTab(AdminTabId::Profiles, profiles);
+    addTab(AdminTabId::Policies, new PoliciesTab(context, this));
+    addTab(AdminTabId::As4Settings, new As4SettingsTab(context, this));
     follow(feed);
 }
 

@@ -2,15 +2,14 @@
 #pragma once
 
 #include "ui/common/tabbed_page/admin_page.h"
+#include "ui/messaging/prerequisites/prerequisites.h"
 
 namespace millrace {
 class As4Service;
-class ConfigurationService;
 } // namespace millrace
 
 namespace millrace::ui {
 
-class ChannelList;
 class TransfersTab;
 
 /// The page "as4", which shows AS4 transfers and edits the configuration. UI thread only.
@@ -19,9 +18,8 @@ class As4Page : public AdminPage
     Q_OBJECT
 
 public:
-    /// The services and `channels` must outlive this object.
-    As4Page(As4Service &service, const ConfigurationService &workspace, const ChannelList &channels,
-            QWidget *parent = nullptr);
+    /// `service` must outlive this object.
+    As4Page(As4Service &service, const MessagingWorkspace &workspace, QWidget *parent = nullptr);
 
     QString title() const override;
     QString iconName() const override;

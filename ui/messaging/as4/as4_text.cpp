@@ -5,10 +5,66 @@
 #include "engine/base/literals.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/viewer/patient_mask.h"
+#include "ui/common/widgets/text.h"
 
 #include <QRegularExpression>
 
 namespace millrace::ui {
+
+QString As4Text::summary(const as4::Policy &policy)
+{
+    const QStringList security{tr("Neither signed nor encrypted"), tr("Signed"), tr("Encrypted"),
+                               tr("Signed and encrypted")};
+    QStringList parts{security.at(int(policy.security.signs) + 2 * int(policy.security.encrypts))};
+    if (policy.fileSize.splits)
+        parts << tr("split above %1").arg(byteSize(policy.fileSize.fragmentSize));
+    if (!policy.receipts.enabled)
+        parts << tr("without a receipt");
+    else if (policy.receipts.isSigned && policy.security.signs)
+        parts << tr("with a signed receipt");
+    else
+        parts << tr("with a receipt");
+    return parts.join(u", "_s) + u'.';
+}
+
+QString As4Text::advice(const as4::Transfer &transfer)
+{
+    using enum as4::TransferState;
+    const QString &error = transfer.error;
+    const bool isOutbound = transfer.direction == as4::Direction::Outbound;
+    // A refused pull request has no message.
+    const bool wasRefusedHere = transfer.state == Rejected && !transfer.messageId.isEmpty();
+    if (error.startsWith(u"EBMS:0010") && !isOutbound)
+        return tr("The partner has no profile for this exchange. Compare the partner's URL, the "
+                  "direction and the message partition channel with the partner's settings.");
+    if (error.startsWith(u"EBMS:0010"))
+        return tr("The partner has no profile for this message. Compare the party IDs, roles, "
+                  "service, action and direction with the partner's settings. If the partner runs "
+                  "Millrace, its log names those that differ.");
+    if (error.startsWith(u"EBMS:0302") || (error.startsWith(u"EBMS:0101") && wasRefusedHere))
+        return tr(
+            "Check that the certificate under Partner is the one that the partner signs with.");
+    if (error.startsWith(u"EBMS:0101"))
+        return tr("The partner does not accept our signature. Export our certificate from the "
+                  "profile, and have the partner import it.");
+    if (error.startsWith(u"EBMS:0102") && wasRefusedHere)
+        return tr(
+            "The partner has encrypted for another certificate. Export ours from the profile, "
+            "and have the partner import it.");
+    if (error.startsWith(u"EBMS:0102"))
+        return tr("The partner cannot decrypt the message. Check the certificate under Partner.");
+    if (error.startsWith(u"EBMS:0103"))
+        return tr("Both sides need the same security in their conformance policies.");
+    if (error.startsWith(u"EBMS:0005") || error.contains(u"HTTP status"))
+        return tr("Check the scheme, port and path of the partner's URL, and that the partner's "
+                  "listener is running.");
+    if (error.startsWith(u"EBMS:0301") || transfer.state == WaitingForReceipt)
+        return tr("If no receipt arrives, check our listening channel and the certificate under "
+                  "Partner. The partner needs that channel's URL and the same reply pattern.");
+    if (transfer.state == WaitingForChannel)
+        return tr("The message is delivered while the profile's listening channel is started.");
+    return {};
+}
 
 QStringList As4Text::directions()
 {

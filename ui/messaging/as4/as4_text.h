@@ -13,6 +13,11 @@ class As4Text
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::As4Text)
 
 public:
+    /// Returns what `policy` does, in a sentence or two.
+    static QString summary(const as4::Policy &policy);
+    /// Returns which settings to check if `transfer` has an error or waits for the partner, and
+    /// otherwise an empty string.
+    static QString advice(const as4::Transfer &transfer);
     /// These return the labels of an enumeration, in its order.
     static QStringList directions();
     static QStringList bindings();

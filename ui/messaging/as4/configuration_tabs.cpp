@@ -5,7 +5,10 @@
 #include "engine/model/settings/as4_configuration.h"
 #include "ui/common/core/channel_list.h"
 #include "ui/common/core/write_file.h"
+#include "ui/common/tabbed_page/form_dialog.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/text.h"
+#include "ui/messaging/as4/as4_channels.h"
 #include "ui/messaging/as4/as4_text.h"
 
 #include <QAction>
@@ -55,12 +58,12 @@ QStringList changedSettings(const as4::Settings &current, const as4::Settings &i
 As4ConfigurationTab::As4ConfigurationTab(const As4Context &context, const QString &noun,
                                          const QString &title,
                                          const std::vector<RowTable::Column> &columns,
-                                         const QString &placeholder, QWidget *parent)
+                                         const QString &newText, QWidget *parent)
     : AdminTab(u"as4"_s, context.feed, context.bar, parent), m_context(context),
       m_table(new RowTable(u"as4"_s + noun, title, columns, this))
 {
     using enum As4Dialogs::Saving;
-    addCommand(u"new"_s + noun, tr("New…"), u"plus"_s, [this] { edit({}, AsNew); });
+    addCommand(u"new"_s + noun, newText, u"plus"_s, [this] { edit({}, AsNew); });
     m_selectionCommands = {
         addCommand(u"edit"_s + noun, tr("Edit…"), u"settings"_s,
                    [this] { edit(m_table->selectedKey(), InPlace); }),
@@ -75,22 +78,33 @@ As4ConfigurationTab::As4ConfigurationTab(const As4Context &context, const QStrin
             importFrom(path);
     });
 
-    addCommand(u"export"_s + noun, tr("Export all…"), u"export"_s, [this, filter] {
-        const QString path = QFileDialog::getSaveFileName(this, tr("Export AS4 configuration"),
-                                                          u"as4.json"_s, filter);
-        if (!path.isEmpty())
-            exportTo(path);
-    });
+    QAction *exportAll = addCommand(
+        u"export"_s + noun, tr("Export all…"), u"export"_s, [this, filter] {
+            const QString path = QFileDialog::getSaveFileName(this, tr("Export AS4 configuration"),
+                                                              u"as4.json"_s, filter);
+            if (!path.isEmpty())
+                exportTo(path);
+        });
 
-    m_table->setPlaceholder(placeholder);
+    hideWhileEmpty(m_selectionCommands + QList{exportAll});
     setBody(m_table);
     connect(m_table, &RowTable::keysChanged, this, &As4ConfigurationTab::showSelection);
     connect(m_table, &RowTable::activated, m_selectionCommands.front(), &QAction::trigger);
 }
 
+void As4ConfigurationTab::setEmptyText(const QString &iconName, const QString &title,
+                                       const QString &text)
+{
+    addEmptyState(iconName, title, text, actions().front());
+    addExampleLink();
+}
+
 void As4ConfigurationTab::refresh()
 {
+    if (form())
+        form()->refresh();
     m_table->setRows(rows());
+    setEmpty(m_table->model()->rowCount() == 0);
     showSelection();
 }
 
@@ -187,10 +201,12 @@ PoliciesTab::PoliciesTab(const As4Context &shared, QWidget *parent)
                            {tr("Receipts"), 110},
                            {tr("Fragment size"), 110, RowTable::Column::Number},
                            {tr("Used by"), 100}},
-                          tr("There are no conformance policies. A policy holds the rules that you "
-                             "have agreed on with a partner: security, receipts and splitting."),
-                          parent)
-{}
+                          tr("New conformance policy…"), parent)
+{
+    setEmptyText(u"rule"_s, tr("No conformance policies yet"),
+                 tr("A policy holds what you have agreed on with a partner: security, receipts and "
+                    "splitting. A new exchange profile offers the usual ones."));
+}
 
 std::vector<StateRow> PoliciesTab::rows() const
 {
@@ -218,9 +234,12 @@ std::vector<StateRow> PoliciesTab::rows() const
 
 void PoliciesTab::edit(const QString &name, As4Dialogs::Saving saving)
 {
-    const std::vector<as4::Policy> &all = context().feed.configuration().policies;
-    const auto found = std::ranges::find(all, name, &as4::Policy::name);
-    As4Dialogs::editPolicy(context(), found == all.end() ? as4::Policy() : *found, saving, this);
+    as4::Policy policy =
+        findNamed(context().feed.configuration().policies, name).value_or(as4::Policy());
+    if (saving == As4Dialogs::Saving::AsNew)
+        policy.name.clear();
+    As4Dialogs::editPolicy(context(), policy, saving, this,
+                           std::bind_front(&RowTable::selectWhenListed, &table()));
 }
 
 QFuture<Result<void>> PoliciesTab::remove(const QString &name, const as4::Configuration &seen)
@@ -236,15 +255,16 @@ ProfilesTab::ProfilesTab(const As4Context &shared, QWidget *parent)
                            {tr("Policy"), 190},
                            {tr("Channel"), 190},
                            {tr("Partner's URL"), 100}},
-                          tr("There are no exchange profiles. A profile describes one kind of "
-                             "message to or from one partner."),
-                          parent)
+                          tr("New exchange profile…"), parent)
 {
-    m_test = addCommand(u"testProfile"_s, tr("Send test message"), u"send"_s, [this] {
-        await(context().service.sendTest(table().selectedKey()),
-              tr("The test message was not submitted."),
-              tr("The test message was submitted. Its result appears under Transfers."));
-    });
+    m_outboundCommands = {addCommand(u"testProfile"_s, tr("Send test message"), u"send"_s,
+                                     [this] { sendTest(table().selectedKey()); }),
+                          addCommand(u"newSender"_s, tr("New sending channel…"), u"channel"_s,
+                                     [this] { newSender(table().selectedKey()); })};
+    hideWhileEmpty(m_outboundCommands);
+    setEmptyText(u"globe"_s, tr("No exchange profiles yet"),
+                 tr("A profile describes one kind of message to or from one partner. Its page also "
+                    "creates the policy, certificates and channel that it needs."));
     connect(&table(), &RowTable::keysChanged, this, &ProfilesTab::enableTest);
 }
 
@@ -258,14 +278,15 @@ void ProfilesTab::enableTest()
 {
     const std::vector<as4::Profile> &all = context().feed.configuration().profiles;
     const auto found = std::ranges::find(all, table().selectedKey(), &as4::Profile::name);
-    m_test->setEnabled(found != all.end() && found->direction == as4::Direction::Outbound);
+    for (QAction *command : std::as_const(m_outboundCommands))
+        command->setEnabled(found != all.end() && found->direction == as4::Direction::Outbound);
 }
 
 std::vector<StateRow> ProfilesTab::rows() const
 {
     std::vector<StateRow> result;
     for (const as4::Profile &profile : context().feed.configuration().profiles) {
-        const QString channel = context().channels.name(profile.channel);
+        const QString channel = context().workspace.channels.name(profile.channel);
         result.push_back({profile.name,
                           {profile.name,
                            u"%1, %2"_s.arg(As4Text::directions().at(int(profile.direction)),
@@ -279,18 +300,93 @@ std::vector<StateRow> ProfilesTab::rows() const
 void ProfilesTab::edit(const QString &name, As4Dialogs::Saving saving)
 {
     const as4::Configuration &all = context().feed.configuration();
-    if (all.policies.empty())
-        return context().bar.show(MessageBar::Kind::Info, tr("Create a conformance policy first."));
-    const auto found = std::ranges::find(all.profiles, name, &as4::Profile::name);
-    As4Dialogs::editProfile(
-        context(),
-        found == all.profiles.end() ? as4::Profile{{}, all.policies.front().name} : *found, saving,
-        this);
+    as4::Profile profile = findNamed(all.profiles, name).value_or(As4Dialogs::newProfile(all, {}));
+    if (saving == As4Dialogs::Saving::AsNew)
+        profile.name.clear();
+    showProfile(profile, saving);
+}
+
+void ProfilesTab::addItem(const TabPlace &place)
+{
+    if (!form() || !form()->isEdited())
+        showProfile(As4Dialogs::newProfile(context().feed.configuration(), place.listener),
+                    As4Dialogs::Saving::AsNew);
+}
+
+void ProfilesTab::open(const QString &name)
+{
+    if (!findNamed(context().feed.configuration().profiles, name))
+        context().bar.show(MessageBar::Kind::Info,
+                           tr("The profile %1 no longer exists.").arg(name));
+    else if (!form() || !form()->isEdited())
+        edit(name, As4Dialogs::Saving::InPlace);
+}
+
+void ProfilesTab::showProfile(const as4::Profile &profile, As4Dialogs::Saving saving)
+{
+    context().bar.dismiss();
+    showForm(As4Dialogs::profileForm(context(), profile, saving, this,
+                                     std::bind_front(&ProfilesTab::showSaved, this)));
+    form()->setFocus(Qt::OtherFocusReason);
+}
+
+void ProfilesTab::showSaved(const QString &name)
+{
+    table().selectWhenListed(name);
+    whenReady(this, context().service.configuration(),
+              [this, name](const Result<as4::Configuration> &stored) {
+                  const auto profile = stored ? findNamed(stored->profiles, name) : std::nullopt;
+                  std::vector<MessageBar::Link> links;
+                  if (profile && profile->direction == as4::Direction::Outbound) {
+                      links = {{tr("Send test message"), [this, name] { sendTest(name); }},
+                               {tr("New sending channel…"), [this, name] { newSender(name); }}};
+                  }
+                  context().bar.show(MessageBar::Kind::Good, tr("%1 was saved.").arg(name), {},
+                                     std::move(links));
+              });
+}
+
+void ProfilesTab::sendTest(const QString &name)
+{
+    const auto submitted = context().service.sendTest(name);
+    await(submitted, tr("The test message was not submitted."));
+    whenReady(this, submitted, [this](const Result<as4::TransferId> &id) {
+        if (id)
+            Q_EMIT testSubmitted(*id);
+    });
+}
+
+void ProfilesTab::newSender(const QString &name)
+{
+    As4Channels::newSender(
+        context().workspace, name, this, [this](const ChannelId &id, const QString &folder) {
+            context().bar.show(MessageBar::Kind::Good, tr("The channel was created."),
+                               tr("Put the files to send into %1.").arg(folder),
+                               {{tr("Open the channel"), [this, id] {
+                                     Q_EMIT navigationRequested({PageId::Channel, id});
+                                 }}});
+        });
 }
 
 QFuture<Result<void>> ProfilesTab::remove(const QString &name, const as4::Configuration &seen)
 {
     return context().service.removeProfile(name, seen);
+}
+
+As4SettingsTab::As4SettingsTab(const As4Context &context, QWidget *parent)
+    : AdminTab(u"as4"_s, context.feed, context.bar, parent), m_context(context)
+{}
+
+// Not from the feed, which has the old settings for a moment after a save.
+void As4SettingsTab::refresh()
+{
+    whenReady(this, m_context.service.configuration(),
+              [this](const Result<as4::Configuration> &stored) {
+                  if (!stored || (form() && (form()->isEdited() || stored->settings == m_shown)))
+                      return;
+                  m_shown = stored->settings;
+                  showForm(As4Dialogs::settingsForm(m_context, m_shown, this));
+              });
 }
 
 } // namespace millrace::ui

@@ -21,9 +21,9 @@ public:
     void exportTo(const QString &path);
 
 protected:
-    /// `noun` ends the IDs of the commands and the name of the table.
+    /// `noun` ends the IDs of the commands and the name of the table. `newText` is the command New.
     As4ConfigurationTab(const As4Context &context, const QString &noun, const QString &title,
-                        const std::vector<RowTable::Column> &columns, const QString &placeholder,
+                        const std::vector<RowTable::Column> &columns, const QString &newText,
                         QWidget *parent);
 
     virtual std::vector<StateRow> rows() const = 0;
@@ -31,7 +31,9 @@ protected:
     virtual void edit(const QString &name, As4Dialogs::Saving saving) = 0;
     virtual QFuture<Result<void>> remove(const QString &name, const as4::Configuration &seen) = 0;
     const As4Context &context() const { return m_context; }
-    const RowTable &table() const { return *m_table; }
+    RowTable &table() const { return *m_table; }
+    /// Sets what is shown while there are no rows.
+    void setEmptyText(const QString &iconName, const QString &title, const QString &text);
 
 private:
     void showSelection();
@@ -67,14 +69,39 @@ public:
     ProfilesTab(const As4Context &shared, QWidget *parent);
 
     void refresh() override;
+    void addItem(const TabPlace &place) override;
+    /// Edits the profile `name`, unless a form is open already.
+    void open(const QString &name);
+
+Q_SIGNALS:
+    void testSubmitted(millrace::as4::TransferId id);
 
 private:
     void enableTest();
+    void showProfile(const as4::Profile &profile, As4Dialogs::Saving saving);
+    void showSaved(const QString &name);
+    void sendTest(const QString &name);
+    void newSender(const QString &name);
     std::vector<StateRow> rows() const override;
     void edit(const QString &name, As4Dialogs::Saving saving) override;
     QFuture<Result<void>> remove(const QString &name, const as4::Configuration &seen) override;
 
-    QAction *m_test = nullptr;
+    QList<QAction *> m_outboundCommands;
+};
+
+/// Edits the AS4 settings. The form follows what is stored until the user edits it. UI thread only.
+class As4SettingsTab : public AdminTab
+{
+    Q_OBJECT
+
+public:
+    As4SettingsTab(const As4Context &context, QWidget *parent);
+
+    void refresh() override;
+
+private:
+    const As4Context m_context;
+    as4::Settings m_shown;
 };
 
 } // namespace millrace::ui

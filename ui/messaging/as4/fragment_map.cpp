@@ -21,27 +21,31 @@ namespace {
 constexpr int mapMargin = 2; // Room for the focus frame.
 constexpr QStringView fragmentSymbols = u"·□◧■■"; // In the order of FragmentState.
 
+constexpr Token fragmentInks[] = {Token::Text2, Token::Control, Token::Accent, Token::Good,
+                                  Token::Good};
+
 void paintFragment(QPainter &painter, const QRect &cell, as4::FragmentState state,
                    const Tokens &tokens)
 {
-    const auto outline = [&](Token ink) {
-        painter.fillRect(cell, tokens[ink]);
+    const QColor ink = tokens[fragmentInks[int(state)]];
+    const auto outline = [&] {
+        painter.fillRect(cell, ink);
         painter.fillRect(cell.adjusted(1, 1, -1, -1), tokens[Token::Base]);
     };
     switch (state) {
     case as4::FragmentState::Missing: {
         const int inset = std::max(1, cell.width() * 2 / 5);
-        painter.fillRect(cell.adjusted(inset, inset, -inset, -inset), tokens[Token::Text2]);
+        painter.fillRect(cell.adjusted(inset, inset, -inset, -inset), ink);
         break;
     }
-    case as4::FragmentState::Ready: outline(Token::Control); break;
+    case as4::FragmentState::Ready: outline(); break;
     case as4::FragmentState::InTransit:
         if (cell.width() > 4) // In a smaller cell, it would fill the other half.
-            outline(Token::Accent);
-        painter.fillRect(cell.adjusted(0, 0, -cell.width() / 2, 0), tokens[Token::Accent]);
+            outline();
+        painter.fillRect(cell.adjusted(0, 0, -cell.width() / 2, 0), ink);
         break;
     case as4::FragmentState::Sent:
-    case as4::FragmentState::Received: painter.fillRect(cell, tokens[Token::Good]); break;
+    case as4::FragmentState::Received: painter.fillRect(cell, ink); break;
     }
 }
 
@@ -116,11 +120,12 @@ QString FragmentMap::counts(Symbols symbols) const
     for (qsizetype state = labels.size() - 1; state >= 0; --state) {
         if (const auto total = std::ranges::count(m_fragments, as4::FragmentState(state))) {
             const QString text = u"%1 %2"_s.arg(labels[state], grouped(total));
-            parts << (symbols == Symbols::Include ? u"%1 %2"_s.arg(fragmentSymbols[state], text)
-                                                  : text);
+            const QString symbol = uR"(<span style="color: %1">%2</span> )"_s.arg(
+                Tokens::of(palette())[fragmentInks[state]].name(), QString(fragmentSymbols[state]));
+            parts << (symbols == Symbols::Include ? symbol + text : text);
         }
     }
-    return parts.join(symbols == Symbols::Include ? u"   "_s : u", "_s);
+    return parts.join(symbols == Symbols::Include ? u" &nbsp; "_s : u", "_s);
 }
 
 QString FragmentMap::describe(int number) const
@@ -133,7 +138,7 @@ QString FragmentMap::describe(int number) const
 QString FragmentMap::legend() const
 {
     const QString text = counts(Symbols::Include);
-    return hasFocus() && m_current > 0 ? text + u"   "_s + describe(m_current) : text;
+    return hasFocus() && m_current > 0 ? text + u" &nbsp; "_s + describe(m_current) : text;
 }
 
 void FragmentMap::announce()

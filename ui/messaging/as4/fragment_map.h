@@ -19,7 +19,7 @@ public:
 
     void setFragments(const std::vector<as4::FragmentState> &fragments);
     /// Returns the number of fragments in each state, with the symbol of its cells. While the map
-    /// has the focus, the current fragment follows.
+    /// has the focus, the current fragment follows. It is rich text.
     QString legend() const;
     /// Returns the fragment that the keyboard acts on, or 0 if there are none.
     int current() const { return m_current; }

@@ -13,6 +13,7 @@
 #include "ui/common/widgets/elided_label.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/error_line.h"
+#include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
@@ -47,10 +48,11 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     m_facts->setFont(secondaryFont(font()));
     m_error = new ErrorLine(this);
     m_error->setObjectName(u"as4Error"_s);
+    m_adviceRow = makeAdvice();
     auto *splitter = new QSplitter(this);
     m_events = new RowTable(u"as4Events"_s, tr("Events"),
                             {{tr("Time"), 116},
-                             {tr("Event"), 178},
+                             {tr("Event"), 160},
                              {tr("Fragment"), 70, RowTable::Column::Number},
                              {tr("SOAP"), 50},
                              {tr("Detail"), 80}},
@@ -58,7 +60,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     m_events->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_preview = new ContentPreview(tr("SOAP envelope"), splitter);
     splitter->setChildrenCollapsible(false);
-    splitter->setSizes({scaled(3000, this), scaled(2600, this)});
+    splitter->setSizes({scaled(6600, this), scaled(3400, this)});
 
     auto *summary = new QVBoxLayout;
     summary->setContentsMargins(scaled(8, this), 0, scaled(8, this), scaled(4, this));
@@ -66,6 +68,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     summary->addWidget(m_fragments);
     summary->addWidget(m_facts);
     summary->addWidget(m_error);
+    summary->addWidget(m_adviceRow);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -91,6 +94,23 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
     loadEnvelope();
 }
 
+QWidget *TransferView::makeAdvice()
+{
+    auto *row = new QWidget(this);
+    m_advice = new QLabel(row);
+    m_advice->setObjectName(u"as4Advice"_s);
+    m_advice->setFont(secondaryFont(font()));
+    m_advice->setWordWrap(true);
+    auto *edit = new LinkButton(tr("Edit the profile"), row);
+    connect(edit, &LinkButton::clicked, this,
+            [this] { Q_EMIT profileRequested(m_detail.transfer.profile); });
+    auto *layout = new QHBoxLayout(row);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_advice, 1);
+    layout->addWidget(edit);
+    return row;
+}
+
 QWidget *TransferView::makeHead()
 {
     CompactRow *row = makeToolRow(this);
@@ -98,7 +118,8 @@ QWidget *TransferView::makeHead()
     layout->setContentsMargins(scaled(10, this), scaled(2, this), scaled(8, this), 0);
     layout->setAlignment({});
     layout->setSpacing(scaled(2, this));
-    m_legend = new ElidedLabel(row);
+    m_legend = new QLabel(row);
+    m_legend->setTextFormat(Qt::RichText);
     m_legend->setObjectName(u"as4Legend"_s);
     m_legend->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_legend->setMinimumWidth(scaled(320, this));
@@ -145,7 +166,7 @@ void TransferView::refresh()
 
     const as4::Transfer &transfer = m_detail.transfer;
     m_openMessage->setEnabled(transfer.channelMessageId != 0
-                              && m_context.channels.find(transfer.channelId));
+                              && m_context.workspace.channels.find(transfer.channelId));
     m_showReceipt->setEnabled(m_detail.receiptEvent != 0);
     m_saveReceipt->setEnabled(m_detail.receiptEvent != 0);
     m_exportSource->setEnabled(m_detail.hasSourceMessage);
@@ -160,7 +181,7 @@ void TransferView::showFacts()
     const as4::Transfer &transfer = m_detail.transfer;
     QStringList head{m_fragments->legend(), As4Text::due(transfer)};
     head.removeAll(QString());
-    m_legend->setText(head.join(u"   "_s));
+    m_legend->setText(head.join(u" &nbsp; "_s));
 
     QStringList facts;
     for (const as4::PayloadInfo &payload : m_detail.payloads) {
@@ -179,6 +200,8 @@ void TransferView::showFacts()
     const QString error = transfer.error.left(maxErrorLength).simplified();
     m_error->setText(isMaskOn() ? As4Text::maskedDetail(error) : error);
     m_error->setVisible(!error.isEmpty());
+    m_advice->setText(As4Text::advice(transfer));
+    m_adviceRow->setVisible(!m_advice->text().isEmpty());
 }
 
 void TransferView::showEvents()

@@ -30,10 +30,13 @@ public:
     void refresh();
 
 Q_SIGNALS:
+    /// Asks for the editor of the exchange profile `name`.
+    void profileRequested(const QString &name);
     void navigationRequested(const millrace::ui::NavigationTarget &location);
 
 private:
     QWidget *makeHead();
+    QWidget *makeAdvice();
     void showFacts();
     void showEvents();
     void selectEvent(qint64 id);
@@ -53,6 +56,8 @@ private:
     FragmentMap *m_fragments = nullptr;
     QLabel *m_facts = nullptr;
     ErrorLine *m_error = nullptr;
+    QWidget *m_adviceRow = nullptr;
+    QLabel *m_advice = nullptr;
     RowTable *m_events = nullptr;
     ContentPreview *m_preview = nullptr;
     std::optional<QByteArray> m_envelope;

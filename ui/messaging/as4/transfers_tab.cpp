@@ -6,6 +6,7 @@
 #include "ui/common/tabbed_page/row_table.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
@@ -46,14 +47,16 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
         applyQuery();
     });
 
-    m_direction = addFilter(tr("Direction"), tr("Both directions"), As4Text::directions());
+    m_direction = addFilter(tr("Direction"), tr("In and out"), As4Text::directions());
     m_state = addFilter(tr("State"), tr("All states"), As4Text::transferStates());
     m_profile = addFilter(tr("Profile"), tr("All profiles"), {});
-    addCommand(u"retryNow"_s, tr("Retry now"), u"refresh"_s, [this] {
+    m_retry = addCommand(u"retryNow"_s, tr("Retry now"), u"refresh"_s, [this] {
         await(m_context.service.retryNow(), tr("The transfers were not retried."));
-    })->setToolTip(tr("Retry now: makes all retries and pull requests due"));
+    });
+    m_retry->setToolTip(tr("Retry now: makes all retries and pull requests due"));
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit…"), u"reprocess"_s, [this] { resubmit(); });
-    addCommand(u"resubmitFailed"_s, tr("Resubmit all…"), u"stack"_s, [this] { resubmitFailed(); });
+    QAction *resubmitAll = addCommand(u"resubmitFailed"_s, tr("Resubmit all…"), u"stack"_s,
+                                      [this] { resubmitFailed(); });
     m_cancel = addCommand(u"cancel"_s, tr("Cancel transfer"), u"halt"_s, [this] { cancel(); });
     m_remove = addCommand(u"removeTransfer"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
 
@@ -61,6 +64,12 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
     m_view = new TransferView(context, this);
     addActions(m_view->actions());
     setBody(split(Qt::Vertical, {{list, 2}, {m_view, 5}}));
+    m_emptyState = addEmptyState(u"globe"_s, tr("No transfers yet"), {});
+    addExampleLink();
+    hideWhileEmpty({m_retry, m_resubmit, resubmitAll, m_cancel, m_remove},
+                   {m_search, m_direction, m_state, m_profile});
+    m_table->setPlaceholder(tr("No transfers match the filters."));
+    connect(m_view, &TransferView::profileRequested, this, &TransfersTab::profileRequested);
     connect(m_view, &TransferView::navigationRequested, this, &TransfersTab::navigationRequested);
     connect(m_table, &RowTable::keysChanged, this, [this] {
         m_context.feed.watch(m_table->selectedKey().toLongLong());
@@ -152,11 +161,18 @@ void TransfersTab::applyQuery()
 
 void TransfersTab::select(as4::TransferId id)
 {
+    selectNew(id);
+    m_pageStarts = {id + 1};
+    applyQuery();
+}
+
+void TransfersTab::selectNew(as4::TransferId id)
+{
     for (QComboBox *filter : {m_direction, m_state, m_profile})
         filter->setCurrentIndex(0);
     m_search->clear();
-    m_toSelect = id;
-    m_pageStarts = {id + 1};
+    m_table->selectWhenListed(QString::number(id));
+    m_pageStarts.clear();
     applyQuery();
 }
 
@@ -181,6 +197,31 @@ StateRow TransfersTab::rowOf(const as4::Transfer &transfer) const
              isMaskOn() ? As4Text::maskedDetail(transfer.error) : transfer.error}};
 }
 
+void TransfersTab::explainEmptiness()
+{
+    const std::vector<as4::Profile> &profiles = m_context.feed.configuration().profiles;
+    const bool pulls = std::ranges::any_of(profiles, [](const as4::Profile &profile) {
+        return profile.direction == as4::Direction::Inbound
+            && profile.binding == as4::Binding::Pull;
+    });
+    if (profiles.empty()) {
+        m_emptyState->setText(
+            m_emptyState->title(),
+            tr("AS4 exchanges signed files of any size with a partner. An exchange "
+               "profile describes what goes to or comes from one partner."));
+        m_emptyState->setButton(tr("New exchange profile…"), [this] {
+            Q_EMIT navigationRequested(
+                {PageId::As4, {}, TabPlace{.tab = AdminTabId::Profiles, .addsItem = true}});
+        });
+    } else {
+        m_emptyState->setText(m_emptyState->title(),
+                              tr("They appear when a channel sends or receives an AS4 message. A "
+                                 "message that matches no profile, or a partner that cannot be "
+                                 "reached for a pull, appears only in the log."));
+        m_emptyState->setButton(pulls ? tr("Pull now") : QString(), [this] { m_retry->trigger(); });
+    }
+}
+
 void TransfersTab::refresh()
 {
     const As4Feed &feed = m_context.feed;
@@ -188,20 +229,9 @@ void TransfersTab::refresh()
     std::vector<StateRow> rows;
     for (const as4::Transfer &transfer : feed.transfers())
         rows.push_back(rowOf(transfer));
-    if (m_direction->currentIndex() + m_state->currentIndex() + m_profile->currentIndex() > 0
-        || !m_search->text().isEmpty())
-        m_table->setPlaceholder(tr("No transfers match the filters."));
-    else if (feed.configuration().profiles.empty())
-        m_table->setPlaceholder(tr("There are no transfers. Create a conformance policy and an "
-                                   "exchange profile, or open the AS4 example on the start page."));
-    else
-        m_table->setPlaceholder(tr("There are no transfers. They appear when a channel sends or "
-                                   "receives an AS4 message."));
+    explainEmptiness();
+    setEmpty(rows.empty() && !feed.isFiltered());
     m_table->setRows(std::move(rows));
-    if (!feed.transfers().empty() && feed.transfers().front().id == m_toSelect) {
-        m_toSelect = 0;
-        m_table->selectRow(0);
-    }
 
     m_table->viewport()->update(); // The delegates show more than the rows hold.
     m_newer->setVisible(!m_pageStarts.isEmpty());

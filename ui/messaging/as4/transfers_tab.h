@@ -26,18 +26,22 @@ public:
     void refresh() override;
     /// Clears the filters, and lists the transfers from `id` back with that one selected.
     void select(as4::TransferId id);
+    /// Clears the filters, lists the newest transfers, and selects `id`.
+    void selectNew(as4::TransferId id);
     /// Returns the least size, because the window would scroll the page to fit any larger one
     /// below a question.
     QSize sizeHint() const override { return minimumSizeHint(); }
 
 Q_SIGNALS:
-    void navigationRequested(const millrace::ui::NavigationTarget &location);
+    /// Asks for the editor of the exchange profile `name`.
+    void profileRequested(const QString &name);
 
 private:
     QComboBox *addFilter(const QString &name, const QString &all, const QStringList &items);
     QWidget *makeList();
     void updateProfileFilter();
     void applyQuery();
+    void explainEmptiness();
     void showSelection();
     StateRow rowOf(const as4::Transfer &transfer) const;
     as4::Transfer selected() const;
@@ -47,6 +51,7 @@ private:
     void remove();
 
     const As4Context m_context;
+    QAction *m_retry = nullptr;
     QAction *m_resubmit = nullptr;
     QAction *m_cancel = nullptr;
     QAction *m_remove = nullptr;
@@ -59,7 +64,7 @@ private:
     LinkButton *m_newer = nullptr;
     LinkButton *m_older = nullptr;
     TransferView *m_view = nullptr;
-    as4::TransferId m_toSelect = 0; ///< Selected when its row arrives.
+    EmptyState *m_emptyState = nullptr;
     QList<as4::TransferId> m_pageStarts; ///< TransferQuery::before of each page after the first.
 };
 

@@ -5,11 +5,15 @@ millrace_add_module(millrace_ui_broker AUTOMOC COLD
         millrace_model
         millrace_api
         millrace_authoring
+        millrace_settings
         millrace_ui_theme
         millrace_ui_widgets
         millrace_ui_core
         millrace_ui_viewer
+        millrace_ui_document
+        millrace_ui_channel_commands
         millrace_ui_tabbed_page
+        millrace_ui_prerequisites
     SOURCES
         audit_tab.cpp
         broker_dialogs.cpp
@@ -25,5 +29,6 @@ millrace_add_module(millrace_ui_broker AUTOMOC COLD
         outbound_tab.cpp
         queue_browser.cpp
         sequence_diagram.cpp
-        traffic_chart.cpp
+        settings_tabs.cpp
+        type_channels.cpp
 )

@@ -37,7 +37,8 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
       m_status(new QComboBox(this)), m_type(new FilterEdit(u"filter"_s, tr("Document type"), this))
 {
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit"), u"reprocess"_s, [this] { resubmit(); });
-    addCommand(u"resubmitAll"_s, tr("Resubmit all"), u"send"_s, [this] { resubmitAll(); });
+    QAction *all = addCommand(u"resubmitAll"_s, tr("Resubmit all"), u"send"_s,
+                              [this] { resubmitAll(); });
     m_delete = addCommand(u"deleteAudited"_s, tr("Delete document"), u"trash"_s,
                           [this] { deleteDocument(); });
     m_status->setAccessibleName(tr("Status"));
@@ -48,6 +49,8 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
     m_list->addFilter(m_status);
     m_list->addFilter(m_type);
     setBody(m_list);
+    hideWhileEmpty({m_resubmit, all, m_delete});
+    connect(m_list, &ContentList::shown, this, &AuditTab::setEmpty);
     const auto applyFilter = [this] {
         m_list->reset();
         load();
@@ -79,8 +82,10 @@ void AuditTab::load()
         query.status = publisher::AuditStatus(m_status->currentIndex() - 1);
     m_list->loadRows(context().publisher.auditLog(query),
                      query.status || !query.documentType.isEmpty()
-                         ? tr("No entries match the filter.")
-                         : tr("Documents that could not be published appear here."),
+                         ? ContentList::Notice{tr("No entries match the filter.")}
+                         : ContentList::Notice{tr("Documents that were refused, discarded or could "
+                                                  "not be published appear here."),
+                                               tr("The audit log is empty")},
                      [this](const std::vector<publisher::AuditEntry> &entries) {
                          m_entries = entries;
                          updateCommands();

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messaging/broker/broker_dialogs.h"
 
+#include "engine/authoring/broker_address.h"
 #include "engine/authoring/schema_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
 #include "engine/base/shared_promise.h"
-#include "engine/model/workspace/workspace_names.h"
+#include "engine/model/settings/broker_settings.h"
 #include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/widgets/color_label.h"
 
+#include <QComboBox>
 #include <QDateTime>
 #include <QFileDialog>
 #include <QLineEdit>
@@ -24,6 +26,36 @@ namespace {
 auto thenPoll(const BrokerContext &context)
 {
     return [&feed = context.feed](const Result<void> &) { feed.pollAfterChange(); };
+}
+
+// `key` is called once the item is saved.
+auto thenSelect(const BrokerContext &context, const BrokerDialogs::OnSaved &onSaved,
+                const std::function<QString()> &key)
+{
+    return [&feed = context.feed, onSaved, key](const Result<void> &) {
+        if (onSaved)
+            onSaved(key());
+        feed.pollAfterChange();
+    };
+}
+
+// Its own trace is the newest of the topic, unless another document has followed at once.
+void warnIfDiscarded(const BrokerContext &context, const QString &type, qint64 number)
+{
+    whenReady(&context.bar, context.broker.traces(),
+              [&bar = context.bar, type,
+               number](const Result<std::vector<broker::MessageTrace>> &traces) {
+                  const broker::DestinationName topic = authoring::topicOfDocuments(type);
+                  const auto trace = traces
+                      ? findItemBy(*traces, &broker::MessageTrace::destination, topic)
+                      : std::nullopt;
+                  if (trace && trace->deathReason == broker::noSubscriber) {
+                      bar.show(
+                          MessageBar::Kind::Warning,
+                          BrokerDialogs::tr("The broker has discarded document %1.").arg(number),
+                          BrokerDialogs::tr("The topic %1 has no subscriber.").arg(topic.name));
+                  }
+              });
 }
 
 QFuture<Result<void>> refusal(const QString &reason)
@@ -82,18 +114,16 @@ void addSampleFields(FormDialog *dialog, PublisherService &service,
     });
 }
 
-std::vector<FormDialog::Choice> certificateChoices(const BrokerContext &context, WorkspaceItem item,
-                                                   const QString &none)
-{
-    std::vector<FormDialog::Choice> choices{{.value = {}, .label = none}};
-    for (const CertificateInfo &certificate : context.certificates()) {
-        if (item == WorkspaceItem::Certificate || certificate.hasPrivateKey)
-            choices.push_back({certificate.alias, certificate.alias});
-    }
-    return choices;
-}
-
 } // namespace
+
+QWidget *BrokerDialogs::addLimit(FormDialog *dialog, const QString &label, qint64 &value, Unit unit)
+{
+    QWidget *field = dialog->addNumber(label, value, unit, {.noLimit = broker::unlimited});
+    dialog->addNote(field, [&value] {
+        return value == 0 ? tr("0 allows none. Leave the field empty for no limit.") : QString();
+    });
+    return field;
+}
 
 QStringList BrokerDialogs::formatLabels()
 {
@@ -106,35 +136,38 @@ QStringList BrokerDialogs::storageLabels()
 }
 
 void BrokerDialogs::editDestination(const BrokerContext &context,
-                                    const broker::DestinationStatus *existing, QWidget *parent)
+                                    const broker::DestinationStatus *existing, QWidget *parent,
+                                    const OnSaved &onSaved)
 {
-    using broker::unlimited;
+    const FormDialog::Range optional{.noLimit = broker::unlimited};
     auto *dialog = new FormDialog(
-        existing ? tr("Edit %1").arg(existing->name.name) : tr("New destination"), parent);
+        existing ? tr("Edit %1").arg(existing->name.name) : tr("New queue or topic"), parent);
     auto &name = dialog->keep(existing ? existing->name : broker::DestinationName());
     auto &settings = dialog->keep(existing ? existing->settings : broker::DestinationSettings());
     if (!existing) {
-        dialog->addText(tr("Name"), name.name);
+        dialog->require(dialog->addText(tr("Name"), name.name));
         dialog->addEnum(tr("Kind"), name.kind, {tr("Queue"), tr("Topic")});
     }
 
-    dialog->addNumber(tr("Maximum messages"), settings.maxNumMsgs, unlimited);
-    dialog->addNumber(tr("Maximum total bytes"), settings.maxTotalMsgBytes, unlimited);
-    dialog->addNumber(tr("Maximum bytes per message"), settings.maxBytesPerMsg, unlimited);
+    addLimit(dialog, tr("Maximum messages"), settings.maxNumMsgs, Unit::Count);
+    addLimit(dialog, tr("Maximum total size"), settings.maxTotalMsgBytes, Unit::Bytes);
+    addLimit(dialog, tr("Maximum size of a message"), settings.maxBytesPerMsg, Unit::Bytes);
     dialog->addEnum(tr("When a limit is reached"), settings.limitBehavior,
                     {tr("Make producers wait"), tr("Reject the newest message"),
                      tr("Remove the oldest message"), tr("Remove the lowest priority")});
-    dialog->addNumber(tr("Maximum producers"), settings.maxNumProducers, unlimited);
-    if (!existing || name.kind == broker::DestinationKind::Queue) {
-        dialog->addNumber(tr("Active consumers of a queue"), settings.maxNumActiveConsumers,
-                          unlimited);
-        dialog->addNumber(tr("Backup consumers of a queue"), settings.maxNumBackupConsumers,
-                          unlimited);
-    }
+    addLimit(dialog, tr("Maximum producers"), settings.maxNumProducers, Unit::Count);
+    const auto isQueue = [&name] { return name.kind == broker::DestinationKind::Queue; };
+    dialog->showIf(
+        addLimit(dialog, tr("Active consumers"), settings.maxNumActiveConsumers, Unit::Count),
+        isQueue);
+    dialog->showIf(dialog->addNumber(tr("Backup consumers"), settings.maxNumBackupConsumers,
+                                     Unit::Count, optional),
+                   isQueue);
 
-    dialog->addNumber(tr("Unacknowledged messages per consumer"), settings.consumerFlowLimit, 1);
-    dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, unlimited);
-    dialog->addNumber(tr("Redelivery delay (ms)"), settings.redeliveryDelay, 0);
+    dialog->addNumber(tr("Unacknowledged messages per consumer"), settings.consumerFlowLimit,
+                      Unit::Count, {1});
+    dialog->addNumber(tr("Maximum redeliveries"), settings.maxRedeliveries, Unit::Count, optional);
+    dialog->addNumber(tr("Redelivery delay"), settings.redeliveryDelay, Unit::Milliseconds, {});
     dialog->addCheck(tr("Use the dead message queue"), settings.useDMQ);
     const auto &original = dialog->trackOriginal(
         existing ? std::optional(settings) : std::nullopt,
@@ -146,7 +179,8 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
     const auto save = [context, &name, &settings, &original] {
         return context.broker.saveDestination(name, settings, original);
     };
-    dialog->openFor(tr("Save"), save, thenPoll(context));
+    dialog->openFor(tr("Save"), save,
+                    thenSelect(context, onSaved, [&name] { return name.address(); }));
 }
 
 void BrokerDialogs::sendMessage(const BrokerContext &context, const broker::DestinationName &name,
@@ -162,7 +196,8 @@ void BrokerDialogs::sendMessage(const BrokerContext &context, const broker::Dest
     editor->setPlaceholderText(tr("One name=value on each line. Values are strings."));
     editor->setMaximumHeight(4 * editor->fontMetrics().height());
     dialog->addNumber(tr("Priority"), message.header.priority, 0, 9);
-    dialog->addNumber(tr("Time to live (ms, 0 for no limit)"), message.header.timeToLive, 0);
+    dialog->addNumber(tr("Time to live"), message.header.timeToLive, Unit::Milliseconds,
+                      {.maximum = std::numeric_limits<quint32>::max(), .noLimit = 0});
     dialog->addCheck(tr("Persistent"), message.header.isDurable);
     const auto send = [context, name, &message, &properties] {
         message.properties.clear();
@@ -181,65 +216,9 @@ void BrokerDialogs::sendMessage(const BrokerContext &context, const broker::Dest
     dialog->openFor(tr("Send"), send, thenPoll(context));
 }
 
-void BrokerDialogs::editSettings(const BrokerContext &context, const broker::Settings &current,
-                                 QWidget *parent)
-{
-    using broker::unlimited;
-    auto *dialog = new FormDialog(tr("Broker settings"), parent);
-    broker::Settings &settings = dialog->keep(current);
-    broker::Limits &limits = settings.limits;
-    dialog->addText(tr("Local address"), settings.host)
-        ->setToolTip(tr("Any address other than loopback requires a certificate and users."));
-    dialog->addNumber(tr("Port"), settings.port, 0, 65535);
-    dialog
-        ->addChoice(tr("Certificate"), settings.certificate,
-                    certificateChoices(context, WorkspaceItem::PrivateKey, tr("None")))
-        ->setToolTip(tr("An alias, to require TLS"));
-    dialog->addNumber(tr("Maximum messages"), limits.maxMessages, unlimited);
-    dialog->addNumber(tr("Maximum total bytes"), limits.maxBytes, unlimited);
-    dialog->addNumber(tr("Maximum bytes per message"), limits.maxMessageBytes, 1);
-    dialog->addNumber(tr("Maximum bytes in memory"), limits.maxMemoryBytes, 1);
-    dialog->addNumber(tr("Messages per transaction"), limits.maxSendsPerTransaction, 1);
-    dialog->addNumber(tr("Acknowledgements per transaction"),
-                      limits.maxAcknowledgementsPerTransaction, 1);
-    dialog->addCheck(tr("Discard the bodies of dead messages"), limits.truncatesDeadMessages);
-    dialog->addCheck(tr("Log dead messages"), limits.logsDeadMessages);
-    const auto &original = dialog->trackOriginal(
-        std::optional(current), [context] { return context.broker.settings(); }, std::identity());
-    dialog->openFor(
-        tr("Save"),
-        [context, &settings, &original] { return context.broker.setSettings(settings, original); },
-        thenPoll(context));
-}
-
-void BrokerDialogs::editUsers(const BrokerContext &context, const QStringList &users,
-                              QWidget *parent)
-{
-    enum class Change { SetPassword, Remove };
-    auto *dialog = new FormDialog(tr("Broker users"), parent);
-    auto *list = new QLabel(users.isEmpty() ? tr("None") : users.join(u", "_s), dialog);
-    list->setTextFormat(Qt::PlainText);
-    list->setWordWrap(true);
-    dialog->addRow(tr("Users"), list);
-    list->setAccessibleName({}); // Screen readers would read it instead of the text.
-    Change &change = dialog->keep(Change::SetPassword);
-    QString &name = dialog->keep(QString());
-    QString &secret = dialog->keep(QString());
-    dialog->addEnum(tr("Action"), change,
-                    {tr("Add a user or change a password"), tr("Remove a user")});
-    dialog->addText(tr("Name"), name);
-    dialog->addText(tr("Password"), secret, tr("Not needed to remove a user"))
-        ->setEchoMode(QLineEdit::Password);
-    const auto apply = [context, &change, &name, &secret] {
-        return context.broker.setUser(
-            name, change == Change::Remove ? std::nullopt : std::optional(secret));
-    };
-    dialog->openFor(tr("Apply"), apply, thenPoll(context));
-}
-
 void BrokerDialogs::editDocumentType(const BrokerContext &context,
                                      const std::vector<publisher::DocumentType> &types,
-                                     const QString &name, QWidget *parent)
+                                     const QString &name, QWidget *parent, const OnSaved &onSaved)
 {
     const auto existing = findNamed(types, name);
     const bool isNew = !existing;
@@ -250,10 +229,14 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
     for (const publisher::ConnectionStatus &store : context.feed.stores())
         connections << store.name;
     if (isNew)
-        dialog->addText(tr("Name"), type.name);
+        dialog->require(dialog->addText(tr("Name"), type.name));
     dialog->addEnum(tr("Format"), type.format, formatLabels());
-    dialog->addEnum(tr("Storage type"), type.storage, storageLabels());
-    dialog->addNumber(tr("Time to live (s, 0 for no limit)"), type.timeToLive, 0);
+    dialog->addNote(dialog->addEnum(tr("Storage type"), type.storage, storageLabels()), [&type] {
+        return type.storage == publisher::StorageType::Guaranteed
+            ? tr("While the broker is unavailable, documents wait on disk.")
+            : tr("While the broker is unavailable, documents are discarded.");
+    });
+    dialog->addNumber(tr("Time to live"), type.timeToLive, Unit::Seconds, {.noLimit = 0});
     dialog->addChoice(tr("Connection"), type.connection, connections);
     addSchemaField(dialog, type.schema);
     addSampleFields(dialog, context.publisher, type);
@@ -263,20 +246,22 @@ void BrokerDialogs::editDocumentType(const BrokerContext &context,
     const auto save = [context, &type, &original] {
         return context.publisher.saveDocumentType(type, original);
     };
-    dialog->openFor(tr("Save"), save, thenPoll(context));
+    dialog->openFor(tr("Save"), save, thenSelect(context, onSaved, [&type] { return type.name; }));
 }
 
 void BrokerDialogs::editConnection(const BrokerContext &context,
-                                   const publisher::Connection *existing, QWidget *parent)
+                                   const publisher::Connection *existing, QWidget *parent,
+                                   const OnSaved &onSaved)
 {
     auto *dialog = new FormDialog(
         existing ? tr("Edit %1").arg(existing->name) : tr("New connection"), parent);
     publisher::Connection &connection = dialog->keep(existing ? *existing
                                                               : publisher::Connection());
     if (!existing)
-        dialog->addText(tr("Name"), connection.name);
+        dialog->require(dialog->addText(tr("Name"), connection.name));
     if (connection.name != publisher::localConnection) {
-        dialog->addText(tr("URL"), connection.url, u"amqps://broker.example:5671"_s);
+        dialog->require(
+            dialog->addText(tr("URL"), connection.url, u"amqps://broker.example:5671"_s));
         dialog->addText(tr("User"), connection.user);
         QLineEdit *secret = dialog->addText(tr("Password"), dialog->keep(QString()),
                                             existing ? tr("Unchanged") : QString());
@@ -286,11 +271,15 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
                              connection.password = text;
                              secret->setPlaceholderText({});
                          });
-        dialog->addChoice(tr("Trusted certificate"), connection.trustedCertificate,
-                          certificateChoices(context, WorkspaceItem::Certificate, tr("None")));
+        constexpr auto owner = Prerequisites::Owner::Anybody;
+        QString &alias = connection.trustedCertificate;
+        QWidget *trusted = Prerequisites::addCertificateChoice(
+            dialog, context.workspace, tr("Trusted certificate"), alias, owner, tr("None"));
+        Prerequisites::addCertificateLinks(dialog, context.workspace, trusted, alias, owner);
     }
 
-    dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity, 1);
+    dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity,
+                      Unit::Count, {1});
     dialog->addNumber(tr("Batch size"), connection.batchSize, 1, std::numeric_limits<int>::max());
     const auto &original = dialog->trackOriginal(
         existing ? std::optional(connection) : std::nullopt,
@@ -299,7 +288,8 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
     const auto save = [context, &connection, &original] {
         return context.publisher.saveConnection(connection, original);
     };
-    dialog->openFor(tr("Save"), save, thenPoll(context));
+    dialog->openFor(tr("Save"), save,
+                    thenSelect(context, onSaved, [&connection] { return connection.name; }));
 }
 
 void BrokerDialogs::publish(const BrokerContext &context, const QString &type, QWidget *parent)
@@ -308,28 +298,42 @@ void BrokerDialogs::publish(const BrokerContext &context, const QString &type, Q
               [context, type, parent](const Result<std::vector<publisher::DocumentType>> &types) {
                   if (!types)
                       return context.bar.show(MessageBar::Kind::Error, types.error().message);
-                  QStringList names;
-                  for (const publisher::DocumentType &each : *types)
-                      names << each.name;
-                  if (names.isEmpty())
-                      context.bar.show(MessageBar::Kind::Info, tr("Create a document type first."));
-                  else
-                      publishAs(context, names, type.isEmpty() ? names.front() : type, parent);
+                  if (!types->empty())
+                      return publishAs(context, *types, type.isEmpty() ? types->front().name : type,
+                                       parent);
+                  const auto create = [context, parent] {
+                      editDocumentType(context, {}, {}, parent,
+                                       [context, parent](const QString &name) {
+                                           publish(context, name, parent);
+                                       });
+                  };
+                  context.bar.show(MessageBar::Kind::Info, tr("Each document needs a type."), {},
+                                   {{tr("New document type…"), create}});
               });
 }
 
-void BrokerDialogs::publishAs(const BrokerContext &context, const QStringList &types,
+void BrokerDialogs::publishAs(const BrokerContext &context,
+                              const std::vector<publisher::DocumentType> &types,
                               const QString &type, QWidget *parent)
 {
     auto *dialog = new FormDialog(tr("Publish a document"), parent);
     auto &request = dialog->keep(publisher::PublishRequest{type, {}, {}, u"Broker page"_s});
-    dialog->addChoice(tr("Document type"), request.documentType, types);
+    QStringList names;
+    for (const publisher::DocumentType &each : types)
+        names << each.name;
+    dialog->addChoice(tr("Document type"), request.documentType, names);
     dialog->addText(tr("Recipient"), request.recipient, tr("All subscribers"));
     dialog->addEditor(tr("Content"), request.content);
     dialog->openFor(
         tr("Publish"), [context, &request] { return context.publisher.publish(request); },
-        [context](const Result<publisher::Receipt> &receipt) {
+        [context, &request, types](const Result<publisher::Receipt> &receipt) {
             showReceipt(context, *receipt);
+            const auto used = findNamed(types, request.documentType);
+            const bool isForLocalTopic = receipt->route == publisher::Receipt::Route::Broker
+                && request.recipient.isEmpty() && used
+                && used->connection == publisher::localConnection;
+            if (isForLocalTopic)
+                warnIfDiscarded(context, request.documentType, receipt->number);
             context.feed.pollAfterChange();
         });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/tabbed_page/quantity.h"
 #include "ui/messaging/broker/broker_tab.h"
 
 #include <QCoreApplication>
@@ -14,26 +15,28 @@ class BrokerDialogs
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::BrokerDialogs)
 
 public:
+    /// Gets the key of the row for what was saved. May be null.
+    using OnSaved = std::function<void(const QString &key)>;
+
     /// Edits `existing`, or creates a destination if that is null.
     static void editDestination(const BrokerContext &context,
-                                const broker::DestinationStatus *existing, QWidget *parent);
+                                const broker::DestinationStatus *existing, QWidget *parent,
+                                const OnSaved &onSaved = {});
     static void sendMessage(const BrokerContext &context, const broker::DestinationName &name,
                             QWidget *parent);
-    static void editSettings(const BrokerContext &context, const broker::Settings &current,
-                             QWidget *parent);
-    /// Adds a user, changes a password, or removes one of `users`.
-    static void editUsers(const BrokerContext &context, const QStringList &users, QWidget *parent);
 
     /// Edits the type called `name` among `types`, or creates one if `name` is empty.
     static void editDocumentType(const BrokerContext &context,
                                  const std::vector<publisher::DocumentType> &types,
-                                 const QString &name, QWidget *parent);
+                                 const QString &name, QWidget *parent, const OnSaved &onSaved = {});
     /// Edits `existing`, or creates a connection if that is null.
     static void editConnection(const BrokerContext &context, const publisher::Connection *existing,
-                               QWidget *parent);
+                               QWidget *parent, const OnSaved &onSaved = {});
     /// Publishes a document. `type` is preselected unless it is empty.
     static void publish(const BrokerContext &context, const QString &type, QWidget *parent);
 
+    /// Adds a field for a limit that is broker::unlimited while the field is empty.
+    static QWidget *addLimit(FormDialog *dialog, const QString &label, qint64 &value, Unit unit);
     /// Returns the labels of publisher::Format, in its order.
     static QStringList formatLabels();
     /// Returns the labels of publisher::StorageType, in its order.
@@ -42,8 +45,9 @@ public:
     static void showReceipt(const BrokerContext &context, const publisher::Receipt &receipt);
 
 private:
-    static void publishAs(const BrokerContext &context, const QStringList &types,
-                          const QString &type, QWidget *parent);
+    static void publishAs(const BrokerContext &context,
+                          const std::vector<publisher::DocumentType> &types, const QString &type,
+                          QWidget *parent);
 };
 
 } // namespace millrace::ui

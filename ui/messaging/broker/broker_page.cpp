@@ -7,13 +7,13 @@
 #include "ui/common/widgets/color_label.h"
 #include "ui/common/widgets/text.h"
 #include "ui/messaging/broker/audit_tab.h"
-#include "ui/messaging/broker/broker_dialogs.h"
 #include "ui/messaging/broker/clients_tab.h"
 #include "ui/messaging/broker/dead_messages_tab.h"
 #include "ui/messaging/broker/deliveries_tab.h"
 #include "ui/messaging/broker/destinations_tab.h"
 #include "ui/messaging/broker/document_types_tab.h"
 #include "ui/messaging/broker/outbound_tab.h"
+#include "ui/messaging/broker/settings_tabs.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -21,47 +21,33 @@
 
 namespace millrace::ui {
 
-namespace {
-
-constexpr int deadMessagesTab = 1;
-constexpr int outboundStoreTab = 5;
-
-QString withCount(const QString &title, qint64 count)
-{
-    return count > 0 ? u"%1 (%2)"_s.arg(title, grouped(count)) : title;
-}
-
-} // namespace
-
 BrokerPage::BrokerPage(BrokerService &broker, PublisherService &publisher,
-                       ListCertificates certificates, QWidget *parent)
-    : AdminPage(PageId::Broker, tr("Parts of the Broker page"), parent), m_broker(broker),
-      m_publisher(publisher), m_certificates(std::move(certificates)),
-      m_feed(new BrokerFeed(broker, publisher, this))
+                       const MessagingWorkspace &workspace, QWidget *parent)
+    : AdminPage(PageId::Broker, parent), m_broker(broker), m_publisher(publisher),
+      m_workspace(workspace), m_feed(new BrokerFeed(broker, publisher, this))
 {
     addControls();
-    addTab(AdminTabId::Destinations, tr("Destinations"), new DestinationsTab(context(), this));
-    addTab(AdminTabId::DeadMessages, tr("Dead messages"), new DeadMessagesTab(context(), this));
-    addTab(AdminTabId::Clients, tr("Clients"), new ClientsTab(context(), this));
-    addTab(AdminTabId::Deliveries, tr("Deliveries"), new DeliveriesTab(context(), this));
-    addTab(AdminTabId::DocumentTypes, tr("Document types"), new DocumentTypesTab(context(), this));
-    addTab(AdminTabId::OutboundStore, tr("Outbound store"), new OutboundTab(context(), this));
-    addTab(AdminTabId::AuditLog, tr("Audit log"), new AuditTab(context(), this));
+    addTab(AdminTabId::Destinations, new DestinationsTab(context(), this));
+    addTab(AdminTabId::DeadMessages, new DeadMessagesTab(context(), this));
+    addTab(AdminTabId::Clients, new ClientsTab(context(), this));
+    addTab(AdminTabId::Deliveries, new DeliveriesTab(context(), this));
+    addTab(AdminTabId::Users, new BrokerUsersTab(context(), this));
+    addTab(AdminTabId::BrokerSettings, new BrokerSettingsTab(context(), this));
+    auto *types = new DocumentTypesTab(context(), this);
+    connect(types, &DocumentTypesTab::sendRequested, this, &BrokerPage::sendRequested);
+    addTab(AdminTabId::DocumentTypes, types);
+    addTab(AdminTabId::OutboundStore, new OutboundTab(context(), this));
+    addTab(AdminTabId::AuditLog, new AuditTab(context(), this));
     follow(m_feed);
 }
 
 BrokerContext BrokerPage::context() const
 {
-    return {m_broker, m_publisher, *m_feed, bar(), m_certificates};
+    return {m_broker, m_publisher, *m_feed, bar(), m_workspace};
 }
 
 void BrokerPage::addControls()
 {
-    connect(addButton(tabRow(), u"users"_s, tr("Broker users…"), u"lock"_s)->defaultAction(),
-            &QAction::triggered, this, &BrokerPage::editUsers);
-    connect(
-        addButton(tabRow(), u"settings"_s, tr("Broker settings…"), u"settings"_s)->defaultAction(),
-        &QAction::triggered, this, &BrokerPage::editSettings);
     m_state = new ColorLabel(Token::Text2, this);
     m_state->setObjectName(u"brokerState"_s);
     m_state->setFont(semibold(font()));
@@ -94,8 +80,22 @@ void BrokerPage::showState()
     qint64 stored = 0;
     for (const publisher::ConnectionStatus &store : m_feed->stores())
         stored += store.storedDocuments;
-    setTabText(deadMessagesTab, withCount(tr("Dead messages"), dead));
-    setTabText(outboundStoreTab, withCount(tr("Outbound store"), stored));
+    if (dead == m_deadMessages && stored == m_storedDocuments)
+        return;
+    m_deadMessages = dead;
+    m_storedDocuments = stored;
+    Q_EMIT statusTextChanged();
+}
+
+QString BrokerPage::outlineDetail(const NavigationTarget &part) const
+{
+    const auto *place = part.at<TabPlace>();
+    qint64 count = 0;
+    if (place && place->tab == AdminTabId::DeadMessages)
+        count = m_deadMessages;
+    else if (place && place->tab == AdminTabId::OutboundStore)
+        count = m_storedDocuments;
+    return count > 0 ? grouped(count) : QString();
 }
 
 QString BrokerPage::problem() const
@@ -117,26 +117,6 @@ void BrokerPage::switchState()
                                  switched.error().message);
                   m_feed->poll();
               });
-}
-
-void BrokerPage::editSettings()
-{
-    whenReady(this, m_broker.settings(), [this](const Result<broker::Settings> &settings) {
-        if (settings)
-            BrokerDialogs::editSettings(context(), *settings, this);
-        else
-            bar().show(MessageBar::Kind::Error, settings.error().message);
-    });
-}
-
-void BrokerPage::editUsers()
-{
-    whenReady(this, m_broker.settings(), [this](const Result<broker::Settings> &settings) {
-        if (settings)
-            BrokerDialogs::editUsers(context(), settings->users, this);
-        else
-            bar().show(MessageBar::Kind::Error, settings.error().message);
-    });
 }
 
 QString BrokerPage::title() const

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/secrets/certificate.h"
 #include "ui/common/tabbed_page/admin_page.h"
+#include "ui/messaging/prerequisites/prerequisites.h"
 
 class QLabel;
 
@@ -26,15 +26,18 @@ class BrokerPage : public AdminPage
     Q_OBJECT
 
 public:
-    using ListCertificates = std::function<std::vector<CertificateInfo>()>;
-
     /// The services must outlive this object.
-    BrokerPage(BrokerService &broker, PublisherService &publisher, ListCertificates certificates,
-               QWidget *parent = nullptr);
+    BrokerPage(BrokerService &broker, PublisherService &publisher,
+               const MessagingWorkspace &workspace, QWidget *parent = nullptr);
 
     QString title() const override;
     QString iconName() const override;
     QString helpKeyword() const override;
+    QString outlineDetail(const NavigationTarget &part) const override;
+
+Q_SIGNALS:
+    /// Asks for the dialog that sends a message to a channel.
+    void sendRequested(const QString &channelId);
 
 private:
     BrokerContext context() const;
@@ -42,16 +45,16 @@ private:
     void showState() override;
     QString problem() const override;
     void switchState();
-    void editSettings();
-    void editUsers();
 
     BrokerService &m_broker;
     PublisherService &m_publisher;
-    const ListCertificates m_certificates;
+    const MessagingWorkspace m_workspace;
     BrokerFeed *m_feed;
     QAction *m_switch = nullptr;
     ColorLabel *m_state = nullptr;
     QLabel *m_url = nullptr;
+    qint64 m_deadMessages = 0;
+    qint64 m_storedDocuments = 0;
 };
 
 } // namespace millrace::ui

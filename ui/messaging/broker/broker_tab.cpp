@@ -2,6 +2,7 @@
 #include "ui/messaging/broker/broker_tab.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/text.h"
 
 namespace millrace::ui {
@@ -10,11 +11,17 @@ BrokerTab::BrokerTab(const BrokerContext &context, QWidget *parent)
     : AdminTab(u"broker"_s, context.feed, context.bar, parent), m_context(context)
 {}
 
-QString BrokerTab::unlessStopped(const QString &text) const
+ContentList::Notice BrokerTab::stoppedNotice()
 {
-    return status().state == broker::State::Stopped
-        ? tr("The broker is stopped. It starts when a channel uses it or you put it online.")
-        : text;
+    return {tr("It starts when a channel uses it or you put it online."),
+            tr("The broker is stopped")};
+}
+
+void BrokerTab::explain(EmptyState &state, const QString &title, const QString &text) const
+{
+    const ContentList::Notice notice = isStopped() ? stoppedNotice()
+                                                   : ContentList::Notice{text, title};
+    state.setText(notice.title, notice.text);
 }
 
 void BrokerTab::confirmDisposal(const QString &question, const QString &text,

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/secrets/certificate.h"
 #include "ui/common/tabbed_page/admin_tab.h"
 #include "ui/messaging/broker/broker_feed.h"
+#include "ui/messaging/broker/content_list.h"
+#include "ui/messaging/prerequisites/prerequisites.h"
 
 namespace millrace::ui {
 
@@ -14,7 +15,7 @@ struct BrokerContext
     PublisherService &publisher;
     BrokerFeed &feed;
     MessageBar &bar; ///< For questions, results and errors.
-    std::function<std::vector<CertificateInfo>()> certificates; ///< Those of the workspace.
+    MessagingWorkspace workspace;
 };
 
 /// The base class of the tabs of the Broker page. UI thread only.
@@ -27,8 +28,11 @@ protected:
 
     const BrokerContext &context() const { return m_context; }
     const broker::Status &status() const { return m_context.feed.status(); }
-    /// Returns `text`, or while the broker is stopped, a text that says so.
-    QString unlessStopped(const QString &text) const;
+    bool isStopped() const { return status().state == broker::State::Stopped; }
+    /// Returns what a list says while the broker is stopped.
+    static ContentList::Notice stoppedNotice();
+    /// Gives `state` these texts, or those of stoppedNotice() while the broker is stopped.
+    void explain(EmptyState &state, const QString &title, const QString &text) const;
     /// Asks `question`, and lets the user choose what happens to the messages.
     void confirmDisposal(const QString &question, const QString &text,
                          const std::function<void(broker::Disposal)> &proceed);

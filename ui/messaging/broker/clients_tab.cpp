@@ -26,7 +26,7 @@ ClientsTab::ClientsTab(const BrokerContext &shared, QWidget *parent) : BrokerTab
     m_consumers = new RowTable(u"brokerConsumers"_s, tr("Consumers"),
                                {{tr("Consumer"), 100},
                                 {tr("Client ID"), 260},
-                                {tr("Destination"), 180},
+                                {tr("Queue or topic"), 180},
                                 {tr("State"), 70},
                                 {tr("Credit"), 70, number},
                                 {tr("Unacknowledged"), 90, number},
@@ -40,12 +40,12 @@ ClientsTab::ClientsTab(const BrokerContext &shared, QWidget *parent) : BrokerTab
                                    {tr("Acknowledgements"), 90, number},
                                    {tr("Since"), 120}},
                                   this);
-    m_consumers->setPlaceholder(tr("There are no consumers."));
-    m_transactions->setPlaceholder(tr("No transactions are open."));
     m_close = addCommand(u"closeConnection"_s, tr("Close connection"), u"close"_s,
                          [this] { closeConnection(); });
     m_rollBack = addCommand(u"rollBack"_s, tr("Roll back"), u"undo"_s, [this] { rollBack(); });
     setBody(split(Qt::Vertical, {{m_connections, 3}, {m_consumers, 3}, {m_transactions, 2}}));
+    m_emptyState = addEmptyState(u"plug"_s, {}, {});
+    hideWhileEmpty({m_close, m_rollBack});
 }
 
 void ClientsTab::refresh()
@@ -81,7 +81,11 @@ void ClientsTab::refresh()
 
     m_close->setEnabled(!connections.empty());
     m_rollBack->setEnabled(!transactions.empty());
-    m_connections->setPlaceholder(unlessStopped(tr("No clients are connected.")));
+    explain(*m_emptyState, tr("No clients are connected"),
+            tr("Channels and other programs appear here while they are connected to the broker."));
+    setEmpty(connections.empty());
+    m_consumers->setVisible(!consumers.empty());
+    m_transactions->setVisible(!transactions.empty());
     m_connections->setRows(std::move(connections));
     m_consumers->setRows(std::move(consumers));
     m_transactions->setRows(std::move(transactions));

@@ -21,6 +21,7 @@ private:
     void closeConnection();
     void rollBack();
 
+    EmptyState *m_emptyState = nullptr;
     RowTable *m_connections;
     RowTable *m_consumers;
     RowTable *m_transactions;

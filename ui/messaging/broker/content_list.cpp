@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/widgets/empty_state.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -13,9 +14,16 @@ namespace millrace::ui {
 
 ContentList::ContentList(const QString &name, const QString &title,
                          const std::vector<RowTable::Column> &columns, QWidget *parent)
-    : QSplitter(parent), m_filters(new QHBoxLayout)
+    : QWidget(parent), m_emptyState(new EmptyState(u"stack"_s, {}, {}, this)),
+      m_filters(new QHBoxLayout)
 {
-    auto *list = new QWidget(this);
+    auto *splitter = new QSplitter(this);
+    m_emptyState->setReplaced({splitter});
+    auto *whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->addWidget(splitter);
+    whole->addWidget(m_emptyState);
+    auto *list = new QWidget(splitter);
     const auto makeButton = [list](const QString &symbol, const QString &text) {
         auto *button = new QToolButton(list);
         button->setIcon(icon(symbol));
@@ -28,7 +36,7 @@ ContentList::ContentList(const QString &name, const QString &title,
     m_nextButton = makeButton(u"chevron-right"_s, tr("Next page"));
     m_table = new RowTable(name, title, columns, list);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_preview = new ContentPreview(tr("Content"), this);
+    m_preview = new ContentPreview(tr("Content"), splitter);
 
     auto *heading = new QLabel(title, list);
     heading->setFont(semibold(font()));
@@ -46,8 +54,8 @@ ContentList::ContentList(const QString &name, const QString &title,
     layout->setSpacing(0);
     layout->addLayout(head);
     layout->addWidget(m_table, 1);
-    setChildrenCollapsible(false);
-    setSizes({scaled(3000, this), scaled(2000, this)});
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizes({scaled(3000, this), scaled(2000, this)});
 
     connect(m_previousButton, &QToolButton::clicked, this, [this] {
         if (m_positions.size() > 1)
@@ -76,9 +84,6 @@ ContentList::Rows ContentList::firstPage(std::vector<StateRow> rows)
 void ContentList::addFilter(QWidget *field)
 {
     m_filters->addWidget(field);
-    // Puts the field before the buttons, without changing what precedes them.
-    setTabOrder(m_previousButton, field);
-    setTabOrder(field, m_previousButton);
 }
 
 std::vector<qint64> ContentList::selectedNumbers() const
@@ -89,14 +94,14 @@ std::vector<qint64> ContentList::selectedNumbers() const
     return numbers;
 }
 
-void ContentList::reset(const QString &notice)
+void ContentList::reset(const Notice &notice)
 {
     m_rowsRequest.discard();
     m_positions = {0};
     showRows({}, notice);
 }
 
-void ContentList::showRows(Rows rows, const QString &emptyText)
+void ContentList::showRows(Rows rows, const Notice &notice)
 {
     m_isLoading = false;
     m_next = rows.next;
@@ -104,8 +109,17 @@ void ContentList::showRows(Rows rows, const QString &emptyText)
     m_nextButton->setEnabled(m_next.has_value());
     m_pageLabel->setText(tr("Page %1").arg(m_positions.size()));
     m_table->setPlaceholder(m_next ? tr("Nothing on this page matches. More pages follow.")
-                                   : emptyText);
+                                   : notice.text);
+    const bool hasPages = m_next || m_positions.size() > 1;
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{m_previousButton, m_pageLabel, m_nextButton})
+        part->setVisible(hasPages);
+
+    const bool isEmpty = rows.rows.empty() && !hasPages && !notice.title.isEmpty();
     m_table->setRows(std::move(rows.rows));
+    m_emptyState->setText(notice.title, notice.text);
+    m_emptyState->setEmpty(isEmpty);
+    Q_EMIT shown(isEmpty);
 }
 
 void ContentList::showSelection()

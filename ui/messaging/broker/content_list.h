@@ -13,9 +13,11 @@ class QToolButton;
 
 namespace millrace::ui {
 
+class EmptyState;
+
 /// Lists messages or documents page by page, beside the content of the selected one. Row keys are
 /// numbers. Errors appear in place of the rows or the content. UI thread only.
-class ContentList : public QSplitter
+class ContentList : public QWidget
 {
     Q_OBJECT
 
@@ -27,6 +29,13 @@ public:
     {
         std::vector<StateRow> rows;
         std::optional<qint64> next = {};
+    };
+
+    /// Why there are no rows. With a title, an EmptyState takes the place of the list.
+    struct Notice
+    {
+        QString text = {};
+        QString title = {};
     };
 
     /// See RowTable for `name`, `title` and `columns`.
@@ -46,18 +55,20 @@ public:
     /// Returns whether the result of loadRows() is outstanding.
     bool isLoading() const { return m_isLoading; }
     /// Empties the list, shows `notice`, and returns to the first page.
-    void reset(const QString &notice = {});
+    void reset(const Notice &notice);
+    /// Likewise, before new rows are loaded.
+    void reset() { reset(Notice()); }
 
-    /// Shows the Rows that `toRows` makes of the result, or `emptyText` if there are none. Earlier
+    /// Shows the Rows that `toRows` makes of the result, or `notice` if there are none. Earlier
     /// requests are dropped.
     template<typename T, typename ToRows>
-    void loadRows(const QFuture<Result<T>> &future, const QString &emptyText, ToRows toRows)
+    void loadRows(const QFuture<Result<T>> &future, const Notice &notice, ToRows toRows)
     {
         m_isLoading = true;
         whenReady(this, future,
-                  m_rowsRequest.start().guard([this, emptyText, toRows](const Result<T> &result) {
+                  m_rowsRequest.start().guard([this, notice, toRows](const Result<T> &result) {
                       showRows(result ? toRows(*result) : Rows(),
-                               result ? emptyText : result.error().message);
+                               result ? notice : Notice{result.error().message});
                   }));
     }
     /// Shows the PreviewContent that `toContent` makes of the result, unless the selection changes
@@ -75,15 +86,18 @@ public:
     }
 
 Q_SIGNALS:
+    /// Emitted with each new list of rows, to tell whether the empty state is shown.
+    void shown(bool isEmpty);
     /// Asks for loadRows() at position().
     void rowsRequested();
     /// Asks for loadContent(). Views of content are audited, so only the user selects rows.
     void contentRequested(qint64 number);
 
 private:
-    void showRows(Rows rows, const QString &emptyText);
+    void showRows(Rows rows, const Notice &notice);
     void showSelection();
 
+    EmptyState *m_emptyState;
     RowTable *m_table = nullptr;
     ContentPreview *m_preview = nullptr;
     QHBoxLayout *m_filters;

@@ -30,6 +30,8 @@ DeadMessagesTab::DeadMessagesTab(const BrokerContext &shared, QWidget *parent)
     m_deleteAll = addCommand(u"deleteAllDead"_s, tr("Delete all"), u"halt"_s,
                              [this] { deleteAll(); });
     setBody(m_browser);
+    hideWhileEmpty({resend, remove, m_deleteAll});
+    connect(m_browser, &ContentList::shown, this, &DeadMessagesTab::setEmpty);
     const auto updateCommands = [this, resend, remove] {
         for (QAction *action : {resend, remove})
             action->setEnabled(!m_browser->selectedNumbers().empty());
@@ -44,7 +46,7 @@ void DeadMessagesTab::refresh()
     const auto dead = std::ranges::find(all, deadQueueName(),
                                         &broker::SubscriptionStatus::destination);
     m_deleteAll->setEnabled(dead != all.end() && dead->messages > 0);
-    m_browser->follow(context().feed, dead != all.end() ? dead->id : 0, unlessStopped({}));
+    m_browser->follow(context().feed, dead != all.end() ? dead->id : 0, stoppedNotice());
 }
 
 void DeadMessagesTab::deleteSelected()

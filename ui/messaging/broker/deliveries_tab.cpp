@@ -2,6 +2,7 @@
 #include "ui/messaging/broker/deliveries_tab.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/settings/broker_settings.h"
 #include "ui/common/core/message_text.h"
 #include "ui/messaging/broker/sequence_diagram.h"
 
@@ -14,6 +15,8 @@ namespace {
 
 QString stateText(const broker::MessageTrace &trace)
 {
+    if (trace.deathReason == broker::noSubscriber)
+        return DeliveriesTab::tr("Discarded: no subscriber");
     if (const QString &reason = trace.deathReason; !reason.isEmpty())
         return DeliveriesTab::tr("Not delivered: %1").arg(reason.toLower().replace(u'_', u' '));
     broker::Step reached = broker::Step::Sent;
@@ -29,7 +32,7 @@ DeliveriesTab::DeliveriesTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent), m_table(new RowTable(u"brokerTraces"_s, tr("Recent messages"),
                                                       {{tr("Number"), 72, RowTable::Column::Number},
                                                        {tr("Time"), 140},
-                                                       {tr("Destination"), 200},
+                                                       {tr("Queue or topic"), 200},
                                                        {tr("Producer"), 280},
                                                        {tr("State"), 200}},
                                                       this)),
@@ -40,17 +43,23 @@ DeliveriesTab::DeliveriesTab(const BrokerContext &shared, QWidget *parent)
     m_follow->setChecked(true);
     m_follow->setToolTip(tr("Turn this off to keep the list as it is"));
     setBody(split(Qt::Vertical, {{m_table, 2}, {m_diagram, 3}}));
+    m_emptyState = addEmptyState(u"trace"_s, {}, {});
+    hideWhileEmpty({m_follow});
     connect(m_table, &RowTable::keysChanged, this, &DeliveriesTab::showSelection);
 }
 
 void DeliveriesTab::refresh()
 {
-    m_table->setPlaceholder(
-        unlessStopped(tr("No messages have arrived since the broker started.")));
-    if (status().state == broker::State::Stopped || !m_follow->isChecked())
+    explain(*m_emptyState, tr("No deliveries yet"),
+            tr("Each message that arrives appears here, with the steps from its producer to its "
+               "consumers."));
+    if (isStopped())
+        return setEmpty(m_traces.empty());
+    if (!m_follow->isChecked() && !m_traces.empty())
         return;
     whenReady(this, context().broker.traces(),
               [this](const Result<std::vector<broker::MessageTrace>> &traces) {
+                  setEmpty(traces && traces->empty());
                   if (!traces)
                       return m_table->setPlaceholder(traces.error().message);
                   m_traces = *traces;

@@ -22,6 +22,7 @@ private:
     void showTraces();
     void showSelection();
 
+    EmptyState *m_emptyState = nullptr;
     RowTable *m_table;
     SequenceDiagram *m_diagram;
     QAction *m_follow = nullptr;

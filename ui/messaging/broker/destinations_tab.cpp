@@ -2,11 +2,12 @@
 #include "ui/messaging/broker/destinations_tab.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/settings/broker_settings.h"
 #include "ui/common/widgets/compact_row.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/text.h"
 #include "ui/messaging/broker/broker_dialogs.h"
 #include "ui/messaging/broker/queue_browser.h"
-#include "ui/messaging/broker/traffic_chart.h"
 
 #include <QAction>
 #include <QMenu>
@@ -22,23 +23,42 @@ QString subscriptionName(const broker::SubscriptionStatus &subscription)
                                        : subscription.name;
 }
 
+QStringList limitsOf(const broker::DestinationStatus &destination)
+{
+    const broker::DestinationSettings &limits = destination.settings;
+    const auto hasReached = [](qint64 value, qint64 limit) {
+        return limit != broker::unlimited && value >= limit;
+    };
+    QStringList texts;
+    if (hasReached(destination.messages, limits.maxNumMsgs)
+        || hasReached(destination.bytes, limits.maxTotalMsgBytes))
+        texts << DestinationsTab::tr("full");
+    if (limits.maxNumMsgs != broker::unlimited)
+        texts << DestinationsTab::tr("maximum messages: %1").arg(grouped(limits.maxNumMsgs));
+    if (limits.maxTotalMsgBytes != broker::unlimited)
+        texts << DestinationsTab::tr("at most %1 in all").arg(byteSize(limits.maxTotalMsgBytes));
+    if (limits.maxBytesPerMsg != broker::unlimited)
+        texts << DestinationsTab::tr("at most %1 per message").arg(byteSize(limits.maxBytesPerMsg));
+    return texts;
+}
+
 } // namespace
 
 DestinationsTab::DestinationsTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent),
       m_table(new RowTable(u"brokerDestinations"_s, tr("Queues and topics"),
-                           {{tr("Name"), 160},
+                           {{tr("Name"), 240},
                             {tr("Messages"), 70, RowTable::Column::Number},
                             {tr("Unacknowledged"), 70, RowTable::Column::Number},
                             {tr("Consumers"), 70, RowTable::Column::Number},
                             {tr("Details"), 100}},
                            this)),
-      m_depth(new TrafficChart(TrafficChart::Kind::Depth, this)),
-      m_rate(new TrafficChart(TrafficChart::Kind::InAndOut, this)),
       m_browser(new QueueBrowser(QueueBrowser::Kind::Waiting, shared.broker, this))
 {
-    addCommand(u"newDestination"_s, tr("New…"), u"plus"_s,
-               [this] { BrokerDialogs::editDestination(context(), nullptr, this); });
+    QAction *create = addCommand(u"newDestination"_s, tr("New queue or topic…"), u"plus"_s, [this] {
+        BrokerDialogs::editDestination(context(), nullptr, this,
+                                       std::bind_front(&RowTable::selectWhenListed, m_table));
+    });
     m_edit = addCommand(u"editDestination"_s, tr("Edit…"), u"settings"_s, [this] {
         BrokerDialogs::editDestination(context(), selection().destination, this);
     });
@@ -52,9 +72,10 @@ DestinationsTab::DestinationsTab(const BrokerContext &shared, QWidget *parent)
     m_remove = addCommand(u"removeDestination"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
     m_removeMessages = addCommand(u"removeMessages"_s, tr("Remove messages"), u"minus"_s,
                                   [this] { removeMessages(); });
-    QSplitter *charts = split(Qt::Vertical, {{m_depth, 1}, {m_rate, 1}});
-    setBody(split(Qt::Vertical,
-                  {{split(Qt::Horizontal, {{m_table, 3}, {charts, 2}}), 2}, {m_browser, 3}}));
+    setBody(split(Qt::Vertical, {{m_table, 2}, {m_browser, 3}}));
+    m_emptyState = addEmptyState(u"stack"_s, {}, {}, create);
+    addExampleLink();
+    hideWhileEmpty({m_edit, m_send, m_pause, m_purge, m_remove, m_removeMessages});
     connect(m_table, &RowTable::keysChanged, this, &DestinationsTab::showSelection);
     connect(m_table, &RowTable::activated, m_edit, &QAction::trigger);
     connect(m_browser->table(), &RowTable::keysChanged, this,
@@ -78,7 +99,7 @@ void DestinationsTab::addPauseCommand()
             menu->addAction(choice.second, this,
                             [this, name = destination.name, pause = choice.first] {
                                 await(context().broker.pause(name, pause),
-                                      tr("The destination was not changed."));
+                                      tr("The queue or topic was not changed."));
                             })
                 ->setEnabled(choice.first != destination.settings.pause);
         }
@@ -96,7 +117,7 @@ StateRow DestinationsTab::rowOf(const broker::DestinationStatus &destination)
     case broker::Pause::Consumers: details << tr("consumers paused"); break;
     case broker::Pause::All: details << tr("paused"); break;
     }
-    details << byteSize(destination.bytes);
+    details << limitsOf(destination) << byteSize(destination.bytes);
     if (destination.origin == broker::Origin::Automatic)
         details << tr("created on first use");
     if (destination.origin == broker::Origin::Temporary)
@@ -141,7 +162,10 @@ void DestinationsTab::refresh()
 
     for (const auto &[pattern, subscription] : subscriptions)
         rows.push_back(rowOf(*subscription, pattern.name));
-    m_table->setPlaceholder(unlessStopped(tr("There are no queues or topics.")));
+    explain(*m_emptyState, tr("No queues or topics yet"),
+            tr("A queue gives each message to one consumer, and a topic to every subscriber. They "
+               "are also created when a channel first uses them."));
+    setEmpty(rows.empty());
     m_table->setRows(std::move(rows));
     showSelection();
 }
@@ -169,14 +193,18 @@ void DestinationsTab::showSelection()
         action->setEnabled(destination);
     m_purge->setEnabled(destination || subscription);
     m_remove->setEnabled(destination || (subscription && subscription->isDurable));
-    const BrokerFeed &feed = context().feed;
-    const TrafficHistory traffic = destination ? feed.history(destination->name)
-        : subscription                         ? feed.history(subscription->destination)
-                                               : TrafficHistory();
-    m_depth->setHistory(!destination && subscription ? feed.history(subscription->id) : traffic);
-    m_rate->setHistory(traffic);
-    m_browser->follow(feed, subscription ? subscription->id : 0,
-                      tr("Select a queue or a subscription to see its messages."));
+    const bool hasSubscribers = destination
+        && std::ranges::any_of(status().subscriptions,
+                               [name = destination->name](const broker::SubscriptionStatus &each) {
+                                   return each.destination.kind == name.kind
+                                       && broker::matchesPattern(each.destination.name, name.name);
+                               });
+    m_browser->follow(
+        context().feed, subscription ? subscription->id : 0,
+        hasSubscribers ? ContentList::Notice{tr("Each has its own copy of the messages."),
+                                             tr("Select a subscription")}
+                       : ContentList::Notice{tr("The broker discards what is sent to this topic."),
+                                             tr("No subscribers")});
 }
 
 void DestinationsTab::purge()
@@ -207,7 +235,7 @@ void DestinationsTab::remove()
                         [this, name = destination->name,
                          seen = destination->settings](broker::Disposal disposal) {
                             await(context().broker.removeDestination(name, disposal, seen),
-                                  tr("The destination was not removed."));
+                                  tr("The queue or topic was not removed."));
                         });
     } else {
         confirmDisposal(question.arg(subscriptionName(*subscription)),

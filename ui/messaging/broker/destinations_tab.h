@@ -7,9 +7,8 @@ namespace millrace::ui {
 
 class QueueBrowser;
 class RowTable;
-class TrafficChart;
 
-/// Lists the queues, and the topics with their subscriptions. Charts and browses the selected one.
+/// Lists the queues, and the topics with their subscriptions. Browses the selected one.
 class DestinationsTab : public BrokerTab
 {
     Q_OBJECT
@@ -38,8 +37,7 @@ private:
     void removeMessages();
 
     RowTable *m_table;
-    TrafficChart *m_depth;
-    TrafficChart *m_rate;
+    EmptyState *m_emptyState = nullptr;
     QueueBrowser *m_browser;
     QAction *m_edit = nullptr;
     QAction *m_pause = nullptr;

@@ -3,9 +3,11 @@
 
 #include "engine/base/literals.h"
 #include "ui/common/tabbed_page/content_preview.h"
+#include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/tabbed_page/row_table.h"
 #include "ui/common/widgets/text.h"
 #include "ui/messaging/broker/broker_dialogs.h"
+#include "ui/messaging/broker/type_channels.h"
 
 #include <QAction>
 
@@ -21,10 +23,12 @@ DocumentTypesTab::DocumentTypesTab(const BrokerContext &shared, QWidget *parent)
                             {tr("Time to live"), 90},
                             {tr("Connection"), 90}},
                            this)),
-      m_schema(new ContentPreview(tr("Schema"), this))
+      m_schema(new ContentPreview(tr("Schema"), this)), m_channels(new TypeChannels(shared, this))
 {
-    addCommand(u"newType"_s, tr("New…"), u"plus"_s,
-               [this] { BrokerDialogs::editDocumentType(context(), m_types, {}, this); });
+    QAction *create = addCommand(u"newType"_s, tr("New document type…"), u"plus"_s, [this] {
+        BrokerDialogs::editDocumentType(context(), m_types, {}, this,
+                                        std::bind_front(&RowTable::selectWhenListed, m_table));
+    });
     QAction *edit = addCommand(u"editType"_s, tr("Edit…"), u"settings"_s, [this] {
         BrokerDialogs::editDocumentType(context(), m_types, m_table->selectedKey(), this);
     });
@@ -33,8 +37,16 @@ DocumentTypesTab::DocumentTypesTab(const BrokerContext &shared, QWidget *parent)
         addCommand(u"publishType"_s, tr("Publish…"), u"send"_s,
                    [this] { BrokerDialogs::publish(context(), m_table->selectedKey(), this); }),
         addCommand(u"removeType"_s, tr("Remove"), u"trash"_s, [this] { remove(); })};
-    m_table->setPlaceholder(tr("There are no document types. Each published document needs one."));
-    setBody(split(Qt::Horizontal, {{m_table, 3}, {m_schema, 2}}));
+    setBody(split(Qt::Vertical,
+                  {{split(Qt::Horizontal, {{m_table, 3}, {m_schema, 2}}), 1}, {m_channels, 1}}));
+    addEmptyState(u"file"_s, tr("No document types yet"),
+                  tr("A channel publishes documents of a type, and each subscriber gets a copy. "
+                     "While the broker is down, guaranteed documents wait on disk."),
+                  create);
+    addExampleLink();
+    hideWhileEmpty(m_selectionCommands);
+    connect(m_channels, &TypeChannels::navigationRequested, this, &AdminTab::navigationRequested);
+    connect(m_channels, &TypeChannels::sendRequested, this, &DocumentTypesTab::sendRequested);
     connect(m_table, &RowTable::keysChanged, this, &DocumentTypesTab::showSelection);
     connect(m_table, &RowTable::activated, edit, &QAction::trigger);
     showSelection();
@@ -44,10 +56,13 @@ void DocumentTypesTab::refresh()
 {
     whenReady(this, context().publisher.documentTypes(),
               [this](const Result<std::vector<publisher::DocumentType>> &types) {
+                  setEmpty(types && types->empty());
                   if (!types)
                       m_table->setPlaceholder(types.error().message);
                   else if (std::exchange(m_types, *types) != *types)
                       showTypes();
+                  else
+                      showChannels();
               });
 }
 
@@ -59,7 +74,7 @@ void DocumentTypesTab::showTypes()
             {type.name,
              {type.name, grouped(type.version), BrokerDialogs::formatLabels().at(int(type.format)),
               BrokerDialogs::storageLabels().at(int(type.storage)),
-              type.timeToLive > 0 ? u"%1 s"_s.arg(grouped(type.timeToLive)) : tr("Unlimited"),
+              type.timeToLive > 0 ? quantityText(type.timeToLive, Unit::Seconds) : tr("No limit"),
               type.connection}});
     }
     m_table->setRows(std::move(rows));
@@ -78,6 +93,15 @@ void DocumentTypesTab::showSelection()
         m_schema->setNotice(tr("This type has no schema."));
     else
         m_schema->setContent({.body = type->schema, .isHarmless = true});
+    showChannels();
+}
+
+void DocumentTypesTab::showChannels()
+{
+    const auto type = findNamed(m_types, m_table->selectedKey());
+    m_channels->setVisible(type.has_value());
+    if (type)
+        m_channels->setType(*type);
 }
 
 void DocumentTypesTab::remove()

@@ -4,11 +4,11 @@
 #include "engine/base/literals.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/viewer/patient_mask.h"
+#include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/text.h"
 #include "ui/messaging/broker/broker_dialogs.h"
 #include "ui/messaging/broker/content_list.h"
-#include "ui/messaging/broker/traffic_chart.h"
 
 #include <QAction>
 
@@ -23,8 +23,6 @@ OutboundTab::OutboundTab(const BrokerContext &shared, QWidget *parent)
                             {tr("Sent"), 70, RowTable::Column::Number},
                             {tr("State"), 120}},
                            this)),
-      m_depth(new TrafficChart(TrafficChart::Kind::Depth, this)),
-      m_rate(new TrafficChart(TrafficChart::Kind::Out, this)),
       m_documents(new ContentList(u"brokerDocuments"_s, tr("Documents"),
                                   {{tr("Number"), 72, RowTable::Column::Number},
                                    {tr("Published"), 140},
@@ -36,13 +34,13 @@ OutboundTab::OutboundTab(const BrokerContext &shared, QWidget *parent)
 {
     addCommand(u"publish"_s, tr("Publish…"), u"send"_s,
                [this] { BrokerDialogs::publish(context(), {}, this); });
-    addCommand(u"newConnection"_s, tr("New connection…"), u"plus"_s,
-               [this] { BrokerDialogs::editConnection(context(), nullptr, this); });
+    addCommand(u"newConnection"_s, tr("New connection…"), u"plus"_s, [this] {
+        BrokerDialogs::editConnection(context(), nullptr, this,
+                                      std::bind_front(&RowTable::selectWhenListed, m_table));
+    });
     m_edit = addCommand(u"editConnection"_s, tr("Edit…"), u"settings"_s, [this] { edit(); });
     m_remove = addCommand(u"removeConnection"_s, tr("Remove"), u"trash"_s, [this] { remove(); });
-    QSplitter *charts = split(Qt::Vertical, {{m_depth, 1}, {m_rate, 1}});
-    setBody(split(Qt::Vertical,
-                  {{split(Qt::Horizontal, {{m_table, 3}, {charts, 2}}), 2}, {m_documents, 3}}));
+    setBody(split(Qt::Vertical, {{m_table, 1}, {m_documents, 3}}));
     connect(m_table, &RowTable::keysChanged, this, [this] {
         m_documents->reset();
         showSelection();
@@ -81,6 +79,8 @@ void OutboundTab::refresh()
                         {store.name, grouped(store.storedDocuments), byteSize(store.storedBytes),
                          grouped(store.sent), stateText(store)}});
     }
+    // The local connection cannot be removed.
+    tools()->findChild<QWidget *>(u"tool."_s + m_remove->objectName())->setVisible(rows.size() > 1);
     m_table->setRows(std::move(rows));
     showSelection();
 }
@@ -90,8 +90,6 @@ void OutboundTab::showSelection()
     const QString name = m_table->selectedKey();
     m_edit->setEnabled(!name.isEmpty());
     m_remove->setEnabled(!name.isEmpty() && name != publisher::localConnection);
-    for (TrafficChart *chart : {m_depth, m_rate})
-        chart->setHistory(context().feed.storeHistory(name));
     if (!name.isEmpty() && !m_documents->isLoading())
         loadDocuments();
 }
@@ -101,7 +99,8 @@ void OutboundTab::loadDocuments()
     m_documents->loadRows(
         context().publisher.storedDocuments(m_table->selectedKey(), m_documents->position(),
                                             ContentList::pageSize + 1),
-        tr("No documents are waiting. Guaranteed ones wait here while the broker is unavailable."),
+        {tr("Guaranteed documents wait here while the broker is unavailable."),
+         tr("No documents are waiting")},
         [](const std::vector<publisher::StoredDocument> &documents) {
             std::vector<StateRow> rows;
             for (const publisher::StoredDocument &each : documents) {

@@ -7,9 +7,8 @@ namespace millrace::ui {
 
 class ContentList;
 class RowTable;
-class TrafficChart;
 
-/// Lists and edits the publisher's connections. Charts and browses the outbound store of the
+/// Lists and edits the publisher's connections. Browses the outbound store of the
 /// selected one.
 class OutboundTab : public BrokerTab
 {
@@ -28,8 +27,6 @@ private:
     void remove();
 
     RowTable *m_table;
-    TrafficChart *m_depth;
-    TrafficChart *m_rate;
     ContentList *m_documents;
     QAction *m_edit = nullptr;
     QAction *m_remove = nullptr;

@@ -72,7 +72,7 @@ QueueBrowser::QueueBrowser(Kind kind, BrokerService &service, QWidget *parent)
     });
 }
 
-void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, const QString &notice)
+void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, const Notice &notice)
 {
     constexpr qint64 rereadMillis = 5000;
     const broker::Status &status = feed.status();
@@ -90,7 +90,7 @@ void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, con
 
     if (found->messages == 0) {
         m_counters.clear();
-        return reset(tr("No messages are waiting."));
+        return reset(noMessages());
     }
 
     QList<qint64> counters{found->messages, found->unacknowledged};
@@ -109,13 +109,23 @@ void QueueBrowser::follow(const BrokerFeed &feed, broker::SubscriptionId id, con
     load();
 }
 
+ContentList::Notice QueueBrowser::noMessages() const
+{
+    if (m_kind == Kind::Dead) {
+        return {tr("A message that expires or cannot be delivered is kept here, so that you can "
+                   "resend it."),
+                tr("No dead messages")};
+    }
+    return {tr("A message stays here until a consumer has acknowledged it."),
+            tr("No messages are waiting")};
+}
+
 void QueueBrowser::load()
 {
     if (m_subscription == 0)
         return;
     loadRows(m_service.browse({m_subscription, position(), pageSize, m_selector}),
-             m_selector.isEmpty() ? tr("No messages are waiting.")
-                                  : tr("No messages match the selector."),
+             m_selector.isEmpty() ? noMessages() : Notice{tr("No messages match the selector.")},
              [this](const broker::BrowsePage &page) {
                  Rows rows{{}, page.next};
                  for (const broker::QueuedMessage &queued : page.messages)

@@ -24,11 +24,12 @@ public:
     /// Shows the subscription `id`, or `notice` if `feed` has none. Browsing is audited, so it
     /// reads the messages again only if the counters have changed, and then at most every five
     /// seconds unless the user made a change.
-    void follow(const BrokerFeed &feed, broker::SubscriptionId id, const QString &notice);
+    void follow(const BrokerFeed &feed, broker::SubscriptionId id, const Notice &notice);
     broker::SubscriptionId subscription() const { return m_subscription; }
 
 private:
     void load();
+    Notice noMessages() const;
     StateRow rowOf(const broker::QueuedMessage &queued) const;
     static PreviewContent contentOf(const broker::QueuedMessage &queued);
 

@@ -50,8 +50,9 @@ void CertificateDialog::openWithButtons()
     open();
 }
 
-void CertificateDialog::openImport(ConfigurationService &service, const QString &suggestedAlias,
-                                   const QByteArrayList &files, QWidget *parent)
+CertificateDialog *CertificateDialog::openImport(ConfigurationService &service,
+                                                 const QString &suggestedAlias,
+                                                 const QByteArrayList &files, QWidget *parent)
 {
     auto *dialog = new CertificateDialog(tr("Import certificate"), suggestedAlias, parent);
     QLineEdit *password = dialog->addField(u"certificatePassword"_s, tr("Password"),
@@ -71,12 +72,15 @@ void CertificateDialog::openImport(ConfigurationService &service, const QString 
                                           replaces->isChecked()});
     };
     dialog->openWithButtons();
+    return dialog;
 }
 
-void CertificateDialog::openCreate(ConfigurationService &service, QWidget *parent)
+CertificateDialog *CertificateDialog::openCreate(ConfigurationService &service, QWidget *parent,
+                                                 const QString &suggestedAlias)
 {
-    auto *dialog = new CertificateDialog(tr("Create development certificate"), u"development"_s,
-                                         parent);
+    auto *dialog = new CertificateDialog(
+        tr("Create development certificate"),
+        suggestedAlias.isEmpty() ? u"development"_s : suggestedAlias, parent);
     QLineEdit *hosts = dialog->addField(u"certificateHosts"_s, tr("Host names"));
     hosts->setText(u"localhost, 127.0.0.1, ::1"_s);
     dialog->m_submit = [hosts, &service](const QString &alias) {
@@ -84,6 +88,12 @@ void CertificateDialog::openCreate(ConfigurationService &service, QWidget *paren
             alias, hosts->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts));
     };
     dialog->openWithButtons();
+    return dialog;
+}
+
+QString CertificateDialog::alias() const
+{
+    return m_alias->text().trimmed();
 }
 
 void CertificateDialog::accept()

@@ -22,10 +22,15 @@ class CertificateDialog : public Dialog
 
 public:
     /// Opens a dialog that imports the contents `files`. `service` must outlive `parent`.
-    static void openImport(ConfigurationService &service, const QString &suggestedAlias,
-                           const QByteArrayList &files, QWidget *parent);
+    static CertificateDialog *openImport(ConfigurationService &service,
+                                         const QString &suggestedAlias, const QByteArrayList &files,
+                                         QWidget *parent);
     /// Opens a dialog that creates a self-signed certificate.
-    static void openCreate(ConfigurationService &service, QWidget *parent);
+    static CertificateDialog *openCreate(ConfigurationService &service, QWidget *parent,
+                                         const QString &suggestedAlias = {});
+
+    /// Returns the alias that the user has entered.
+    QString alias() const;
 
     void accept() override;
 

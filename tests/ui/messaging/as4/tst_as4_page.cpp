@@ -6,7 +6,6 @@
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/messaging/as4/fake_as4_service.h"
 #include "tests/ui/workspace_fixture.h"
-#include "ui/common/core/channel_list.h"
 #include "ui/common/theme/theme.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/mask_switch.h"
@@ -17,13 +16,13 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDoubleSpinBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabWidget>
+#include <QTextDocumentFragment>
 #include <QTimer>
 #include <QTranslator>
 
@@ -49,11 +48,10 @@ class tst_As4Page : public QObject, AdminPageDriver
 private Q_SLOTS:
     void initTestCase()
     {
-        m_workspace = std::make_unique<Workspace>();
+        m_workspace = std::make_unique<PageSurroundings>();
         m_theme = std::make_unique<Theme>(*qApp);
         const EngineServices &services = m_workspace->engine().services();
         QVERIFY(await(services.configuration.createCertificate(u"ours"_s, {u"localhost"_s})));
-        m_channels = std::make_unique<ChannelList>(services.channels, services.configuration);
     }
     void init();
     void cleanup() { m_page.reset(); }
@@ -254,12 +252,11 @@ private Q_SLOTS:
         QVERIFY(find<ErrorLine>("receipts.reply.problem")->isVisible());
         find<QComboBox>("receipts.reply")->setCurrentText(u"Callback"_s);
         QCOMPARE(problem("fileSize.splitJoin"), QString());
-        auto *unit = find<QWidget>("fileSize.fragmentSize")->findChild<QComboBox *>();
-        unit->setCurrentText(u"KB"_s);
+        find<QLineEdit>("fileSize.fragmentSize")->setText(u"50 KB"_s);
         submit();
-        QVERIFY(problem("fileSize.fragmentSize").contains(u"65536"_s));
+        QVERIFY(problem("fileSize.fragmentSize").contains(u"at least 64 KB"_s));
         QCOMPARE(m_service.calls, QStringList());
-        unit->setCurrentText(u"GB"_s);
+        find<QLineEdit>("fileSize.fragmentSize")->setText(u"50 GB"_s);
         submit();
         as4::Policy expected{u"large"_s};
         expected.receipts.reply = as4::ReplyPattern::Callback;
@@ -284,7 +281,8 @@ private Q_SLOTS:
         run("editProfile");
         submit();
         QCOMPARE(m_service.saved.profiles, m_service.stored.profiles);
-        run("settings");
+        show(u"as4Settings"_s);
+        dialog()->markEdited();
         submit();
         QCOMPARE(m_service.saved.settings, m_service.stored.settings);
     }
@@ -295,21 +293,54 @@ private Q_SLOTS:
         run("duplicateProfile");
         QVERIFY(find<QWidget>("pull.user")->isHidden() && find<QWidget>("channel")->isHidden());
         QCOMPARE(find<QComboBox>("own.certificates")->currentText(), u"ours"_s);
-        submit(); // The problem of the name moves the rows below it.
-        const QWidget *binding = find<QWidget>("binding");
-        QCOMPARE(binding->parentWidget()->childAt(binding->geometry().center()), binding);
-        QVERIFY(binding->y() > find<QWidget>("direction")->y());
         find<QLineEdit>("name")->setText(u"copy"_s);
-        find<QComboBox>("binding")->setCurrentText(u"Pull"_s);
+        find<QComboBox>("direction")->setCurrentText(u"We send, the partner pulls"_s);
         QVERIFY(!find<QWidget>("pull.user")->isHidden());
         find<QLineEdit>("pull.user")->setText(u"lab"_s);
         submit();
         QCOMPARE(problem("channel"), u"A value is required."_s);
-        find<QComboBox>("binding")->setCurrentText(u"Push"_s);
+        find<QComboBox>("direction")->setCurrentText(u"We send, by push"_s);
         submit();
         as4::Profile expected = m_service.stored.profiles[0];
         expected.name = u"copy"_s;
         QCOMPARE(m_service.saved.profiles, std::vector{expected});
+    }
+
+    void namesAllThatIsMissingAndStoresAStartingPolicy()
+    {
+        m_service.stored = {};
+        open(u"profiles"_s);
+        QCOMPARE(emptyStates(), QStringList{u"No exchange profiles yet"_s});
+        run("newProfile");
+        find<QComboBox>("policy")->setCurrentText(u"Signed, split and join"_s);
+        const auto missing = [this] {
+            return QTextDocumentFragment::fromHtml(find<QLabel>("formMissing")->text())
+                .toPlainText()
+                .simplified();
+        };
+        QCOMPARE(
+            missing(),
+            u"Still needed: a name, our party ID, our certificate, a listening channel, "
+            "the partner's ID, the partner's certificate, the partner's URL, the service, the action"_s);
+        submit();
+        for (const char *path : {"name", "own.certificates", "channel", "http.url", "action"})
+            QCOMPARE(problem(path), u"A value is required."_s);
+
+        find<QComboBox>("policy")->setCurrentText(u"Signed"_s);
+        for (const char *path : {"name", "own.id", "partner.id", "service", "action"})
+            find<QLineEdit>(path)->setText(u"x"_s);
+        for (const char *path : {"own.certificates", "partner.certificates"})
+            find<QComboBox>(path)->setCurrentText(u"ours"_s);
+        QCOMPARE(missing(), u"Still needed: the partner's URL"_s);
+        QTest::keyClick(find<QLineEdit>("name"), Qt::Key_Escape);
+        show(u"transfers"_s);
+        show(u"profiles"_s);
+        find<QLineEdit>("http.url")->setText(u"http://lab.test/as4"_s);
+        submit();
+        QCOMPARE(m_service.saved.profiles.at(0).policy, u"Signed"_s);
+        QCOMPARE(
+            m_service.saved.policies,
+            (std::vector<as4::Policy>{{.name = u"Signed"_s, .security = {.encrypts = false}}}));
     }
 
     void importsWhatItExportedAfterAsking()
@@ -352,19 +383,24 @@ private Q_SLOTS:
         m_page->resize(720, 480);
         select("as4Transfers", 1);
         run("resubmit");
-        for (const QString &tab : {u"transfers"_s, u"policies"_s, u"profiles"_s}) {
+        for (const QString &tab :
+             {u"transfers"_s, u"policies"_s, u"as4Settings"_s, u"profiles"_s}) {
             show(tab);
             QCOMPARE(m_page->size(), QSize(720, 480));
             QCOMPARE(layoutFlaws(*m_page, LayoutCheck::Labels), QStringList());
             QCOMPARE(unnamedControls(), QByteArrayList());
         }
+        run("newProfile");
+        find<QAbstractButton>("formMore")->click();
+        settle();
+        QCOMPARE(layoutFlaws(*m_page, LayoutCheck::Labels), QStringList());
+        QCOMPARE(unnamedControls(), QByteArrayList());
     }
 
 private:
     void open(const QString &tab = {})
     {
-        m_page = std::make_unique<As4Page>(
-            m_service, m_workspace->engine().services().configuration, *m_channels);
+        m_page = std::make_unique<As4Page>(m_service, m_workspace->parts());
         m_page->resize(1040, 560);
         m_page->show();
         show(tab);
@@ -389,9 +425,8 @@ private:
     }
     QString problem(const char *path) const { return find<QWidget>(path)->accessibleDescription(); }
 
-    std::unique_ptr<Workspace> m_workspace;
+    std::unique_ptr<PageSurroundings> m_workspace;
     std::unique_ptr<Theme> m_theme;
-    std::unique_ptr<ChannelList> m_channels;
     FakeAs4Service m_service;
 };
 

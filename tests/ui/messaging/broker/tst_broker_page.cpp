@@ -14,13 +14,9 @@
 #include "ui/common/widgets/message_bar.h"
 #include "ui/messaging/broker/broker_feed.h"
 #include "ui/messaging/broker/broker_page.h"
-#include "ui/messaging/broker/traffic_chart.h"
 
-#include <QDoubleSpinBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QSettings>
-#include <QTemporaryDir>
 #include <QTimer>
 #include <QTranslator>
 
@@ -30,8 +26,8 @@ using namespace millrace;
 using namespace millrace::ui;
 using namespace millrace::ui::test;
 
-const QStringList tabs{u"destinations"_s, u"dead"_s,     u"clients"_s, u"deliveries"_s,
-                       u"types"_s,        u"outbound"_s, u"audit"_s};
+const QStringList tabs{u"destinations"_s, u"dead"_s,  u"clients"_s,  u"deliveries"_s, u"users"_s,
+                       u"settings"_s,     u"types"_s, u"outbound"_s, u"audit"_s};
 const broker::DestinationName orders{broker::DestinationKind::Queue, u"orders"_s};
 const broker::DestinationName news{broker::DestinationKind::Topic, u"doc.Admission"_s};
 const broker::DestinationName dead{broker::DestinationKind::Queue, broker::deadMessageQueue};
@@ -44,7 +40,11 @@ class tst_BrokerPage : public QObject, AdminPageDriver
 private Q_SLOTS:
     void initTestCase()
     {
-        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_settings.path());
+        m_workspace = std::make_unique<PageSurroundings>();
+        ConfigurationService &configuration = m_workspace->engine().configuration();
+        QVERIFY(await(configuration.createCertificate(u"server"_s, {u"localhost"_s})));
+        QVERIFY(await(configuration.importCertificate(
+            {u"authority"_s, {configuration.certificates().front().pem}})));
         m_theme = std::make_unique<Theme>(*qApp);
     }
     void init()
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!dialog());
 
         run("editDestination");
-        field<QDoubleSpinBox>("Maximum total bytes")->setValue(5e9);
+        field<QLineEdit>("Maximum total size")->setText(u"5000000000"_s);
         submit();
         QVERIFY(m_broker.savedDestination
                 == (broker::DestinationSettings{.maxTotalMsgBytes = 5'000'000'000,
@@ -228,38 +228,116 @@ private Q_SLOTS:
         QCOMPARE(column("brokerTraces", 4), QStringList{u"Sent to the client library"_s});
     }
 
-    void chartsRatesPerSecond()
+    void readsQuantities_data()
     {
-        TrafficChart chart(TrafficChart::Kind::InAndOut, nullptr);
-        TrafficHistory history{{noon, 0, 100, 10}, {noon + 2000, 0, 160, 14}};
-        chart.setHistory(history);
-        QCOMPARE(chart.accessibleDescription(), u"In 30/s, Out 2/s"_s);
-        history.push_back({noon + 2010, 0, 161, 14});
-        chart.setHistory(history);
-        QCOMPARE(chart.accessibleDescription(), u"In 30/s, Out 2/s"_s);
-        history.push_back({noon + 60'000, 0, 9000, 14}); // The page was hidden.
-        chart.setHistory(history);
-        QCOMPARE(chart.accessibleDescription(), u"In –/s, Out –/s"_s);
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<int>("unit");
+        QTest::addColumn<QString>("shown"); // Empty if it is refused.
+        const auto row = [](const char *text, Unit unit, const char *shown) {
+            QTest::addRow("%s as %d", text, int(unit))
+                << QString::fromLatin1(text) << int(unit) << QString::fromLatin1(shown);
+        };
+        row("268435456", Unit::Bytes, "256 MB");
+        row("1000001", Unit::Bytes, "1000001 bytes");
+        row(" 1.5gb ", Unit::Bytes, "1536 MB");
+        row("0", Unit::Bytes, "0 bytes");
+        row("60", Unit::Milliseconds, "60 ms");
+        row("60", Unit::Seconds, "1 min");
+        row("2 h", Unit::Minutes, "2 h");
+        row("48 h", Unit::Days, "2 d");
+        row("1500 ms", Unit::Seconds, "");
+        row("1.000", Unit::Count, "");
+        row("5 MB", Unit::Count, "");
+        row("5 MB", Unit::Seconds, "");
+        row("-1", Unit::Count, "");
+        row("9999999999999999 TB", Unit::Bytes, "");
+    }
+    void readsQuantities()
+    {
+        QFETCH(QString, text);
+        QFETCH(int, unit);
+        const std::optional<qint64> number = parseQuantity(text, Unit(unit));
+        QTEST(number ? quantityText(*number, Unit(unit)) : QString(), "shown");
+    }
+
+    void anEmptyLimitIsNoLimitAndZeroStaysZero()
+    {
+        fill();
+        m_broker.state.destinations[1].settings = {.maxNumMsgs = 0, .maxBytesPerMsg = 10};
+        open();
+        run("editDestination");
+        QCOMPARE(field<QLineEdit>("Maximum messages")->text(), u"0"_s);
+        QCOMPARE(field<QLineEdit>("Maximum total size")->text(), QString());
+        QCOMPARE(field<QLineEdit>("Maximum size of a message")->text(), u"10 bytes"_s);
+        field<QLineEdit>("Maximum size of a message")->clear();
+        field<QLineEdit>("Maximum total size")->setText(u"much"_s);
+        field<QLineEdit>("Redelivery delay")->clear();
+        submit();
+        QCOMPARE(m_broker.calls, QStringList());
+        for (const char *wrong : {"Maximum total size", "Redelivery delay"})
+            QVERIFY(field<QLineEdit>(wrong)->accessibleDescription().startsWith(u"Enter a"_s));
+
+        field<QLineEdit>("Maximum total size")->setText(u"2 GB"_s);
+        field<QLineEdit>("Redelivery delay")->setText(u"3 s"_s);
+        submit();
+        QVERIFY(m_broker.savedDestination
+                == (broker::DestinationSettings{
+                    .maxNumMsgs = 0, .maxTotalMsgBytes = 2'147'483'648, .redeliveryDelay = 3000}));
+    }
+
+    void eachEmptyListSaysWhy()
+    {
+        m_broker.state.state = broker::State::Online;
+        m_broker.state.subscriptions = {{.id = 1, .destination = dead}};
+        m_publisher.stores = {{publisher::localConnection}};
+        open();
+        QStringList titles;
+        for (const QString &tab : tabs) {
+            show(tab);
+            titles << emptyStates();
+            QVERIFY(!find<QWidget>("tool.broker.purge")->isVisible());
+        }
+        QCOMPARE(
+            titles.join(u'|'),
+            u"No queues or topics yet|No dead messages|No clients are connected|"
+            "No deliveries yet|No users yet|No document types yet|No documents are waiting|The audit log is empty"_s);
+
+        show(u"destinations"_s);
+        run("newDestination");
+        field<QLineEdit>("Name")->setText(u"new"_s);
+        submit();
+        m_broker.state.destinations = {{.name = orders}, {.name = {.name = u"new"_s}}};
+        poll();
+        QCOMPARE(find<RowTable>("brokerDestinations")->selectedKey(), u"queue://new"_s);
+        QVERIFY(find<QWidget>("tool.broker.purge")->isVisible());
     }
 
     void editsSettingsAndUsers()
     {
-        open();
-        run("settings");
-        field<QDoubleSpinBox>("Port")->setValue(5673);
+        open(u"settings"_s);
+        field<QLineEdit>("Port")->setText(u"5673"_s);
         QCOMPARE(field<QComboBox>("Certificate")->count(), 2); // None, and the one with a key.
         field<QComboBox>("Certificate")->setCurrentIndex(1);
+        QVERIFY(m_page->isModified());
+
+        show(u"users"_s);
+        run("addUser");
+        field<QLineEdit>("Name")->setText(u"lab"_s);
+        field<QLineEdit>("Password")->setText(u"pw"_s);
         submit();
-        QVERIFY(m_broker.savedSettings
-                == (broker::Settings{.port = 5673, .certificate = u"server"_s}));
-        for (const int action : {0, 1}) {
-            run("users");
-            field<QComboBox>("Action")->setCurrentIndex(action);
-            field<QLineEdit>("Name")->setText(u"lab"_s);
-            field<QLineEdit>("Password")->setText(u"pw"_s);
-            submit();
-        }
-        QCOMPARE(m_broker.calls.mid(1), (QStringList{u"user lab pw"_s, u"user lab removed"_s}));
+        m_broker.savedSettings.users = QStringList{u"lab"_s};
+        show(u"settings"_s);
+        submit();
+        QVERIFY(
+            m_broker.savedSettings
+            == (broker::Settings{.port = 5673, .certificate = u"server"_s, .users = {u"lab"_s}}));
+        QVERIFY(!m_page->isModified());
+
+        show(u"users"_s);
+        run("removeUser");
+        choose("Remove");
+        QCOMPARE(m_broker.calls.filter(u"user"_s),
+                 (QStringList{u"user lab pw"_s, u"user lab removed"_s}));
     }
 
     void definesAndPublishesDocuments()
@@ -355,16 +433,13 @@ private:
     void fill();
     void open(const QString &tab = {})
     {
-        m_page = std::make_unique<BrokerPage>(m_broker, m_publisher, [] {
-            return std::vector<CertificateInfo>{{.alias = u"authority"_s},
-                                                {.alias = u"server"_s, .hasPrivateKey = true}};
-        });
+        m_page = std::make_unique<BrokerPage>(m_broker, m_publisher, m_workspace->parts());
         m_page->resize(1040, 560);
         m_page->show();
         show(tab);
     }
 
-    QTemporaryDir m_settings;
+    std::unique_ptr<PageSurroundings> m_workspace;
     std::unique_ptr<Theme> m_theme;
     FakeBroker m_broker;
     FakePublisher m_publisher;

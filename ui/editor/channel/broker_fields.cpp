@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/editor/channel/broker_fields.h"
+
+#include "engine/authoring/broker_address.h"
+#include "engine/base/literals.h"
+#include "engine/model/settings/property_values.h"
+#include "ui/common/document/channel_document.h"
+#include "ui/common/document/channel_edits.h"
+#include "ui/common/theme/fonts.h"
+#include "ui/common/widgets/color_label.h"
+#include "ui/common/widgets/link_button.h"
+
+#include <QBoxLayout>
+
+namespace millrace::ui {
+
+std::vector<broker::DestinationName> BrokerNames::destinations() const
+{
+    std::vector<broker::DestinationName> all;
+    for (const QString &type : documentTypes)
+        all.push_back(authoring::topicOfDocuments(type));
+    for (const broker::DestinationStatus &each : status.destinations) {
+        const bool lasts = each.origin == broker::Origin::Administrator
+            || each.origin == broker::Origin::Automatic;
+        if (lasts && std::ranges::count(all, each.name) == 0)
+            all.push_back(each.name);
+    }
+    return all;
+}
+
+QStringList BrokerNames::names() const
+{
+    QStringList all;
+    for (const broker::DestinationName &each : destinations())
+        all << each.name;
+    all.removeDuplicates();
+    return all;
+}
+
+std::optional<broker::DestinationName> BrokerNames::meantBy(
+    const broker::DestinationName &named) const
+{
+    // A mistaken name is created on first use, so its existence says less than a document type.
+    const auto stored = std::ranges::find(status.destinations, named,
+                                          &broker::DestinationStatus::name);
+    const bool exists = stored != status.destinations.end();
+    if (exists && (stored->origin == broker::Origin::Administrator || stored->messagesIn > 0))
+        return named;
+    if (std::ranges::count(documentTypes, named, authoring::topicOfDocuments) > 0)
+        return named;
+    for (const QString &type : documentTypes) {
+        const broker::DestinationName topic = authoring::topicOfDocuments(type);
+        if (QStringList{type, topic.name}.contains(named.name, Qt::CaseInsensitive))
+            return topic;
+    }
+    for (const broker::DestinationStatus &each : status.destinations) {
+        const bool isInUse = !exists || each.origin == broker::Origin::Administrator
+            || each.messagesIn > 0;
+        if (isInUse && each.name != named
+            && each.name.name.compare(named.name, Qt::CaseInsensitive) == 0)
+            return each.name;
+    }
+    return exists ? std::optional(named) : std::nullopt;
+}
+
+void setBrokerDestination(PropertyTree &properties, const broker::DestinationName &destination)
+{
+    properties.set("destinationName", destination.name.toUtf8());
+    properties.set("topic", destination.kind == broker::DestinationKind::Topic ? "true" : "false");
+}
+
+void completeSubscriber(PropertyTree &properties, const QString &channelName)
+{
+    const bool subscribes = properties.flag("topic", false)
+        && authoring::usesEmbeddedBroker(properties);
+    if (!subscribes)
+        return;
+    properties.set("durableTopic", "true");
+    if (properties.trimmed("clientId").isEmpty())
+        properties.set("clientId", authoring::newClientId(channelName).toUtf8());
+}
+
+BrokerNameLine::BrokerNameLine(ChannelDocument &document, MetaDataId connector, QWidget *parent)
+    : QWidget(parent), m_document(document), m_connector(connector),
+      m_text(new ColorLabel(Token::Text2, this)), m_correct(new LinkButton({}, this))
+{
+    m_text->setObjectName(u"brokerNameText"_s);
+    m_text->setTextFormat(Qt::PlainText);
+    m_text->setWordWrap(true);
+    m_correct->setObjectName(u"brokerNameCorrect"_s);
+    auto *other = new LinkButton(tr("Use another broker"), this);
+    other->setObjectName(u"useAnotherBroker"_s);
+    auto *links = new QHBoxLayout;
+    links->setSpacing(scaled(16, this));
+    links->addWidget(m_correct);
+    links->addWidget(other);
+    links->addStretch();
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_text);
+    layout->addLayout(links);
+
+    connect(m_correct, &LinkButton::clicked, this, &BrokerNameLine::correct);
+    connect(other, &LinkButton::clicked, this, &BrokerNameLine::useAnotherBroker);
+    connect(&document, &ChannelDocument::changed, this, &BrokerNameLine::refresh);
+}
+
+void BrokerNameLine::setNames(const BrokerNames &names)
+{
+    m_names = names;
+    refresh();
+}
+
+const ConnectorConfig *BrokerNameLine::config() const
+{
+    return m_document.channel().connector(m_connector);
+}
+
+void BrokerNameLine::refresh()
+{
+    const auto named = config() ? authoring::embeddedDestinationOf(*config()) : std::nullopt;
+    setVisible(named.has_value());
+    if (!named)
+        return;
+
+    const broker::DestinationName meant = m_names.meantBy(*named).value_or(*named);
+    const bool isTopic = meant.kind == broker::DestinationKind::Topic;
+    m_correct->setText((isTopic ? tr("Use the topic %1") : tr("Use the queue %1")).arg(meant.name));
+    m_correct->setVisible(meant != *named);
+    m_text->setColorToken(meant != *named ? Token::Warning : Token::Text2);
+    m_text->setText(describe(*named));
+}
+
+QString BrokerNameLine::describe(const broker::DestinationName &named) const
+{
+    const std::optional<broker::DestinationName> meant = m_names.meantBy(named);
+    const bool isTopic = meant.value_or(named).kind == broker::DestinationKind::Topic;
+    const QString prefix = authoring::topicOfDocuments({}).name;
+    const QString name = meant.value_or(named).name;
+    const QString type = isTopic && name.startsWith(prefix) ? name.mid(prefix.size()) : QString();
+    const bool isPattern = name.contains(u'*') || name.contains(u'>');
+
+    if (name.isEmpty() || isPattern || hasVariable(name.toUtf8()))
+        return tr("On the embedded broker.");
+    if (m_names.documentTypes.contains(type))
+        return tr("Documents of the type %1 go to the topic %2 on the embedded broker.")
+            .arg(type, name);
+    if (!type.isEmpty())
+        return tr("On the embedded broker. This workspace has no document type %1.").arg(type);
+    if (meant)
+        return (isTopic ? tr("The embedded broker has the topic %1.")
+                        : tr("The embedded broker has the queue %1."))
+            .arg(name);
+    if (m_names.status.state == broker::State::Stopped)
+        return tr("On the embedded broker, which starts when a channel uses it.");
+    return isTopic ? tr("The embedded broker has no such topic yet. It creates it on first use.")
+                   : tr("The embedded broker has no such queue yet. It creates it on first use.");
+}
+
+void BrokerNameLine::correct()
+{
+    const auto meant = m_names.meantBy(*authoring::embeddedDestinationOf(*config()));
+    (void)m_document.edit(m_correct->text(), [&](PropertyTree &document) {
+        PropertyTree &properties = *connectorElement(document, m_connector)->child("properties");
+        setBrokerDestination(properties, *meant);
+        if (m_connector == sourceMetaDataId)
+            completeSubscriber(properties, m_document.channel().name);
+    });
+}
+
+void BrokerNameLine::useAnotherBroker()
+{
+    (void)m_document.edit(tr("Use another broker"), [this](PropertyTree &document) {
+        PropertyTree &properties = *connectorElement(document, m_connector)->child("properties");
+        properties.set("connectionFactoryClass", "org.apache.qpid.jms.JmsConnectionFactory");
+    });
+}
+
+} // namespace millrace::ui
+
+#include "moc_broker_fields.cpp"
