@@ -198,7 +198,11 @@ class Site:
             latest[patient] = each.time
         repeats = target.repeats() - repeats
         say(f"{name}: {repeats} repeated, longest pause {pause:.1f} s")
-        assert repeats <= 2 * count, f"{repeats} repeats"
+        assert repeats <= 2 * count, f"{repeats} repeats; Kafka has {self.copies()} copies so far"
+
+    def copies(self):
+        """Counts the repeats that the senders have caused, as opposed to the workers."""
+        return len(self.kafka.read("patients")) - self.sent
 
     def wait_for_replicas(self):
         until(lambda: set(self.kafka.peer("in-sync", "patients")) == {"3"}, "the replicas", 300)
@@ -213,8 +217,7 @@ class Site:
             by_patient[number % PATIENTS].append(number)
         for patient in range(PATIENTS):
             expect(by_patient[patient], list(range(patient, self.sent, PATIENTS)))
-        failures = sum(each.failures for each in self.senders)
-        say(f"{self.sent} in order, {target.repeats()} repeated; the senders repeated {failures}")
+        say(f"{self.sent} in order, {target.repeats()} repeated, {self.copies()} by the senders")
 
 
 @check

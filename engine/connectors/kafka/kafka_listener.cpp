@@ -117,6 +117,7 @@ public:
 
 private:
     using Clock = std::chrono::steady_clock;
+    using Partition = std::pair<QString, qint32>;
     static constexpr std::chrono::seconds shortPause{1};
     static constexpr std::chrono::seconds longPause{10};
 
@@ -167,10 +168,13 @@ private:
                       const std::stop_token &stop)
     {
         setWorking(ConnectionState::Receiving, {});
-        // After an outage of Kafka, each listener gets back the record that it could not commit.
-        if (record != m_uncommitted) {
+        // After an outage of Kafka, each listener gets back the record that it could not commit,
+        // though maybe after those of other partitions.
+        const Partition partition(record.position.topic, record.position.partition);
+        const auto held = m_uncommitted.find(partition);
+        if (held == m_uncommitted.end() || held->second != record) {
             RETURN_IF_ERROR(store(record, stop));
-            m_uncommitted = record;
+            m_uncommitted[partition] = record;
         }
 
         // A stop gives a working queue the time to finish, which saves a repeat.
@@ -183,7 +187,7 @@ private:
         kafka::Position next = record.position;
         ++next.offset;
         RETURN_IF_ERROR(commit(consumer, {next}, stop));
-        m_uncommitted.reset();
+        m_uncommitted.erase(partition);
         setWorking(ConnectionState::Idle, {});
         return {};
     }
@@ -346,7 +350,7 @@ private:
     const bool m_waitsForDelivery;
     // While the thread runs, only it uses these.
     kafka::ClientSettings m_settings;
-    std::optional<kafka::Record> m_uncommitted; // The channel has it already.
+    std::map<Partition, kafka::Record> m_uncommitted; // The channel has these already.
     bool m_hasFailedSinceCommit = false;
     QString m_lastProblem;
     std::jthread m_thread;

@@ -57,9 +57,14 @@ private Q_SLOTS:
         QVERIFY(worker.refusals.waitForAtLeast(1));
         rd_kafka_mock_push_request_errors(m_kafka->cluster(), MockKafka::commitRequest, 1,
                                           RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION);
+        // Without a leader, the record comes back only after that of the other partition.
+        m_kafka->put("adt", {"other"}, 1);
+        rd_kafka_mock_partition_set_leader(m_kafka->cluster(), "adt", 0, -1);
         worker.isAway = false;
+        QVERIFY(worker.deliveries.waitFor(2));
+        rd_kafka_mock_partition_set_leader(m_kafka->cluster(), "adt", 0, 1);
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 2, pollTimeoutMs);
-        QCOMPARE(worker.delivered(), "1 2");
+        QCOMPARE(worker.delivered(), "1 other 2");
         QVERIFY(!worker.pipeline.events().filter(u"given the partitions to others"_s).isEmpty());
     }
 
