@@ -23,8 +23,7 @@ PropertySpec kafkaServersSpec()
             .label = SpecText::tr("Servers"),
             .help = SpecText::tr("Some brokers of the cluster, such as a:9092, b:9092. They tell "
                                  "the addresses of the others."),
-            .requiredWhen = always,
-            .namesReceiver = true};
+            .requiredWhen = always};
 }
 
 std::vector<PropertySpec> kafkaConnectionSpecs()
@@ -38,9 +37,9 @@ std::vector<PropertySpec> kafkaConnectionSpecs()
          .help = SpecText::tr("How to log in. PLAIN sends the password as it is, so use it with "
                               "TLS."),
          .choices = {{"NONE", SpecText::tr("None")},
-                     {"PLAIN", u"PLAIN"_s},
-                     {"SCRAM-SHA-256", u"SCRAM-SHA-256"_s},
-                     {"SCRAM-SHA-512", u"SCRAM-SHA-512"_s}},
+                     {"PLAIN", SpecText::tr("PLAIN")},
+                     {"SCRAM-SHA-256", SpecText::tr("SCRAM-SHA-256")},
+                     {"SCRAM-SHA-512", SpecText::tr("SCRAM-SHA-512")}},
          .group = PropertyGroup::Authentication},
         {.key = "username",
          .kind = PropertyKind::Text,

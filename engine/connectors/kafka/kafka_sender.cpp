@@ -35,7 +35,7 @@ std::vector<PropertySpec> kafkaSenderSpecs()
          .help = SpecText::tr("Records with the same key, such as a patient's ID, stay in order. "
                               "Without a key, they are spread over the partitions."),
          .use = PropertyUse::Template,
-         .target = TemplateTarget::Content},
+         .target = TemplateTarget::Parameters},
         {.key = "headers",
          .kind = PropertyKind::NameValues,
          .defaultValue = "",

@@ -18,9 +18,9 @@ namespace {
 constexpr const char *sentPayloadKeys[] = {"template", "channelTemplate", "content", "envelope",
                                            "body",     "query",           "script"};
 constexpr const char *sentAddressKeys[] = {
-    "url",          "locationURI",     "wsdlUrl", "channelId", "destinationName",
-    "documentType", "exchangeProfile", "to",      "cc",        "bcc",
-    "subject",      "parameters"};
+    "url",          "locationURI",     "wsdlUrl",  "channelId", "destinationName",
+    "documentType", "exchangeProfile", "to",       "cc",        "bcc",
+    "subject",      "parameters",      "recordKey"};
 
 std::optional<PropertyTree> sentSettingsIn(const QByteArray &stored)
 {
@@ -71,6 +71,8 @@ QByteArrayList sentLines(const PropertyTree &settings)
         addJoined("remoteAddress", ':', "remotePort");
     else if (settings.find("smtpHost"))
         addJoined("smtpHost", ':', "smtpPort");
+    else if (settings.find("servers"))
+        lines << settings.value("servers") << settings.value("topic");
     else
         addJoined("host", ':', "port");
 
