@@ -135,13 +135,13 @@ const std::vector<Module> modules = {
                  "net channel_xml script script/database store broker publisher channel "
                  "channel/preview connectors testing api workspace runtime runtime/jobs "
                  "workspace/files oie_server testing/peer"),
-    uiModule("common/theme", ""),
+    {"ui/common/theme/", publicEngine, uiQtModules + QStringList{"QtDBus"}},
     uiModule("common/widgets", "theme"),
     uiModule("common/hl7", "theme"),
     uiModule("common/document", ""),
     uiModule("common/core", "theme widgets document"),
     uiModule("shell/help", "theme widgets core"),
-    uiModule("common/diff", "theme core"),
+    uiModule("common/diff", "theme widgets core"),
     uiModule("common/channel_commands", "theme widgets core diff document"),
     uiModule("common/code_editor", "theme widgets"),
     uiModule("common/forms", "theme widgets core document code_editor"),

@@ -7,6 +7,7 @@ millrace_add_module(millrace_ui_diff COLD
         millrace_api
         millrace_ui_core
         millrace_ui_theme
+        millrace_ui_widgets
     SOURCES
         deploy_review.cpp
         diff_view.cpp

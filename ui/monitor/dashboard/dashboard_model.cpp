@@ -705,7 +705,7 @@ QString DashboardModel::filterText(const Node &channel) const
     for (const ChannelTag &tag : tagsOf(m_list.tags(), channel.snapshot.id))
         texts << tag.name;
     for (const ConnectorSnapshot &connector : channel.snapshot.connectors) {
-        if (connector.transportName == u"Channel Writer") // Its receiver has a row of its own.
+        if (m_list.find(connector.endpoint)) // The channel that it sends to has a row of its own.
             continue;
         if (connector.metaDataId != sourceMetaDataId)
             texts << connector.name;
