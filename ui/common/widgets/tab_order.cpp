@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <QSplitter>
 
 namespace millrace::ui {
 
@@ -59,6 +60,8 @@ void listInReadingOrder(QWidget *widget, const QWidget *kept, QWidgetList &all)
 
     QWidgetList children = widget->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);
     children.removeIf([kept](const QWidget *child) {
+        if (qobject_cast<const QSplitterHandle *>(child))
+            return true; // It overlaps both of its neighbors, so nothing would divide them.
         const bool holdsKept = kept && (child == kept || child->isAncestorOf(kept));
         return child->isWindow() || ((child->isHidden() || child->size().isEmpty()) && !holdsKept);
     });
