@@ -12,6 +12,8 @@ namespace millrace::ui {
 
 namespace {
 
+constexpr qint64 seriesLength = 20; // The number of messages that a link of an example sends.
+
 struct ExampleParts
 {
     std::vector<ChannelId> channels;
@@ -52,9 +54,11 @@ InstalledExample examine(const ChannelSnapshot &channel, const ExampleParts &par
     const auto sender = std::ranges::find_if(channels, [&](const ChannelSnapshot &other) {
         return std::ranges::count(parts.channels, other.id) == 0 && sendsTo(other, channel);
     });
+    // The links send whole series. A single message is a copy that the user has sent.
+    const qint64 ownMessages = parts.firstMessages + laterMessages - laterMessages % seriesLength;
     if (edited.contains(channel.id)) {
         example.use = Edited;
-    } else if (example.received > parts.firstMessages + laterMessages || example.undelivered > 0
+    } else if (example.received > ownMessages || example.undelivered > 0
                || !channel.areStatisticsKnown) {
         example.use = Messages;
     } else if (sender != channels.end()) {

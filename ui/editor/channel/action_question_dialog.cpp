@@ -68,6 +68,7 @@ ActionQuestionDialog::ActionQuestionDialog(const QString &title, const ActionQue
             [this](const QString &text) { filterOptions(*m_tree->invisibleRootItem(), text); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    filter->setFocus();
     if (m_kind != ActionQuestion::Kind::PickMany)
         m_tree->setCurrentItem(
             *QTreeWidgetItemIterator(m_tree, QTreeWidgetItemIterator::NoChildren));

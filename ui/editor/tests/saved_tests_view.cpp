@@ -173,7 +173,7 @@ void SavedTestsView::reload(const QString &folder)
 
     const auto loading = std::make_shared<Loading>(Loading{ids.size()});
     m_loading.discard();
-    if (m_bar->text() == m_loadError)
+    if (m_bar->text() == std::exchange(m_loadError, {}))
         m_bar->dismiss();
     if (ids.empty())
         showLoaded({});
@@ -292,7 +292,7 @@ void SavedTestsView::showCurrent()
         m_result->setMessage(reviewed, m_lookup(currentKey().first), reviewed.effects.front());
         showVerdict(*entry);
     }
-    m_empty->setEmpty(m_entries.empty());
+    m_empty->setEmpty(m_entries.empty() && m_loadError.isEmpty());
     updateCommands();
 }
 
@@ -504,6 +504,7 @@ void SavedTestsView::rename()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Rename test"));
     dialog->setLabelText(tr("Name"));
+    dialog->setOkButtonText(tr("Rename"));
     dialog->setTextValue(currentEntry()->test.name);
     connect(dialog, &QInputDialog::textValueSelected, this,
             [this, key = currentKey()](const QString &name) {

@@ -150,7 +150,7 @@ std::vector<MapCanvas::Count> MapCanvas::countsOf(const MapRoute &route) const
     }
 
     QString prefix;
-    if (!route.name.isEmpty())
+    if (!route.name.isEmpty() && route.connectors.size() == 1)
         prefix = QFontMetricsF(mapFont()).elidedText(route.name, Qt::ElideRight, 110) + u": "_s;
 
     // Dot puts the room for a label above its arrow.

@@ -69,7 +69,11 @@ MapView::MapView(const EngineServices &services, const ChannelList &channels,
     layout->addWidget(m_canvas, 1);
     layout->addWidget(m_problem, 1);
     m_buttons = makeButtons();
-    layout->addWidget(m_buttons);
+    auto *footer = new QHBoxLayout;
+    m_state->setContentsMargins(scaled(12, this), 0, 0, 0);
+    footer->addWidget(m_state, 1);
+    footer->addWidget(m_buttons);
+    layout->addLayout(footer);
     m_buttons->hide();
 
     m_pause->setSingleShot(true);
@@ -90,6 +94,7 @@ MapView::~MapView()
 void MapView::setPlace(Place place)
 {
     m_buttons->setVisible(place == Place::Alone);
+    showState();
     m_canvas->resetZoom();
     reload();
 }
@@ -105,7 +110,6 @@ QWidget *MapView::makeButtons()
     auto *layout = new QHBoxLayout(row);
     layout->setContentsMargins(scaled(12, this), scaled(4, this), scaled(8, this), scaled(4, this));
     layout->setSpacing(scaled(4, this));
-    layout->addWidget(m_state, 1);
     const auto addButton = [&](const QString &name, const QString &text, const auto &action) {
         auto *button = new QToolButton(row);
         button->setObjectName(name);
@@ -189,6 +193,7 @@ void MapView::showState()
         m_state->setText(tr("Waiting and failed messages cannot be counted now."));
     else
         m_state->clear();
+    m_state->setVisible(!m_buttons->isHidden() || (!m_isDrawing && !m_areCountsKnown));
 }
 
 void MapView::showEvent(QShowEvent *event)

@@ -169,6 +169,9 @@ std::function<void()> EditCommands::effectOf(const QKeySequence &key, Subject su
     }
 
     if (subject == Subject::Search) {
+        if (const Page *focusedPage = widgetAround<Page>(focused);
+            focusedPage && !page->isAncestorOf(focusedPage))
+            page = focusedPage; // The documentation can be open beside the current page.
         if (const ScriptEditor *searched = script ? script : firstVisibleIn<ScriptEditor>(page))
             return pressing(key, searched->focusProxy());
         if (const auto effect = boundEffect(page, key))

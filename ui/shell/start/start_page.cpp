@@ -374,7 +374,12 @@ void StartPage::showEvent(QShowEvent *event)
     Page::showEvent(event);
     refresh();
     Q_EMIT shown();
-    m_example->setFocus(Qt::OtherFocusReason);
+
+    // Inside Channels, it also appears while the user is typing elsewhere.
+    const auto *outer = qobject_cast<Page *>(parentWidget());
+    const QWidget *focus = window()->focusWidget();
+    if (!outer || !focus || !focus->isVisible() || outer->isAncestorOf(focus))
+        m_example->setFocus(Qt::OtherFocusReason);
 }
 
 NavigationTarget StartPage::location() const
