@@ -348,7 +348,7 @@ class EveryPageFitsTest : public QObject
             if (type.id == PageId::Channel || type.id == PageId::Steps)
                 target.subject = id;
             else if (type.id == PageId::ConnectorText)
-                target = {type.id, id, ConnectorPlace{1}};
+                target = {type.id, id, ConnectorPlace{1, "template"}};
             else if (type.id == PageId::Trace)
                 target = {type.id, id, MessagesPlace{.message = 1}};
             else if (type.id == PageId::Compare)
@@ -467,12 +467,13 @@ class EveryPageFitsTest : public QObject
     void follow(const QString &screen, const std::function<void()> &open)
     {
         QTimer whileModal; // A dialog that is run with exec() does not return by itself.
-        connect(&whileModal, &QTimer::timeout, this, [&] { closeDialog(screen); });
+        bool wasModal = false;
+        connect(&whileModal, &QTimer::timeout, this, [&] { wasModal |= closeDialog(screen); });
         whileModal.start(20);
         open();
         whileModal.stop();
         QVERIFY(waitForIdle());
-        if (!closeDialog(screen)) {
+        if (!closeDialog(screen) && !wasModal) {
             inspect(*m_window, screen);
             QWidget *focused = QApplication::focusWidget();
             QTest::keyClick(focused ? focused : m_window.get(), Qt::Key_Escape);
@@ -748,7 +749,9 @@ private Q_SLOTS:
                 || target.page == PageId::GlobalScripts;
             if (site == Site::Blank && !isNeverEmpty)
                 inspectEmptyPage(screen);
-            if (isStrict()) {
+            if (target.at<HelpPlace>()) { // It opens beside the page.
+                m_window->findChild<QAbstractButton *>(u"helpClose"_s)->click();
+            } else if (isStrict()) {
                 QVERIFY2(page()->location().isSamePage(target), qPrintable(screen));
                 followEllipses(screen, target);
             }

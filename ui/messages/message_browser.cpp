@@ -826,11 +826,11 @@ void MessageBrowser::connectFieldColumns()
     addAction(add);
     connect(m_table, &MessageTableView::fieldColumnRequested, add, &QAction::trigger);
     connect(add, &QAction::triggered, this, [this, addColumn] {
-        const QString field =
-            QInputDialog::getText(
-                this, tr("Show a field as column"),
-                tr("Field, such as ORC-2, sent:PID-3, $.subject.reference or //id/@extension:"))
-                .trimmed();
+        const QString field = QInputDialog::getText(
+                                  this, tr("Show a field as column"),
+                                  tr("Field to show\n\nHL7 v2: ORC-2, or sent:PID-3 for what was "
+                                     "sent\nJSON: $.subject.reference\nXML: //id/@extension"))
+                                  .trimmed();
         if (field.isEmpty())
             return;
 
@@ -1054,8 +1054,9 @@ void MessageBrowser::updateState()
     if (isEmpty && view() == View::Errors && m_errorGroups->hasFocus())
         m_views->setFocus(Qt::OtherFocusReason);
     // While the list is reloaded, the page stays as it is.
-    if (!m_model->isLoading() || !m_ranLine.isEmpty() || view() == View::Errors)
-        m_empty->setEmpty(isEmpty && m_ranLine.isEmpty() && view() != View::Errors);
+    const bool listsAll = m_ranLine.isEmpty() && view() != View::Errors && m_failedBar->isHidden();
+    if (!m_model->isLoading() || !listsAll)
+        m_empty->setEmpty(isEmpty && listsAll);
     m_reprocessButton->setVisible(m_empty->isHidden());
     if (isEmpty)
         showEmpty();
@@ -1097,10 +1098,10 @@ void MessageBrowser::showEmpty()
     } else {
         m_empty->setText(tr("No messages"),
                          m_hasSeveralChannels
-                             ? tr("The messages that channels receive appear here, with each "
-                                  "stage of their way.")
-                             : tr("The messages that this channel receives appear here, with each "
-                                  "stage of their way."));
+                             ? tr("The messages that channels receive appear here, from Raw "
+                                  "to Response.")
+                             : tr("The messages that this channel receives appear here, from Raw "
+                                  "to Response."));
     }
 
     if (m_loader->isPendingOrFailed())
@@ -1208,6 +1209,7 @@ void MessageBrowser::connectTable()
     connect(m_model, &MessageListModel::loadFailed, this, [this](const QString &message) {
         m_failedBar->showState(MessageBar::Kind::Error, tr("Messages could not be read."), message,
                                {{tr("Try again"), [this] { runFilter(); }}});
+        m_empty->setEmpty(false);
     });
 
     // This is no notice, because the list is out of date for as long as it shows.

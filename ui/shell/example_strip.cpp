@@ -32,6 +32,8 @@ ExampleStrip::ExampleStrip(const ChannelList &channels, ChannelMaker &maker, As4
     m_row->setContentsMargins(scaled(12, this), 0, scaled(4, this), 0);
     m_row->setSpacing(0);
     m_title->setFont(semibold(font()));
+    m_title->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    m_title->setMinimumWidth(1); // It gives way before the links do.
     m_row->addWidget(m_title);
 
     addAdmissions(maker);

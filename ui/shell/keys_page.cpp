@@ -108,7 +108,6 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     m_proxy->setSourceModel(m_model);
     m_proxy->setFilterKeyColumn(-1);
     m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
-    m_proxy->sort(KeysModel::Command);
     m_filter->setObjectName(u"keysFilter"_s);
     m_filter->setAccessibleName(tr("Filter the commands"));
     m_filter->setMaximumWidth(scaled(280, this));
@@ -119,8 +118,8 @@ KeysPage::KeysPage(CommandRegistry &registry, QWidget *parent)
     m_view->setUniformRowHeights(true);
     m_view->setAllColumnsShowFocus(true);
     m_view->setFrameShape(QFrame::NoFrame);
+    m_view->header()->setSortIndicator(-1, Qt::AscendingOrder); // Related commands are together.
     m_view->setSortingEnabled(true);
-    m_view->sortByColumn(KeysModel::Command, Qt::AscendingOrder);
     m_view->setItemDelegate(new TextDelegate(m_view));
     m_view->header()->resizeSection(KeysModel::Command, scaled(280, this));
     m_view->header()->resizeSection(KeysModel::Key, scaled(160, this));

@@ -1138,10 +1138,11 @@ void MainWindow::showAbout()
 {
     auto *box = new QMessageBox(
         QMessageBox::NoIcon, tr("About Millrace"),
-        tr("Millrace %1\nQt %2\n\nA workbench that builds, runs and debugs healthcare message "
-           "channels.\n"
-           "Free software under the GNU General Public License, version 3 or later.")
-            .arg(QCoreApplication::applicationVersion(), QLatin1String(qVersion())),
+        u"<h2>Millrace %1</h2><p>%2</p><p>%3<br>%4</p>"_s.arg(
+            QCoreApplication::applicationVersion(),
+            tr("A workbench that builds, runs and debugs healthcare message channels."),
+            tr("Free software under the GNU General Public License, version 3 or later."),
+            tr("Built with Qt %1.").arg(QLatin1String(qVersion()))),
         QMessageBox::Close, this);
     box->setIconPixmap(programIcon().pixmap(QSize(1, 1) * scaled(64, this), devicePixelRatio()));
     box->setAttribute(Qt::WA_DeleteOnClose);

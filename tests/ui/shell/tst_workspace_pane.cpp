@@ -218,11 +218,11 @@ void tst_WorkspacePane::dialogShowsNoTagsNotice()
     TagsDialog dialog({});
     dialog.show();
     const auto *empty = dialog.findChild<QLabel *>(u"tagsEmpty"_s);
-    auto *remove = dialog.findChild<LinkButton *>(u"tagsDelete"_s);
+    auto *remove = dialog.findChild<QAbstractButton *>(u"tagsDelete"_s);
     QVERIFY(empty->isVisible());
     QVERIFY(!remove->isEnabled());
     keepScreen(dialog, u"tags-empty"_s);
-    QTest::mouseClick(dialog.findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
+    QTest::mouseClick(dialog.findChild<QAbstractButton *>(u"tagsNew"_s), Qt::LeftButton);
     QVERIFY(!empty->isVisible());
     QTest::mouseClick(remove, Qt::LeftButton);
     QVERIFY(empty->isVisible());
@@ -354,9 +354,9 @@ void tst_WorkspacePane::tagsChangedMeanwhileStay()
     auto *list = dialog->findChild<QListWidget *>(u"tagsList"_s);
     auto *name = dialog->findChild<QLineEdit *>(u"tagName"_s);
     auto *save = dialog->findChild<QPushButton *>(u"tagsSave"_s);
-    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<QAbstractButton *>(u"tagsNew"_s), Qt::LeftButton);
     list->setCurrentRow(3);
-    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsDelete"_s), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<QAbstractButton *>(u"tagsDelete"_s), Qt::LeftButton);
     list->setCurrentRow(1);
     name->setFocus();
     name->selectAll();
@@ -409,12 +409,12 @@ void tst_WorkspacePane::tagsHaveNamesAndColours()
     name->selectAll();
     QTest::keyClicks(name, u"Production"_s);
     QVERIFY(save->isEnabled());
-    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsNew"_s), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<QAbstractButton *>(u"tagsNew"_s), Qt::LeftButton);
     QCOMPARE(list->count(), 3);
     QTest::keyClicks(name, u"Lab"_s); // its name waits, selected
     ui::test::keepScreen(*dialog, u"tags-dialog"_s);
     list->setCurrentRow(1);
-    QTest::mouseClick(dialog->findChild<LinkButton *>(u"tagsDelete"_s), Qt::LeftButton);
+    QTest::mouseClick(dialog->findChild<QAbstractButton *>(u"tagsDelete"_s), Qt::LeftButton);
     QTest::mouseClick(save, Qt::LeftButton);
     const auto isThere = [](const std::vector<ChannelTag> &all) {
         return std::any_of(all.begin(), all.end(), [](const ChannelTag &tag) {

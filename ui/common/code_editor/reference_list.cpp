@@ -196,6 +196,8 @@ void ReferenceList::showEntries()
         }
         addRow(group, entry);
     }
+    if (const QTreeWidgetItem *first = m_tree->topLevelItem(0); first && !m_tree->isColumnHidden(1))
+        m_tree->setCurrentItem(first->child(0)); // The wide list has its details beside it.
     showDetails();
 }
 

@@ -50,6 +50,9 @@ QString destinationsText(const PropertyTree &step, const ChannelConfig &channel)
 
 QString destinationSetText(const PropertyTree &step, const ChannelConfig &channel)
 {
+    if (step.trimmed("field").isEmpty())
+        return stepKindName(StepKind::DestinationSetFilter);
+
     const QString behavior = step.trimmed("behavior", u"REMOVE"_s);
     if (behavior == QLatin1String("REMOVE_ALL"))
         return StepTextTr::tr("Remove all if %1").arg(authoring::conditionLabelOf(step));
@@ -139,7 +142,11 @@ QString stepSummary(const PropertyTree &step, const ChannelConfig &channel)
     case StepKind::Mapper: return mapperText(step);
     case StepKind::MessageBuilder: return builderText(step);
     case StepKind::JavaScript: return scriptText(step.string("script"));
-    case StepKind::Xslt: return StepTextTr::tr("XSLT into %1").arg(step.string("resultVariable"));
+    case StepKind::Xslt: {
+        const QString variable = step.trimmed("resultVariable");
+        return variable.isEmpty() ? stepKindName(StepKind::Xslt)
+                                  : StepTextTr::tr("XSLT into %1").arg(variable);
+    }
     case StepKind::ExternalScript: {
         const QString file = QFileInfo(step.trimmed("scriptPath")).fileName();
         return file.isEmpty() ? StepTextTr::tr("External Script")

@@ -193,10 +193,10 @@ void FormRow::setWarning(const QString &sentence)
 void FormRow::showMessage()
 {
     m_error->setKind(hasProblem() ? ErrorLine::Kind::Error : ErrorLine::Kind::Warning);
-    // An error colors its field, but a warning that stands apart from it has to name it.
-    const bool namesField = hasWarning() && m_grid->indexOf(m_error) < 0;
-    const QString warning = namesField ? specText(spec().label) + u": "_s + m_warning : m_warning;
-    m_error->setText(hasProblem() ? m_sentence : warning);
+    // A message that stands apart from its field has to name it.
+    const QString message = hasProblem() ? m_sentence : m_warning;
+    const bool namesField = !message.isEmpty() && m_grid->indexOf(m_error) < 0;
+    m_error->setText(namesField ? specText(spec().label) + u": "_s + message : message);
     m_error->setVisible(!m_error->text().isEmpty());
 }
 

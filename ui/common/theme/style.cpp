@@ -30,6 +30,8 @@
 #include <QVariant>
 #include <QWidget>
 
+#include <QInputDialog>
+#include <QMessageBox>
 #include <algorithm>
 #include <cmath>
 
@@ -140,6 +142,16 @@ void Style::polish(QWidget *widget)
     if (auto *text = qobject_cast<QPlainTextEdit *>(widget))
         text->setTabChangesFocus(true);
 
+    // Qt's own dialogs are only as wide as their buttons.
+    const bool isInput = qobject_cast<QLineEdit *>(widget)
+        && qobject_cast<QInputDialog *>(widget->parentWidget());
+    const auto *box = qobject_cast<QMessageBox *>(widget->parentWidget());
+    const bool isQuestion = box && widget->objectName() == u"qt_msgbox_label";
+    if (isInput || isQuestion)
+        widget->setMinimumWidth(scaled(400, widget));
+    if (isQuestion && !box->informativeText().isEmpty())
+        widget->setFont(semibold(widget->font()));
+
     // Qt makes a button of each icon in a line edit, even of one that only decorates it.
     const auto *line = qobject_cast<const QLineEdit *>(widget->parentWidget());
     if (line && qobject_cast<QAbstractButton *>(widget) && widget->accessibleName().isEmpty())
@@ -232,9 +244,14 @@ int Style::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWi
 QIcon Style::standardIcon(StandardPixmap standard, const QStyleOption *option,
                           const QWidget *widget) const
 {
-    if (standard == SP_ToolBarHorizontalExtensionButton) // Fusion's icon is always black.
-        return icon(u"more"_s, Token::Text2);
-    return QProxyStyle::standardIcon(standard, option, widget);
+    switch (standard) {
+    case SP_ToolBarHorizontalExtensionButton: return icon(u"more"_s, Token::Text2);
+    case SP_MessageBoxInformation:
+    case SP_MessageBoxQuestion: return icon(u"info"_s, Token::Accent);
+    case SP_MessageBoxWarning: return icon(u"warning"_s, Token::Warning);
+    case SP_MessageBoxCritical: return icon(u"error"_s, Token::Error);
+    default: return QProxyStyle::standardIcon(standard, option, widget);
+    }
 }
 
 int Style::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
@@ -474,9 +491,11 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
     }
     case PE_Frame: {
         painter->save();
-        // Editable text and the list of a combo box get the border of a control.
-        const bool isEditor = qobject_cast<const QPlainTextEdit *>(widget)
-            && !isSet(widget, "readOnly");
+        // Editable text and tables, and the list of a combo box get the border of a control.
+        const auto *table = qobject_cast<const QTableView *>(widget);
+        const bool isEditor = table
+            ? table->editTriggers() != QAbstractItemView::NoEditTriggers
+            : qobject_cast<const QPlainTextEdit *>(widget) && !isSet(widget, "readOnly");
         const bool isPopup = widget && widget->windowType() == Qt::Popup;
         painter->setPen(tokens[isEditor || isPopup ? Token::Control : Token::Line]);
         painter->drawRect(option->rect.adjusted(0, 0, -1, -1));

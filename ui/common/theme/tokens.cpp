@@ -18,7 +18,7 @@ constexpr Row rows[] = {
     {Token::Window, 0xF1F3F4, 0x1D2226},         {Token::Base, 0xFFFFFF, 0x15191C},
     {Token::Alternate, 0xF7F9FA, 0x191E22},      {Token::Header, 0xE8ECEE, 0x252B30},
     {Token::Faint, 0xEDF0F2, 0x20262B},          {Token::Selection, 0xCFE5ED, 0x1F4554},
-    {Token::QuietSelection, 0xE3E8EB, 0x2C343A}, {Token::ErrorFill, 0xFCEBE9, 0x3B2120},
+    {Token::QuietSelection, 0xDDECF2, 0x223741}, {Token::ErrorFill, 0xFCEBE9, 0x3B2120},
     {Token::WarningFill, 0xFDF3DC, 0x352C18},    {Token::GoodFill, 0xE5F3EA, 0x18301F},
     {Token::CurrentLine, 0xF3F7F9, 0x1B2227},    {Token::Line, 0xD8DDE1, 0x343B41},
     {Token::Control, 0x7F8A93, 0x6F7B84},        {Token::Text, 0x1A2126, 0xE4E8EB},

@@ -12,10 +12,11 @@ namespace millrace::ui {
 FilterEdit::FilterEdit(const QString &iconName, const QString &placeholder, QWidget *parent)
     : QLineEdit(parent)
 {
-    addAction(icon(iconName, Token::Text2), LeadingPosition);
+    addAction(icon(iconName, Token::Text2), LeadingPosition)->setText(tr("Search"));
     setPlaceholderText(placeholder);
     setAccessibleName(placeholder);
     QAction *clear = addAction(icon(u"close"_s, Token::Text2), TrailingPosition);
+    clear->setText(tr("Clear"));
     clear->setToolTip(tr("Clear (Esc)"));
     clear->setVisible(false);
     connect(clear, &QAction::triggered, this, &QLineEdit::clear);

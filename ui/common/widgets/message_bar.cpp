@@ -15,6 +15,7 @@
 #include <QScrollArea>
 #include <QToolButton>
 
+#include <QStyleOptionButton>
 #include <algorithm>
 
 namespace millrace::ui {
@@ -68,6 +69,30 @@ public:
 
 protected:
     void mouseDoubleClickEvent(QMouseEvent *) override {}
+};
+
+// The answer to a question looks like a button of a dialog.
+class AnswerButton : public AnswerLink
+{
+public:
+    using AnswerLink::AnswerLink;
+
+    QSize sizeHint() const override
+    {
+        return {AnswerLink::sizeHint().width() + scaled(16, this), scaled(barRowHeight, this)};
+    }
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QStyleOptionButton option;
+        option.initFrom(this);
+        option.state.setFlag(QStyle::State_Sunken, isDown());
+        option.text =
+            fontMetrics().elidedText(text(), Qt::ElideRight, width()).replace(u'&', u"&&"_s);
+        QPainter painter(this);
+        style()->drawControl(QStyle::CE_PushButton, &option, &painter, this);
+    }
 };
 
 } // namespace
@@ -171,7 +196,8 @@ void MessageBar::setMessage(Purpose purpose, Kind kind, const QString &lead, con
     }
 
     for (Link &link : links) {
-        auto *button = new AnswerLink(link.text, this);
+        LinkButton *button = purpose == Purpose::Question ? new AnswerButton(link.text, this)
+                                                          : new AnswerLink(link.text, this);
         connect(button, &LinkButton::clicked, this, std::move(link.action));
         button->show();
         m_links << button;

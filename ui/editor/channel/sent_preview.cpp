@@ -240,6 +240,7 @@ void SentPreview::updateViewing()
 void SentPreview::showNotice(const QString &text)
 {
     m_highlighter->setNotice();
+    m_text->setFont(font());
     m_text->setPlainText(text);
 }
 
@@ -315,6 +316,7 @@ void SentPreview::showResult()
         m_highlighter->setRequest(int(lines.size()), prepared.content);
         lines << prepared.content.text.text;
         const int position = m_text->verticalScrollBar()->value();
+        m_text->setFont(editorFont());
         m_text->setPlainText(lines.join(u'\n'));
         m_text->verticalScrollBar()->setValue(position);
     };
@@ -342,6 +344,7 @@ void SentPreview::showReply(const PreviewRun &run)
     if (const auto known = PreviewMask{isMaskOn(), &run}.known())
         known->hide(content.text, content.format.kind);
     m_highlighter->setRequest(0, content);
+    m_text->setFont(editorFont());
     m_text->setPlainText(content.text.text);
 }
 

@@ -144,9 +144,10 @@ void ScriptWorkbench::setPanePercentage(int percentage)
 void ScriptWorkbench::followScriptLength()
 {
     const int lines = m_editor ? m_editor->findChild<CodeArea *>()->lines() : 0;
-    if (lines == 0 || lines < m_reservedLines)
+    if (lines > 0 && lines < m_reservedLines)
         return;
-    m_reservedLines = lines + spareScriptLines;
+    if (lines > 0)
+        m_reservedLines = lines + spareScriptLines;
     shareHeightLater();
 }
 
@@ -158,11 +159,18 @@ void ScriptWorkbench::shareHeightLater()
 
 void ScriptWorkbench::shareHeight()
 {
-    if (!m_editor || !m_editor->isVisible() || isScriptMaximized()
-        || QSettings().contains(workbenchRowsKey))
+    if (!m_pane->isVisible() || isScriptMaximized() || QSettings().contains(workbenchRowsKey))
         return;
-    auto *area = m_editor->findChild<CodeArea *>();
+
+    // A form takes back what a short script has left to the preview.
     const int total = m_columns->height() + m_pane->height();
+    if (!m_editor || !m_editor->isVisible()) {
+        const int pane = std::min(m_pane->height(),
+                                  total * std::max(m_panePercentage, usualPanePercentage) / 100);
+        return m_rows->setSizes({total - pane, pane});
+    }
+
+    auto *area = m_editor->findChild<CodeArea *>();
     const int wanted = m_columns->height() - area->viewport()->height()
         + m_reservedLines * area->textHeight(0);
     const int pane = std::clamp(total - wanted, total * m_panePercentage / 100,

@@ -138,11 +138,14 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
     column->addWidget(m_issues, 1);
     m_empty = new EmptyState(
         u"folder"_s, tr("No folder is linked"),
-        tr("Keep channels, code and tests as plain files for git, in an empty folder or a clone. "
-           "Changes on either side reach the other within seconds, and nothing is deployed.\n\n"
-           "Message templates and the messages of tests are written to the files. Stored messages, "
-           "the configuration map and passwords in settings are not, but the files of mirthSync "
-           "keep their passwords."),
+        QStringList{
+            tr("Keep channels, code and tests as plain files for git, in an empty folder or a "
+               "clone."),
+            tr("Changes on either side reach the other, and nothing is deployed."),
+            {},
+            tr("The files hold templates and test messages, but no stored messages."),
+            tr("They lack the configuration map, and passwords except in mirthSync's format.")}
+            .join(u'\n'),
         this);
     m_empty->setButton(choose);
     m_empty->setReplaced({tools, m_summary});

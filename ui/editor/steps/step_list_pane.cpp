@@ -527,8 +527,11 @@ void StepListPane::fillAddMenu()
     m_oieMenu->clear();
     const bool isFilter = m_list.part == StepPart::Filter;
     if (!isFilter) {
-        m_addMenu->addAction(tr("Field"), this, [this] { startTarget({}); });
-        m_addMenu->addAction(tr("Loop"), this, [this] { startTarget(loopWords() + u' '); });
+        m_addMenu->addAction(icon(stepKindIcon(StepKind::MessageBuilder)), tr("Set a field"), this,
+                             [this] { startTarget({}); });
+        m_addMenu->addAction(icon(stepKindIcon(StepKind::Iterator)),
+                             tr("Loop over segments or items"), this,
+                             [this] { startTarget(loopWords() + u' '); });
     }
     for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
         QMenu *menu = isFilter || kind == StepKind::JavaScript ? m_addMenu : m_oieMenu;

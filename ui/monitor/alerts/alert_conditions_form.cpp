@@ -20,7 +20,7 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     auto *layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(scaled(6, this));
-    layout->setColumnStretch(3, 1);
+    layout->setColumnStretch(4, 1);
     const QString minutes = tr(" min");
     addLimit(layout, u"alertMaxAttentionMinutes"_s, tr("Needs attention for"), minutes,
              &AlertConditions::maxAttentionMinutes);
@@ -43,8 +43,9 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     const int row = int(m_limits.size());
     layout->addWidget(label, row, 0);
     layout->addWidget(m_quietFrom, row, 1);
-    layout->addWidget(m_quietUntil, row, 2);
-    layout->addWidget(m_quietWeekends, row, 3);
+    layout->addWidget(new QLabel(u"–"_s, this), row, 2);
+    layout->addWidget(m_quietUntil, row, 3);
+    layout->addWidget(m_quietWeekends, row, 4);
     for (QTimeEdit *time : {m_quietFrom, m_quietUntil}) {
         time->setDisplayFormat(u"HH:mm"_s);
         time->setMinimumWidth(scaled(80, this));
@@ -63,12 +64,12 @@ void AlertConditionsForm::addLimit(QGridLayout *layout, const QString &name, con
     field->setAccessibleName(label);
     field->setRange(0, AlertConditions::maxLimit);
     field->setSuffix(suffix);
-    field->setSpecialValueText(tr("No limit"));
+    field->setSpecialValueText(tr("Off"));
     auto *text = new QLabel(label, this);
     text->setBuddy(field);
     const int row = int(m_limits.size());
     layout->addWidget(text, row, 0);
-    layout->addWidget(field, row, 1, 1, 2);
+    layout->addWidget(field, row, 1, 1, 3);
     m_limits.emplace_back(field, limit);
     connect(field, &QSpinBox::valueChanged, this, [this, field] { report(field); });
 }

@@ -194,7 +194,7 @@ QWidget *AlertForm::makeActions(const ChannelList &channels)
     m_template = new QPlainTextEdit(actions);
     m_template->setObjectName(u"alertTemplate"_s);
     m_template->setFont(editorFont());
-    m_template->setTabChangesFocus(true);
+    m_template->setLineWrapMode(QPlainTextEdit::NoWrap); // Qt would break ${name} after the $.
     new TemplateHighlighter(*m_template, PropertySyntax::Plain);
 
     auto *variables = new QMenu(insert);

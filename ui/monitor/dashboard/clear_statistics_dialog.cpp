@@ -23,11 +23,10 @@ ClearStatisticsDialog::ClearStatisticsDialog(const QString &of, QWidget *parent)
     layout->setContentsMargins(scaled(16, this), scaled(16, this), scaled(16, this),
                                scaled(16, this));
     layout->setSpacing(scaled(8, this));
-    auto *text = new QLabel(
-        tr("Reset these totals of %1 to zero. Messages are not removed. Channels shows the "
-           "totals for the period Since cleared; its other periods do not change.")
-            .arg(of),
-        this);
+    auto *text = new QLabel(tr("Reset these totals of %1 to zero? Messages are kept.\n\nOn the "
+                               "page Channels, this changes only the period “Since cleared”.")
+                                .arg(of),
+                            this);
     text->setWordWrap(true);
     text->setFixedWidth(scaled(360, this));
     layout->addWidget(text);

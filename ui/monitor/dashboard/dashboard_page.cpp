@@ -303,6 +303,9 @@ QWidget *DashboardPage::makeHeader()
     columns->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout->addWidget(columns);
     header->addCompactable(columns);
+    header->addCompactStep([import](CompactRow::Room room) {
+        import->setVisible(room == CompactRow::Room::Enough); // The File menu has it too.
+    });
     return header;
 }
 
@@ -351,6 +354,7 @@ QWidget *DashboardPage::makePeriodButton(QWidget *parent)
     auto *menu = new QMenu(parent);
     auto *button = new DropDownButton(tr("Period"), menu, parent);
     button->setObjectName(u"dashboardPeriod"_s);
+    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     auto *choices = new QActionGroup(menu);
     for (const Choice &choice :
          {Choice{tr("Last 6 hours"), VolumePeriod::SixHours},

@@ -39,7 +39,7 @@ MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService 
                    tr("What scripts put into the global map or a global channel map appears here, "
                       "with the configuration map.")},
                   {tr("Map"), tr("Key"), tr("Type"), tr("Value")},
-                  {200, 200, 80}},
+                  {260, 160, 70}},
                  parent),
       m_configurationService(configurationService), m_monitorService(monitorService),
       m_channels(channels), m_value(new QPlainTextEdit(body()))
@@ -55,7 +55,7 @@ MapsPanel::MapsPanel(ConfigurationService &configurationService, MonitorService 
     line->setBackgroundRole(QPalette::Mid);
     line->setAutoFillBackground(true);
     auto *row = static_cast<QHBoxLayout *>(body()->layout());
-    row->setStretch(0, 3);
+    row->setStretch(0, 5);
     row->addWidget(line);
     row->addWidget(m_value, 2);
     connect(view()->selectionModel(), &QItemSelectionModel::currentChanged, this,

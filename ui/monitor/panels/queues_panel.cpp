@@ -79,8 +79,8 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
                   {u"stack"_s, tr("No messages are queued"),
                    tr("Messages that wait for a receiver appear here, with their attempts and the "
                       "last error.")},
-                  {tr("Channel"), tr("Connector"), tr("Queued"), tr("Oldest"), tr("Oldest message"),
-                   tr("Attempts"), tr("Next attempt"), tr("Last error")},
+                  {tr("Channel"), tr("Connector"), tr("Queued"), tr("Waiting for"),
+                   tr("First message"), tr("Attempts"), tr("Next attempt"), tr("Last error")},
                   {240, 130, 64, 64, 64, 64, 96},
                   {2, 3, 4, 5},
                   2},

@@ -98,24 +98,26 @@ QIcon dotIcon(const TagColor &color, const QWidget *widget)
 TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     : Dialog(parent), m_stored(tags), m_tags(std::move(tags)), m_list(new QListWidget(this)),
       m_empty(new ColorLabel(Token::Text2, m_list->viewport())),
-      m_remove(new LinkButton(tr("Delete tag"), this))
+      m_remove(new QPushButton(tr("Delete tag"), this))
 {
     setObjectName(u"tagsDialog"_s);
     setWindowTitle(tr("Tags"));
     m_list->setObjectName(u"tagsList"_s);
     m_list->setAccessibleName(tr("Tags"));
     m_list->setUniformItemSizes(true);
-    auto *add = new LinkButton(tr("New tag"), this);
+    auto *add = new QPushButton(tr("New tag"), this);
+    add->setAutoDefault(false);
     add->setObjectName(u"tagsNew"_s);
     m_remove->setObjectName(u"tagsDelete"_s);
+    m_remove->setAutoDefault(false);
     m_empty->setObjectName(u"tagsEmpty"_s);
-    m_empty->setText(tr("There are no tags yet. Use tags to label and filter channels."));
+    m_empty->setText(tr("There are no tags yet.\nUse tags to label and filter channels."));
     m_empty->setWordWrap(true);
     auto *inList = new QVBoxLayout(m_list->viewport());
+    m_empty->setAlignment(Qt::AlignCenter);
     inList->addWidget(m_empty);
-    inList->addStretch();
     auto *links = new QHBoxLayout;
-    links->setSpacing(scaled(16, this));
+    links->setSpacing(scaled(8, this));
     links->addWidget(add);
     links->addWidget(m_remove);
     links->addStretch();
@@ -137,8 +139,8 @@ TagsDialog::TagsDialog(std::vector<ChannelTag> tags, QWidget *parent)
     layout->addWidget(m_conflict);
     layout->addWidget(buttons);
     connect(m_list, &QListWidget::currentRowChanged, this, &TagsDialog::showCurrent);
-    connect(add, &LinkButton::clicked, this, &TagsDialog::addTag);
-    connect(m_remove, &LinkButton::clicked, this, &TagsDialog::removeTag);
+    connect(add, &QPushButton::clicked, this, &TagsDialog::addTag);
+    connect(m_remove, &QPushButton::clicked, this, &TagsDialog::removeTag);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     fillList(0);

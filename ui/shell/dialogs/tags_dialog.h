@@ -10,12 +10,12 @@ class QButtonGroup;
 class QLineEdit;
 class QListWidget;
 class QPushButton;
+class QPushButton;
 
 namespace millrace::ui {
 
 class ErrorLine;
 class ColorLabel;
-class LinkButton;
 
 /// A dialog for adding, removing, renaming and coloring channel tags. It edits a copy; the caller
 /// saves tags() when the dialog is accepted.
@@ -52,7 +52,7 @@ private:
     std::vector<ChannelTag> m_tags; ///< The edited tags, in list order.
     QListWidget *m_list;
     ColorLabel *m_empty;
-    LinkButton *m_remove;
+    QPushButton *m_remove;
     QWidget *m_form;
     QLineEdit *m_name = nullptr;
     QButtonGroup *m_swatches = nullptr;

@@ -198,7 +198,7 @@ void EndpointDialogs::mapFolder()
 {
     auto *dialog = new FormDialog(tr("Map a folder"), m_parent);
     TargetForm &form = dialog->keep(TargetForm{{Endpoint{Endpoint::Kind::Folder}}});
-    dialog->addText(tr("In the channels"), form.rule.endpoint.address, u"C:\\hl7"_s)
+    dialog->addText(tr("Folder in the channels"), form.rule.endpoint.address, u"C:\\hl7"_s)
         ->setObjectName(u"endpointFolder"_s);
     addTargetField(*dialog, form.rule)->setObjectName(u"endpointTarget"_s);
     open(dialog, [this, &form] {

@@ -57,7 +57,7 @@ EndpointTree::EndpointTree(QWidget *parent) : QTreeWidget(parent)
 {
     setObjectName(u"endpointTable"_s);
     setAccessibleName(tr("Endpoints"));
-    setHeaderLabels({tr("In the channels"), tr("Used by"), tr("Here"), {}, {}});
+    setHeaderLabels({tr("Address"), tr("Used by"), tr("In this workspace"), {}, {}});
     header()->setSectionResizeMode(QHeaderView::Fixed);
     header()->setSectionsMovable(false);
     setFrameShape(QFrame::NoFrame);
@@ -214,10 +214,10 @@ void EndpointTree::resizeEvent(QResizeEvent *event)
     QTreeWidget::resizeEvent(event);
     const int shortColumn = scaled(140, this);
     const int rest = std::max(viewport()->width() - 2 * shortColumn, shortColumn);
-    setColumnWidth(AddressColumn, rest * 36 / 100);
-    setColumnWidth(UsersColumn, rest * 30 / 100);
+    setColumnWidth(AddressColumn, rest * 44 / 100);
+    setColumnWidth(UsersColumn, rest * 26 / 100);
     setColumnWidth(HandlingColumn, shortColumn);
-    setColumnWidth(DetailColumn, rest * 34 / 100);
+    setColumnWidth(DetailColumn, rest * 30 / 100);
 }
 
 } // namespace millrace::ui

@@ -10,6 +10,7 @@
 #include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/pane_header.h"
 #include "ui/common/widgets/tool_command.h"
 #include "ui/workspace/settings/certificate_dialog.h"
 
@@ -75,13 +76,15 @@ CertificatesPage::CertificatesPage(ConfigurationService &service, QWidget *paren
     layout->setSpacing(0);
     layout->addWidget(row);
     layout->addWidget(m_table, 1);
+    auto *detailsHeader = new PaneHeader(tr("Details"), this);
+    layout->addWidget(detailsHeader);
     layout->addWidget(m_details);
     m_empty = new EmptyState(u"lock"_s, tr("No certificates yet"),
                              tr("Connectors use certificates for TLS, and AS4 for signing and "
                                 "encryption. Import yours, or create one for development."),
                              this);
     m_empty->setButton(tr("Import a certificate…"), [choose] { choose->trigger(); });
-    m_empty->setReplaced({m_table, m_details});
+    m_empty->setReplaced({m_table, detailsHeader, m_details});
     m_empty->hideDisabledButtonsOf(row);
     layout->addWidget(m_empty, 1);
 

@@ -431,7 +431,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && sentence->isHidden());
         QTest::keyClick(port, Qt::Key_Tab);
         QVERIFY(sentence->isVisible());
-        QVERIFY2(sentence->accessibleName().startsWith(u"It is \"70100\", but"_s),
+        QVERIFY2(sentence->accessibleName().startsWith(u"Local port: It is \"70100\", but"_s),
                  qPrintable(sentence->accessibleName()));
         QVERIFY(port->property("invalid").toBool());
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
@@ -588,7 +588,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(sentence->isVisible());
         QVERIFY2(sentence->accessibleName().startsWith(
-                     u"The channel \"Another\" is running and listens on port"_s),
+                     u"Local port: The channel \"Another\" is running and listens on port"_s),
                  qPrintable(sentence->accessibleName()));
         auto *deploy = m_page->findChild<QPushButton *>(u"saveAndDeploy"_s);
         QVERIFY(!deploy->isEnabled() && deploy->toolTip().contains(QString::fromUtf8(port)));
