@@ -36,11 +36,9 @@ std::vector<ScriptPart> partsOfChannel()
 {
     const std::array<std::pair<QString, QString>, 4> words{{
         {ChannelScriptsView::tr("Preprocessor"),
-         ChannelScriptsView::tr(
-             "Runs on each raw message. The return value replaces the message.")},
+         ChannelScriptsView::tr("Its result replaces each raw message.")},
         {ChannelScriptsView::tr("Postprocessor"),
-         ChannelScriptsView::tr(
-             "Runs after all destinations. The return value can be used as the response.")},
+         ChannelScriptsView::tr("Runs last. Its result can be the response.")},
         {ChannelScriptsView::tr("Deploy"),
          ChannelScriptsView::tr("Runs once, when the channel is deployed.")},
         {ChannelScriptsView::tr("Undeploy"),

@@ -267,7 +267,10 @@ QWidget *DashboardPage::makeHeader()
     m_filter->setMaximumWidth(scaled(350, this));
     m_new = new MenuButton(tr("New channel"), header);
     m_new->setObjectName(u"dashboardNew"_s);
-    auto *import = new QPushButton(tr("Import…"), header);
+    m_new->setAccessibleName(m_new->text());
+    m_new->setIcon(icon(u"plus"_s));
+    auto *import = new QPushButton(icon(u"import"_s), tr("Import…"), header);
+    import->setAccessibleName(import->text());
     import->setObjectName(u"dashboardImport"_s);
     connect(import, &QPushButton::clicked, this, &DashboardPage::importRequested);
     layout->addWidget(m_new);
@@ -303,9 +306,8 @@ QWidget *DashboardPage::makeHeader()
     columns->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     layout->addWidget(columns);
     header->addCompactable(columns);
-    header->addCompactStep([import](CompactRow::Room room) {
-        import->setVisible(room == CompactRow::Room::Enough); // The File menu has it too.
-    });
+    header->addCompactable(import);
+    header->addCompactable(m_new);
     return header;
 }
 
