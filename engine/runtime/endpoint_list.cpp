@@ -4,6 +4,7 @@
 #include "engine/channel/isolation/connector_endpoints.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/validation/channel_check.h"
+#include "engine/model/settings/property_values.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -123,7 +124,9 @@ std::multimap<Endpoint, EndpointUser> declaredEndpoints(const ChannelRepository 
                                     connector->metaDataId};
             for (const ConnectorEndpoint &each :
                  endpointsOfConnector(*type, settings, channel->id, isolation)) {
-                if (!each.endpoint.address.isEmpty())
+                // An address with a variable is listed once it has been used, as it was used.
+                const QString &address = each.endpoint.address;
+                if (!address.isEmpty() && !hasVariable(address.toUtf8()))
                     found.emplace(each.endpoint, user);
             }
         }

@@ -35,9 +35,7 @@ std::vector<ConnectorEndpoint> endpointsOfConnector(const ConnectorType &type,
     const auto role = type.mode == ConnectorMode::Source ? Endpoint::Role::Source
                                                          : Endpoint::Role::Destination;
     if (const auto jdbc = type.jdbcSettings ? type.jdbcSettings(settings) : std::nullopt) {
-        Endpoint database = Endpoint::ofDatabase(jdbc->url, role);
-        if (hasVariable(database.address.toUtf8()))
-            database.address.clear();
+        const Endpoint database = Endpoint::ofDatabase(jdbc->url, role);
         return {{database, database.kind == Endpoint::Kind::Database}};
     }
 

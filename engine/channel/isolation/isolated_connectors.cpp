@@ -220,13 +220,15 @@ QByteArrayList addressKeysOf(const ConnectorType &type, const PropertyTree &sett
         if (isAddress && isInUse(spec, type, settings))
             keys += spec.key;
     }
+    if (const auto jdbc = type.jdbcSettings ? type.jdbcSettings(settings) : std::nullopt)
+        keys += jdbc->key;
     return keys;
 }
 
 // A real connector could not connect there. A URL's path does not matter for that.
 QString unsetVariableInAddress(const PropertyTree &rendered, const QByteArrayList &addressKeys)
 {
-    static const QRegularExpression inAuthority(uR"(^(?:\w+://)?[^/?#]*?(\$\{[\w.-]+\}))"_s);
+    static const QRegularExpression inAuthority(uR"(^(?:[\w:]+:@?//)?[^/?#;]*?(\$\{[\w.-]+\}))"_s);
     for (const QByteArray &key : addressKeys) {
         if (const auto found = inAuthority.match(rendered.trimmed(key)); found.hasMatch())
             return found.captured(1);

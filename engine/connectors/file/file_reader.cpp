@@ -592,8 +592,14 @@ Result<QByteArray> FileReader::openFolder()
         m_files = std::make_unique<LocalFileSystem>();
         const PathMap paths = context().limits().pathMap();
         const Result<QByteArray> local = paths.toLocal(withoutSlash(directory->trimmed()));
-        if (local && paths.isConfined())
+        if (local && paths.isConfined()) {
             QDir().mkpath(QFile::decodeName(*local));
+            // The workspace cannot tell the folder from the settings if it has a variable.
+            if (fixedText(properties(), "host").isEmpty()) {
+                context().limits().gate.note(
+                    Endpoint::ofFolder(QString::fromUtf8(*directory), Endpoint::Role::Source));
+            }
+        }
         return local;
     }
     ASSIGN_OR_RETURN(const RemoteLocation location, renderLocation(context(), *directory));

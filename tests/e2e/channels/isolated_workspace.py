@@ -17,6 +17,7 @@ import threading
 import xml.etree.ElementTree as ET
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "support"))
+from driver import until
 from harness import DESTINATION, FAST_POLLING, SOURCE, Sandbox, check, expect, main
 from repair_channels import chain, destination
 from scripted_peers import Http, Peer, http_sender, reply, with_hl7
@@ -459,6 +460,37 @@ def an_address_that_fails_on_the_site_fails_here(box):
     assert "htps" in box.engine.messages("lab")[0]["connectorMessages"][1]["errors"]["processing"]
     box.send_all("tcp", ["ehr:70000", ":6661", "ehr:6661"])
     box.wait_for("tcp", error=2, sent=1)
+
+
+@check
+def an_address_with_an_unset_variable_is_listed_as_it_is_used(box):
+    settings = {
+        "driver": "org.postgresql.Driver",
+        "url": "jdbc:postgresql://${host}/his",
+        "query": "create table seen (id)",
+    }
+    reader = "File Reader", "FileReceiver", {"host": "${folder}/in"} | FAST_POLLING
+    start(
+        box,
+        box.channel("lab", destination=("Database Writer", "DatabaseDispatcher", settings)),
+        box.channel("in", reader),
+    )
+    box.send("lab", b"x")
+    box.wait_for("lab", error=1, sent=0)
+    assert "${host}, which has no value" in stored(box), stored(box)
+    until(
+        lambda: {row["address"] for row in box.json("endpoints")}
+        == {"postgresql://${host}/his", "${folder}/in"},
+        "both rows",
+    )
+
+    file = box.folder / "test.db"
+    redirection = "--address", "postgresql://${host}/his", "--redirect", f"jdbc:sqlite:{file}"
+    box.run("endpoints", *redirection)
+    box.send("lab", b"x")
+    box.wait_for("lab", error=1, sent=1)
+    with contextlib.closing(sqlite3.connect(file)) as database:
+        expect(database.execute("select * from seen").fetchall(), [])
 
 
 @check
