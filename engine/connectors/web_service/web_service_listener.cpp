@@ -63,7 +63,7 @@ Result<std::unique_ptr<SourceConnector>> WebServiceListener::create(ConnectorCon
     RETURN_IF_ERROR(checkSettings(context));
     const QString name = context.config().properties.trimmed("className");
     if (!name.isEmpty() && name != QLatin1String(defaultServiceClass))
-        return Error{ErrorCode::Invalid,
+        return Error{ErrorCode::Unsupported,
                      u"className is \"%1\", but only %2 is supported"_s.arg(
                          name, QLatin1String(defaultServiceClass))};
     return std::unique_ptr<SourceConnector>(std::make_unique<WebServiceListener>(context));

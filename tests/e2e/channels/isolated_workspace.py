@@ -494,6 +494,20 @@ def an_address_with_an_unset_variable_is_listed_as_it_is_used(box):
 
 
 @check
+def a_listener_with_a_class_of_the_site_takes_sent_messages(box):
+    settings = {"className": "org.example.Orders"}
+    file = box.channel("lab", ("Web Service Listener", "WebServiceReceiver", settings))
+    start(box, file)
+    assert "simulated-plugin" in box.output("validate")
+    box.send("lab", b"x")
+    box.wait_for("lab", received=1)
+
+    with Sandbox(box.options) as ordinary:
+        ordinary.run("import", file)
+        assert "org.example.Orders" in ordinary.output("validate", code=1)
+
+
+@check
 def a_sender_follows_the_listener_on_its_address(box):
     def to(name, host):
         settings = {"remoteAddress": host, "remotePort": 6700, "ignoreResponse": True}
