@@ -2,6 +2,7 @@
 #include "engine/connectors/shared_properties.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/connector_context.h"
 #include "engine/model/config/channel_config.h"
 
 #include <QUrl>
@@ -110,6 +111,14 @@ QString fixedText(const PropertyTree &properties, QByteArrayView key, const QStr
 {
     const QString text = properties.trimmed(key, defaultValue);
     return text.contains(QLatin1Char('$')) ? QString() : text;
+}
+
+QString reportedPath(const ConnectorLimits &limits, const QString &path)
+{
+    if (!limits.gate.isIsolated())
+        return path;
+    const Result<QString> local = limits.pathMap().toLocal(path);
+    return local ? *local : path;
 }
 
 quint16 fixedPort(const PropertyTree &properties, QByteArrayView key)

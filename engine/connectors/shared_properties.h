@@ -75,6 +75,10 @@ quint16 fixedPort(const PropertyTree &properties, QByteArrayView key);
 /// Returns the server of the HTTP or HTTPS URL at `key`, as far as it does not vary by message.
 ExternalResource urlResource(const PropertyTree &properties, const QByteArray &key);
 
+struct ConnectorLimits;
+/// Returns `path` for a response. In an isolated workspace, that is where the file really is.
+QString reportedPath(const ConnectorLimits &limits, const QString &path);
+
 /// Returns "host:port" from two properties, for ConnectorTypeInfo::summary.
 QString hostAndPort(const PropertyTree &properties, QByteArrayView hostKey, QByteArrayView portKey);
 

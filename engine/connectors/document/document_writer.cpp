@@ -287,7 +287,8 @@ Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std
     if (outputOf(settings) != DocumentOutput::Attachment) {
         ASSIGN_OR_RETURN(const QByteArray name, writeFile(message, document));
         progress = SendResult::MayHaveArrived;
-        places.append(u"file: "_s + documentPathFor(settings, name));
+        places.append(u"file: "_s
+                      + reportedPath(context().limits(), documentPathFor(settings, name)));
     }
     if (outputOf(settings) != DocumentOutput::File) {
         ASSIGN_OR_RETURN(const QByteArray token, attach(message, document));

@@ -491,7 +491,7 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     }
     Response response;
     response.statusMessage = u"File successfully written: "_s + m_urlPrefix
-        + outputPath(*message.properties, *written);
+        + reportedPath(context().limits(), outputPath(*message.properties, *written));
     return response;
 }
 

@@ -508,6 +508,16 @@ def a_listener_with_a_class_of_the_site_takes_sent_messages(box):
 
 
 @check
+def a_response_names_the_file_that_was_written(box):
+    settings = {"host": "/data/out", "outputPattern": "a", "template": "x"}
+    start(box, box.channel("lab", destination=("File Writer", "FileDispatcher", settings)))
+    box.send("lab", b"x")
+    box.wait_for("lab", sent=1)
+    path = re.search(r'successfully written: ([^"]*)', stored(box))[1]
+    expect(pathlib.Path(path).read_text(), "x")
+
+
+@check
 def a_sender_follows_the_listener_on_its_address(box):
     def to(name, host):
         settings = {"remoteAddress": host, "remotePort": 6700, "ignoreResponse": True}
