@@ -379,7 +379,11 @@ TlsSession::Step TlsSession::stepAfter(int result)
 TlsSession::Step TlsSession::handshake()
 {
     ERR_clear_error();
-    return m_hasFailed ? Step::Failed : stepAfter(SSL_do_handshake(m_ssl));
+    const Step step = m_hasFailed ? Step::Failed : stepAfter(SSL_do_handshake(m_ssl));
+    // A health check may reset its connection before the first byte, instead of closing it.
+    const bool isProbe = step == Step::Failed && m_systemError == ECONNRESET && SSL_is_server(m_ssl)
+        && BIO_number_read(SSL_get_rbio(m_ssl)) == 0;
+    return isProbe ? Step::Closed : step;
 }
 
 TlsSession::Step TlsSession::checkAcceptance()

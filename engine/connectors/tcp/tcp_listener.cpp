@@ -17,6 +17,9 @@
 
 #include <limits>
 
+#include <cerrno>
+#include <system_error>
+
 namespace millrace {
 
 namespace {
@@ -308,6 +311,7 @@ public:
         QByteArrayView received;
         const SocketOutcome outcome = socket.receive(buffer, received, timeout, stop);
         lastReceived = received.size();
+        hasReceived |= lastReceived > 0;
         reader.feed(received);
         reserved = memory.check();
         return reserved ? outcome : SocketOutcome::Failed;
@@ -349,6 +353,7 @@ public:
     bool warnedOfIgnoredBytes = false;
     bool reportedIgnoredBytes = false;
     bool isSender = false;
+    bool hasReceived = false;
     qsizetype lastReceived = 0; // Bytes.
 };
 
@@ -772,6 +777,10 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
     const QString peer = connection.peer.text();
     const QString unfinished = u"in the middle of a frame, after %1 bytes"_s.arg(
         reader.pendingBytes());
+    // The health checks of load balancers connect, send nothing, and end with a reset.
+    const bool isProbe = !connection.hasReceived && !m_isClientConnected
+        && connection.socket.errorText().toStdString()
+            == std::generic_category().message(ECONNRESET);
     reportIgnoredBytes(connection);
     if (!connection.reserved)
         failedInFrame(connection, connection.reserved.error().message + u"; connection closed"_s,
@@ -783,7 +792,7 @@ void TcpListener::closed(Connection &connection, SocketOutcome outcome)
                 m_settings.maxFrameBytes));
     else if (outcome == SocketOutcome::Failed && connection.link.wasReplaced())
         failedInFrame(connection, u"a new connection replaced this one "_s + unfinished);
-    else if (outcome == SocketOutcome::Failed)
+    else if (outcome == SocketOutcome::Failed && !isProbe)
         failedInFrame(connection, connection.socket.errorText());
     else if (outcome == SocketOutcome::TimedOut && reader.isInFrame())
         failedInFrame(connection,

@@ -3,6 +3,7 @@
 """Checks that a listener loses nothing when a connection closes, waits or is cut."""
 import pathlib
 import socket
+import struct
 import sys
 import threading
 import xml.etree.ElementTree as ET
@@ -91,6 +92,28 @@ def truncated_tls_is_an_error(box):
             end(client)
             client.makefile("rb").read()
     expect(outcomes(box, "in", 0), [("TRANSFORMED", 0), ("ERROR", 0)])
+
+
+@check
+def a_reset_is_logged_only_after_the_first_byte(box):
+    def reset(port, content):
+        with socket.create_connection(("127.0.0.1", port), 60) as connection:
+            connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            connection.sendall(content)
+
+    def log():
+        return (box.data / "millrace.log").read_text()
+
+    Authority(box.folder).issue("own").install(box.options.millrace, box.data)
+    secured = ET.fromstring(f"<pluginProperties>{tls_plugin('own')}</pluginProperties>")
+    files, ports = zip(listener(box, "plain"), listener(box, "tls", pluginProperties=secured))
+    box.serve(*files)
+    for name, port in zip(["plain", "tls"], ports):
+        reset(port, b"")
+        reset(port, b"\x0bThe start of a message")
+        until(lambda: f"Connection failure channel={name}" in log(), "the warning")
+    box.engine.stop()
+    expect(log().count("Connection failure"), 2)
 
 
 if __name__ == "__main__":
