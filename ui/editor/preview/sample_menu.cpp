@@ -110,9 +110,8 @@ void SampleMenu::fillStoredMenu()
                       QString text = tr("Message %1   %2")
                                          .arg(QString::number(message.messageId),
                                               shortTime(message.receivedDate));
-                      if (const QString type = message.metaData.value(u"TYPE"_s).toText();
-                          !type.isEmpty())
-                          text += u"   "_s + type;
+                      if (const Value type = message.metaData.value(u"TYPE"_s); !type.isNull())
+                          text += u"   "_s + type.toText();
                       m_stored->addAction(
                           text, this, [this, id = message.messageId] { Q_EMIT messageChosen(id); });
                   }
