@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/import_conflicts.h"
 
+#include "engine/channel_xml/workspace_xml.h"
+
 #include <QUuid>
 
 #include <algorithm>
@@ -86,6 +88,30 @@ ChannelNames namesIn(const std::vector<PreparedImport> &files)
     return names;
 }
 
+// Returns nothing if the file has anything else, which must not be lost.
+std::vector<CodeTemplate> onlyTemplatesIn(const PreparedImport &file)
+{
+    if (!file.channels.empty() || !file.xml.contains("<codeTemplate"))
+        return {};
+    const Result<PropertyTree> root = readElement(file.xml);
+    const Result<std::vector<CodeTemplate>> templates = readCodeTemplates(file.xml);
+    const bool hasNothingElse = root && templates
+        && (root->name == "codeTemplate" || root->children.size() == templates->size());
+    return hasNothingElse ? *templates : std::vector<CodeTemplate>();
+}
+
+QString unusedLibraryName(const QString &channel, const std::vector<CodeTemplateLibrary> &existing)
+{
+    const QString first = QStringLiteral("Imported with ") + channel;
+    QString name = first;
+    const auto isTaken = [&name](const CodeTemplateLibrary &library) {
+        return library.name.compare(name, Qt::CaseInsensitive) == 0;
+    };
+    for (int number = 2; std::ranges::any_of(existing, isTaken); ++number)
+        name = first + u' ' + QString::number(number);
+    return name;
+}
+
 } // namespace
 
 std::map<ChannelId, ChannelId> conflictingChannels(const std::vector<PreparedImport> &files,
@@ -140,6 +166,35 @@ void prepareCopies(std::vector<PreparedImport> &files, const ChannelNames &exist
                                  name.toUtf8()};
     }
     renumberFiles(files, channels, report);
+}
+
+// The library is a new one, so that the channels do not get the code of earlier imports.
+void prepareSingleTemplates(std::vector<PreparedImport> &files,
+                            const std::vector<CodeTemplateLibrary> &existing)
+{
+    const ChannelNames channels = namesIn(files);
+    if (channels.empty())
+        return;
+
+    CodeTemplateLibrary library;
+    library.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    library.name = unusedLibraryName(channels.begin()->second, existing);
+    for (const auto &[id, name] : channels)
+        library.enabledChannels.insert(id);
+
+    const std::vector<CodeTemplate> known = codeTemplatesOf(existing);
+    for (PreparedImport &file : files) {
+        const auto hasLibrary = [&](const CodeTemplate &code) {
+            const QByteArray element = "<id>" + code.id.toUtf8() + "</id>";
+            return std::ranges::count(known, code.id, &CodeTemplate::id) > 0
+                || std::ranges::any_of(files, [&](const PreparedImport &other) {
+                       return &other != &file && other.xml.contains(element);
+                   });
+        };
+        library.templates = onlyTemplatesIn(file);
+        if (!library.templates.empty() && std::ranges::none_of(library.templates, hasLibrary))
+            file.xml = writeProperties(writeCodeTemplateLibrary(library));
+    }
 }
 
 } // namespace millrace::authoring

@@ -33,4 +33,9 @@ using CopyNamer = std::function<QString(const QString &name,
 void prepareCopies(std::vector<PreparedImport> &files, const ChannelNames &existing,
                    const CopyNamer &copyName, QStringList &report);
 
+/// Puts the single code templates among `files` into a new library for the channels of those files.
+/// A file is left alone if one of the `existing` libraries, or another file, has a template of it.
+void prepareSingleTemplates(std::vector<PreparedImport> &files,
+                            const std::vector<CodeTemplateLibrary> &existing);
+
 } // namespace millrace::authoring

@@ -187,8 +187,8 @@ MainWindow::MainWindow(const EngineServices &services,
     m_dialogs = new ChannelDialogs(services, m_channels, m_commands, m_maker, m_documents,
                                    m_previews, m_notice, m_question, this);
     m_remedies = new RemedyDialogs(services, m_commands, m_documents, m_notice, m_question, this);
-    m_imports = new ImportDialogs(services.channels, m_channels, m_commands, m_documents,
-                                  *m_remedies, m_notice, m_importQuestion, this);
+    m_imports = new ImportDialogs(services.channels, services.configuration, m_channels, m_commands,
+                                  m_documents, *m_remedies, m_notice, m_importQuestion, this);
     connect(m_imports, &ImportDialogs::messageFileOpened, m_dialogs, &ChannelDialogs::offerToSend);
     auto *problems = m_bottom->findChild<ProblemsPanel *>();
     connect(problems, &ProblemsPanel::remedyRequested, m_remedies, &RemedyDialogs::applyRemedy);

@@ -156,23 +156,23 @@ QString numberedCopyName(const QString &name, const std::function<bool(const QSt
 // Applies --replace or --copy, and fails if one is needed. Parse errors are left for the import to
 // report.
 Result<void> resolveConflicts(const CommandLine &line, std::vector<File> &files,
-                              const ChannelService &service)
+                              const EngineServices &services)
 {
     authoring::ChannelNames existing;
-    for (const ChannelSnapshot &channel : service.snapshots())
+    for (const ChannelSnapshot &channel : services.channels.snapshots())
         existing.emplace(channel.id, channel.name);
     std::vector<authoring::PreparedImport> contents;
     for (const File &file : files)
         contents.push_back(file.content);
-    if (line.has(u"--replace"_s) || line.has(u"--copy"_s)) {
-        if (line.has(u"--copy"_s))
-            authoring::prepareCopies(contents, existing, numberedCopyName, files.front().notes);
-        else
-            authoring::prepareReplacements(contents, existing, files.front().notes);
-        for (size_t at = 0; at < files.size(); ++at)
-            files[at].content = contents[at];
+    authoring::prepareSingleTemplates(contents, services.configuration.codeTemplateLibraries());
+    if (line.has(u"--copy"_s))
+        authoring::prepareCopies(contents, existing, numberedCopyName, files.front().notes);
+    else if (line.has(u"--replace"_s))
+        authoring::prepareReplacements(contents, existing, files.front().notes);
+    for (size_t at = 0; at < files.size(); ++at)
+        files[at].content = contents[at];
+    if (line.has(u"--replace"_s) || line.has(u"--copy"_s))
         return {};
-    }
 
     const auto conflicts = authoring::conflictingChannels(contents, existing);
     for (const File &file : files) {
@@ -267,7 +267,7 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             ErrorCode::Invalid,
             u"nothing was imported, because this workspace is not isolated. Name a new folder with --data-dir"_s};
     }
-    if (const auto resolved = resolveConflicts(line, files, services.channels); !resolved)
+    if (const auto resolved = resolveConflicts(line, files, services); !resolved)
         return failed(resolved.error());
 
     std::vector<ChannelId> imported;

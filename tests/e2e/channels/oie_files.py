@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports each kind of file that OIE exports, in old and current formats."""
 import pathlib
+import re
 import sys
 import xml.etree.ElementTree as ET
 from xml.sax.saxutils import escape
@@ -268,6 +269,27 @@ def single_templates_are_reviewed(w):
     assert [e.text for e in exported(w, "lab").iter("code")] == ["var original;"]
     w.imports(changed, "--accept", "code-templates")
     assert exported(w, "lab").findtext(".//code").endswith("var changed;")
+
+
+@check
+def single_templates_serve_the_channels_of_their_import(w):
+    def code_of(name):
+        return "".join(element.text for element in exported(w, name).iter("code"))
+
+    w.imports(f"<list>{old_template('earlier', 'var earlier;')}</list>")
+    w.imports(channel("other", "var other;"))
+    files = w.files(
+        [
+            f"<list>{old_template('g', 'function g() {}')}</list>",
+            old_template("h", "function h() {}"),
+            channel("lab", "g(); h();"),
+        ]
+    )
+    w.run("import", *files)
+    expect(re.findall(r"function \w|earlier", code_of("lab")), ["function g", "function h"])
+    expect(code_of("other"), "")
+    w.run("import", "--replace", *files)
+    expect(len(list(exported(w, "lab").iter("codeTemplateLibrary"))), 1)
 
 
 @check

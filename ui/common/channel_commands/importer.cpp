@@ -37,14 +37,20 @@ FileKind fileKind(const QByteArray &content)
     return roots.contains(outline.nodes[1].name) ? FileKind::ChannelFile : FileKind::Message;
 }
 
-Importer::Importer(ChannelService &channelService, QWidget *window)
-    : m_channelService(channelService), m_window(window)
+Importer::Importer(ChannelService &channelService, const ConfigurationService &configurationService,
+                   QWidget *window)
+    : m_channelService(channelService), m_configurationService(configurationService),
+      m_window(window)
 {}
 
 void Importer::importFiles(const QStringList &fileNames)
 {
-    whenReady(this, QtConcurrent::run([fileNames, reader = m_readFolder] {
-                  return examined(fileNames, reader);
+    whenReady(this,
+              QtConcurrent::run([fileNames, reader = m_readFolder,
+                                 libraries = m_configurationService.codeTemplateLibraries()] {
+                  Import import = examined(fileNames, reader);
+                  authoring::prepareSingleTemplates(import.files, libraries);
+                  return import;
               }),
               [this](const Import &import) { confirmOrProceed(import); });
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/channel_service.h"
+#include "engine/api/configuration_service.h"
 #include "engine/authoring/export_file.h"
 #include "engine/authoring/import_conflicts.h"
 
@@ -42,8 +43,9 @@ public:
     };
 
     /// `window` is the parent of dialogs and must own this object, directly or indirectly.
-    /// `channelService` must outlive both.
-    Importer(ChannelService &channelService, QWidget *window);
+    /// The services must outlive both.
+    Importer(ChannelService &channelService, const ConfigurationService &configurationService,
+             QWidget *window);
 
     /// Lets importFiles() take folders too. The layouts of folders are not known to the UI.
     void setFolderReader(FolderReader reader) { m_readFolder = std::move(reader); }
@@ -81,6 +83,7 @@ private:
     std::vector<ChannelId> knownOf(const Import &import) const;
 
     ChannelService &m_channelService;
+    const ConfigurationService &m_configurationService;
     QWidget *m_window;
     FolderReader m_readFolder;
     Import m_waiting;

@@ -18,13 +18,15 @@
 
 namespace millrace::ui {
 
-ImportDialogs::ImportDialogs(ChannelService &channelService, ChannelList &channels,
-                             ChannelCommands &commands, ChannelDocuments &documents,
-                             RemedyDialogs &remedies, MessageBar *notice, MessageBar *question,
-                             QWidget *window)
+ImportDialogs::ImportDialogs(ChannelService &channelService,
+                             const ConfigurationService &configurationService,
+                             ChannelList &channels, ChannelCommands &commands,
+                             ChannelDocuments &documents, RemedyDialogs &remedies,
+                             MessageBar *notice, MessageBar *question, QWidget *window)
     : QObject(window), m_channelService(channelService), m_channels(channels), m_commands(commands),
-      m_documents(documents), m_remedies(remedies), m_importer(channelService, window),
-      m_notice(notice), m_question(question), m_window(window)
+      m_documents(documents), m_remedies(remedies),
+      m_importer(channelService, configurationService, window), m_notice(notice),
+      m_question(question), m_window(window)
 {
     connect(&m_importer, &Importer::known, this, &ImportDialogs::confirmReplace);
     connect(m_question, &MessageBar::dismissed, this, &ImportDialogs::cancelImport);

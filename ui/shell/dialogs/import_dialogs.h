@@ -22,9 +22,10 @@ class ImportDialogs : public QObject
 public:
     /// `question` must be used for nothing else, because dismissing it cancels the import. `window`
     /// is the parent of the dialogs. All arguments must outlive this object.
-    ImportDialogs(ChannelService &channelService, ChannelList &channels, ChannelCommands &commands,
-                  ChannelDocuments &documents, RemedyDialogs &remedies, MessageBar *notice,
-                  MessageBar *question, QWidget *window);
+    ImportDialogs(ChannelService &channelService, const ConfigurationService &configurationService,
+                  ChannelList &channels, ChannelCommands &commands, ChannelDocuments &documents,
+                  RemedyDialogs &remedies, MessageBar *notice, MessageBar *question,
+                  QWidget *window);
 
     /// Calls `proceed` if `files` are to be imported into this workspace.
     using ImportGuard =
