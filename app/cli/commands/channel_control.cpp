@@ -132,8 +132,9 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         if (attention.isHeld) {
             json.insert(u"held"_s, true);
             if (printsText(line))
-                printOut("This workspace was restored from a backup. Nothing runs until: millrace "
-                         "release\n");
+                printText(
+                    u"This workspace was restored from a backup. Nothing runs until: millrace "
+                    "release\n"_s);
         }
         const Result<FormerOutput> output = problem.isEmpty()
             ? awaitResult(services.endpoints.formerOutput())
@@ -144,7 +145,7 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
                 QJsonObject{{u"folders"_s, QJsonArray::fromStringList(output->folders)},
                             {u"channels"_s, QJsonArray::fromStringList(output->channelNames)}});
             if (printsText(line))
-                printOut(formerOutputText(*output).toUtf8() + '\n');
+                printText(formerOutputText(*output) + u'\n');
         }
     }
 

@@ -127,7 +127,7 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
     }
 
     if (!output.isEmpty())
-        printOut(output.toUtf8());
+        printText(output);
     return ExitCode::Done;
 }
 

@@ -11,6 +11,8 @@
 #include <QDateTime>
 #include <QJsonArray>
 
+#include <unistd.h>
+
 namespace millrace::commands {
 
 namespace {
@@ -33,10 +35,16 @@ void printSettingsText(const WorkspaceSettings &settings)
     qsizetype width = 0;
     for (const WorkspaceSetting &setting : workspaceSettingList())
         width = std::max(width, QString(setting.name).size());
+
+    // A long value continues in its column. It may have no spaces to break at.
+    const qsizetype room = std::max<qsizetype>(20, terminalColumns(STDOUT_FILENO) - width - 2);
     for (const WorkspaceSetting &setting : workspaceSettingList()) {
-        const QString text = QString(setting.name).leftJustified(width + 2)
-            + escapedForTerminal(setting.shownText(settings));
-        printOut(text.trimmed().toUtf8());
+        const QString value = escapedForTerminal(setting.shownText(settings));
+        printOut(QString(QString(setting.name).leftJustified(width + 2) + value.left(room))
+                     .trimmed()
+                     .toUtf8());
+        for (qsizetype at = room; at < value.size(); at += room)
+            printOut(QByteArray(width + 2, ' ') + value.mid(at, room).toUtf8());
     }
 }
 

@@ -20,9 +20,9 @@ ExitCode validateFhir(const CommandLine &line)
         }
         const std::vector<fhir::Problem> problems = fhir::validate(*content);
         for (const fhir::Problem &problem : problems)
-            printOut(printable(u"%1: %2"_s.arg(file, problem.sentence())).toUtf8());
+            printText(printable(u"%1: %2"_s.arg(file, problem.sentence())));
         if (problems.empty())
-            printOut(u"%1: valid; profiles and invariants were not checked"_s.arg(file).toUtf8());
+            printText(u"%1: valid; profiles and invariants were not checked"_s.arg(file));
         else
             code = ExitCode::Failed;
     }

@@ -64,7 +64,7 @@ QJsonObject folderStatusJson(const FolderStatus &status)
 
 void printFolderText(const FolderStatus &status)
 {
-    const auto print = [](const QString &text) { printOut(escapedForTerminal(text).toUtf8()); };
+    const auto print = [](const QString &text) { printText(escapedForTerminal(text)); };
     if (status.folder.isEmpty())
         return print(u"No folder is linked."_s);
     print(u"Linked to %1, which is %2."_s.arg(

@@ -26,7 +26,7 @@ struct OieCall
 // The texts come from a server or a channel, so they must not control the terminal.
 void printOieLine(const QString &text)
 {
-    printOut(escapedForTerminal(text).toUtf8());
+    printText(escapedForTerminal(text));
 }
 
 void printOieWarnings(const QStringList &warnings)

@@ -217,9 +217,8 @@ void printVariationProblem(const CommandLine &line, const QString &file, const Q
     const QString severity = problem.isFailure() ? u"error"_s : u"warning"_s;
 
     if (printsText(line)) {
-        printOut(escapedForTerminal(u"%1, %2: %3: %4: %5"_s.arg(file, variation, severity, where,
-                                                                problemTextWithCode(problem)))
-                     .toUtf8());
+        printText(escapedForTerminal(u"%1, %2: %3: %4: %5"_s.arg(file, variation, severity, where,
+                                                                 problemTextWithCode(problem))));
         return;
     }
     printJsonLine(QJsonObject{{u"file"_s, file},

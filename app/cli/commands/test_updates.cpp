@@ -71,7 +71,7 @@ void printAssumptions(const QStringList &assumptions)
 {
     constexpr qsizetype maxLines = 40;
     for (const QString &sentence : assumptions.mid(0, maxLines))
-        printOut(printable(u"  "_s + sentence).toUtf8());
+        printText(printable(u"  "_s + sentence));
     if (assumptions.size() > maxLines)
         printOut(u"  and %1 more"_s.arg(assumptions.size() - maxLines).toUtf8());
 }
@@ -119,15 +119,14 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
     test.expected = recording.results;
     test.calls = recording.calls;
     printRecordingNotice(test.calls);
-    printOut(printable(u"RECORDED %1: %2"_s.arg(setup.channel.name, test.name)).toUtf8());
+    printText(printable(u"RECORDED %1: %2"_s.arg(setup.channel.name, test.name)));
     for (auto part = test.expected.cbegin(); part != test.expected.cend(); ++part) {
         if (part.key().endsWith(u"/status"))
             printOut("  " + part.key().toUtf8() + ": " + part.value());
     }
 
-    printOut(
-        printable(u"  The clock stands at %1, in the zone %2."_s.arg(test.clock, test.timeZone))
-            .toUtf8());
+    printText(
+        printable(u"  The clock stands at %1, in the zone %2."_s.arg(test.clock, test.timeZone)));
     printAssumptions(recording.assumptions);
     addIgnoreRules(test, recording.proposedRules);
     if (line.has(u"--input"_s) && !line.has(u"--deidentify"_s)) {
@@ -171,14 +170,14 @@ Result<void> saveTests(EngineAccess &engine, const OpenedWorkspace &workspace,
     if (std::optional<ProjectFolder> project = workspace.project) {
         for (const auto &[channel, test] : updates) {
             ASSIGN_OR_RETURN(const QString folder, project->saveTest(channel, test));
-            printOut(printable(u"Saved "_s + folder).toUtf8());
+            printText(printable(u"Saved "_s + folder));
         }
         return {};
     }
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
     for (const auto &[channel, test] : updates) {
         RETURN_IF_ERROR(awaitResult(services.tests.saveTest(channel, test, Unconditional())));
-        printOut(printable(u"Saved \"%1\" in the workspace"_s.arg(test.name)).toUtf8());
+        printText(printable(u"Saved \"%1\" in the workspace"_s.arg(test.name)));
     }
     return awaitResult(services.folder.synchronize());
 }

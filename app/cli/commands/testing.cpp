@@ -55,7 +55,7 @@ void addAndPrint(ChannelOutcomes &outcomes, const QString &name, const TestOutco
     QStringList lines = failureLines(outcome) + notes;
     lines.prepend(
         u"%1 %2: %3"_s.arg(outcome.passed() ? u"PASS"_s : u"FAIL"_s, outcomes.channel, name));
-    printOut(lines.join(u"\n  "_s).toUtf8());
+    printText(lines.join(u"\n  "_s));
     outcomes.tests.emplace_back(name, outcome);
 }
 
@@ -148,7 +148,7 @@ Result<ChannelOutcomes> runAndPrintTests(const CommandLine &line, const OpenedWo
                 LogLevel::Warning);
         if (line.has(u"--accept"_s) && canBeAccepted(outcome)) {
             const QString title = u"ACCEPTED %1: %2"_s.arg(outcomes.channel, test.name);
-            printOut((QStringList(title) + failureLines(outcome)).join(u"\n  "_s).toUtf8());
+            printText((QStringList(title) + failureLines(outcome)).join(u"\n  "_s));
             ASSIGN_OR_RETURN(const ChannelTest accepted,
                              acceptedTest(workspace.services, setup, test, outcome));
             updates.push_back({setup.channel.id, accepted});
@@ -390,7 +390,7 @@ Result<ExitCode> checkChannels(const CommandLine &line, EngineAccess &engine)
     for (const FoundProblem &found : problems) {
         errors += found.isError ? 1 : 0;
         if (printsText(line))
-            printOut(found.text().toUtf8());
+            printText(found.text());
         else
             printJsonLine(found.toJson());
     }
@@ -447,7 +447,7 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
     const ReplayVerdict verdict = verdictOn(*report, *channel);
-    printOut(historyText(*report, verdict).toUtf8());
+    printText(historyText(*report, verdict));
     if (report->checked == 0)
         return failed({ErrorCode::NotFound,
                        report->unchecked.empty()

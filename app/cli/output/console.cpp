@@ -34,6 +34,14 @@ bool writeToStream(std::FILE *stream, QByteArray bytes)
     return std::fwrite(bytes.constData(), 1, size_t(bytes.size()), stream) == size_t(bytes.size());
 }
 
+// Escapes first, because that makes lines longer.
+QByteArray fittedTo(int descriptor, const QString &text)
+{
+    if (!::isatty(descriptor))
+        return text.toUtf8();
+    return wrappedForTerminal(escapedLinesForTerminal(text), terminalColumns(descriptor)).toUtf8();
+}
+
 } // namespace
 
 void printOut(const QByteArray &text)
@@ -43,10 +51,15 @@ void printOut(const QByteArray &text)
     std::fflush(stdout);
 }
 
+void printText(const QString &text)
+{
+    printOut(fittedTo(STDOUT_FILENO, text));
+}
+
 void printSuccess(const QString &text)
 {
     if (::isatty(STDOUT_FILENO))
-        printOut(escapedForTerminal(text).toUtf8());
+        printText(escapedForTerminal(text));
 }
 
 QString withCount(qint64 count, QString text)
@@ -86,7 +99,7 @@ void printRecord(const CommandLine &line, const QJsonObject &record, JsonPrinter
                  const RecordLayout &layout)
 {
     if (printsText(line))
-        printOut(recordLines(record, layout).join(u'\n').toUtf8());
+        printOut(recordLines(record, layout, terminalColumns(STDOUT_FILENO)).join(u'\n').toUtf8());
     else
         jsonPrinter(record);
 }
@@ -111,7 +124,7 @@ Result<void> writeOut(const QByteArray &bytes)
 
 void printError(const QString &text, LogLevel level)
 {
-    QByteArray bytes = "millrace: " + text.toUtf8();
+    QByteArray bytes = fittedTo(STDERR_FILENO, u"millrace: "_s + text);
     if (Log::format() == Log::Format::Json) {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         bytes = Log::toJson({0, now, level, u"app"_s, ThreadName::current(), text, {}});

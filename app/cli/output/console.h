@@ -19,6 +19,8 @@ namespace millrace::commands {
 
 /// Writes `text` and a newline to stdout, and flushes.
 void printOut(const QByteArray &text);
+/// Like printOut(), for sentences. A terminal gets them wrapped to its width.
+void printText(const QString &text);
 /// Prints a line that says what a command has done, but only if stdout is a terminal.
 void printSuccess(const QString &text);
 /// Returns `count` and the English `noun`, in its regular plural unless the count is 1.

@@ -8,13 +8,16 @@
 #include <QJsonArray>
 #include <QRegularExpression>
 
+#include <limits>
+
 namespace millrace::commands {
 
 namespace {
 
 enum class RecordPart { Own, UserData };
 
-QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part);
+QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part,
+                       int width);
 
 // Turns "channelId" into "Channel ID".
 QString labelOfKey(QString key)
@@ -94,7 +97,8 @@ MemberFormat formatOfMember(const QString &key, const RecordLayout &layout)
     return declared == layout.end() ? MemberFormat::Plain : declared->second;
 }
 
-QStringList objectLines(const QJsonObject &object, const RecordLayout &layout, RecordPart part)
+QStringList objectLines(const QJsonObject &object, const RecordLayout &layout, RecordPart part,
+                        int width)
 {
     const bool isOwn = part == RecordPart::Own;
     QStringList lines;
@@ -102,9 +106,11 @@ QStringList objectLines(const QJsonObject &object, const RecordLayout &layout, R
         const MemberFormat format = isOwn ? formatOfMember(key, layout) : MemberFormat::UserData;
         const QJsonValue value = valueForReader(object[key], format);
         const QStringList inner = valueLines(
-            value, layout, format == MemberFormat::UserData ? RecordPart::UserData : part);
+            value, layout, format == MemberFormat::UserData ? RecordPart::UserData : part,
+            format == MemberFormat::Content ? std::numeric_limits<int>::max() : width - 2);
         const QString label = escapedForTerminal(isOwn ? labelOfKey(key) : key) + u':';
-        if (inner.size() == 1 && !value.isObject() && !value.isArray())
+        const bool isSingle = inner.size() == 1 && !value.isObject() && !value.isArray();
+        if (isSingle && displayWidth(label) + 1 + displayWidth(inner.first()) <= width)
             lines << label + u' ' + inner.first();
         else if (!inner.isEmpty())
             lines << label << indentedLines(inner);
@@ -112,21 +118,22 @@ QStringList objectLines(const QJsonObject &object, const RecordLayout &layout, R
     return lines;
 }
 
-QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part)
+QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, RecordPart part,
+                       int width)
 {
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     // That a variable is set but empty can be just what the user is looking for.
     if (part == RecordPart::UserData && (value.isNull() || value == u""_s || isEmptyArray(value)))
         return {value.isNull() ? u"(null)"_s : u"(empty)"_s};
     if (value.isObject())
-        return objectLines(value.toObject(), layout, part);
+        return objectLines(value.toObject(), layout, part, width);
     if (value.isBool() && part == RecordPart::Own)
         return {value.toBool() ? u"yes"_s : u"no"_s};
 
     QStringList lines;
     if (value.isArray()) {
         for (const QJsonValue &item : value.toArray()) {
-            QStringList inner = indentedLines(valueLines(item, layout, part));
+            QStringList inner = indentedLines(valueLines(item, layout, part, width - 2));
             if (!inner.isEmpty())
                 inner.first()[0] = u'-';
             lines << inner;
@@ -134,8 +141,10 @@ QStringList valueLines(const QJsonValue &value, const RecordLayout &layout, Reco
         return lines;
     }
 
-    for (const QString &line : value.toVariant().toString().split(lineEnd))
-        lines << escapedForTerminal(line);
+    for (const QString &line : value.toVariant().toString().split(lineEnd)) {
+        const QString text = escapedForTerminal(line);
+        lines << (part == RecordPart::Own ? wrappedForTerminal(text, width) : text).split(u'\n');
+    }
     if (lines.last().isEmpty())
         lines.removeLast();
     return lines;
@@ -181,9 +190,9 @@ bool isEmptyArray(const QJsonValue &value)
     return value.isArray() && value.toArray().isEmpty();
 }
 
-QStringList recordLines(const QJsonObject &record, const RecordLayout &layout)
+QStringList recordLines(const QJsonObject &record, const RecordLayout &layout, int width)
 {
-    const QStringList lines = objectLines(record, layout, RecordPart::Own);
+    const QStringList lines = objectLines(record, layout, RecordPart::Own, width);
     return lines.isEmpty() ? QStringList(u"(none)"_s) : lines;
 }
 

@@ -13,7 +13,8 @@ namespace millrace::commands {
 
 /// Returns a line such as "Freed bytes: 4096" for each value, with nested ones indented. A message
 /// of messageToJson() lists its stages in their order.
-QStringList recordLines(const QJsonObject &record, const RecordLayout &layout);
+/// Values are wrapped to `width`, except for content and other data of the user.
+QStringList recordLines(const QJsonObject &record, const RecordLayout &layout, int width);
 
 /// Returns the messages of traceJson(), each indented below the connector that has sent it.
 QStringList traceLines(const QJsonObject &trace);

@@ -23,7 +23,7 @@ struct CommandTables
 };
 
 // The first entry that matches applies. Only the last column is shortened to fit the terminal, so
-// the longest text belongs there.
+// the longest text belongs there. If the others do not fit, those at the right go below their row.
 const std::vector<CommandTables> &commandTables()
 {
     using enum TableColumn::Kind;

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 
+#include <QRegularExpression>
+
 #include <cwchar>
 #include <sys/ioctl.h>
 
@@ -22,7 +24,39 @@ int characterWidth(uint character)
     return width < 0 ? 1 : width; // Unknown in this locale.
 }
 
+QString wrappedLine(const QString &line, int width)
+{
+    // Captures the spaces and the next word. A command counts as one: it is in quotes, or it begins
+    // the line or follows a colon, and then takes the rest.
+    static const QRegularExpression word(
+        uR"((\s*)("millrace [^"]*"\S*|(?:(?<=: )|(?<=^\s\s)|(?<=^\s{4}))millrace .*|\S+))"_s);
+    if (displayWidth(line) <= width)
+        return line;
+
+    QStringList lines;
+    QString indent;
+    for (const QRegularExpressionMatch &match : word.globalMatch(line)) {
+        if (lines.isEmpty()) {
+            lines << match.captured();
+            indent = match.captured(1) + u"  "_s;
+        } else if (displayWidth(lines.last()) + displayWidth(match.captured()) <= width) {
+            lines.last() += match.captured();
+        } else {
+            lines << indent + match.captured(2);
+        }
+    }
+    return lines.join(u'\n');
+}
+
 } // namespace
+
+QString wrappedForTerminal(const QString &text, int width)
+{
+    QStringList lines = text.split(u'\n');
+    for (QString &line : lines)
+        line = wrappedLine(line, width);
+    return lines.join(u'\n');
+}
 
 int displayWidth(QStringView text)
 {

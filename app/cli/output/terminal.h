@@ -14,6 +14,9 @@ int terminalColumns(int descriptor);
 int displayWidth(QStringView text);
 /// Returns `text`, shortened to `width` columns with "..." if it takes more.
 QString elided(QString text, int width);
+/// Breaks the lines of `text` between words, so that they fit into `width` columns. Continued lines
+/// are indented. A longer word stays whole, and so does a command that is there to be copied.
+QString wrappedForTerminal(const QString &text, int width);
 /// Replaces the characters that could control a terminal, hide text or change its direction with
 /// their escape sequences in JSON. Backslashes stay as they are.
 QString escapedForTerminal(QStringView text);

@@ -14,8 +14,9 @@ namespace millrace::commands {
 namespace {
 
 constexpr int maxInnerColumnWidth = 64;
-constexpr int minLastColumnWidth = 12;
-constexpr int overflowingColumnWidth = 40; // For a last column that cannot fit anyway.
+constexpr int minLastColumnWidth = 16;
+constexpr int columnGap = 2;
+constexpr int maxLinesOfMovedCell = 3;
 constexpr qsizetype maxCellLength = 1000; // More than any terminal shows.
 
 QJsonValue valueAtPath(QJsonValue value, const char *path)
@@ -111,11 +112,12 @@ QStringList TextTable::takeLines(int width)
             }
         }
     }
+    m_fitting = fittingColumns(width);
     QStringList lines;
     if (m_widths != before)
         lines << line(headings, width);
     for (const QStringList &row : std::exchange(m_rows, {})) {
-        lines << line(row, width);
+        lines << line(row, width) << linesBelow(row, width);
         for (size_t column = 0; column < m_widths.size(); ++column) {
             if (m_layout->columns[column].kind == TableColumn::Note)
                 lines << noteLines(row[qsizetype(column)], width);
@@ -124,23 +126,57 @@ QStringList TextTable::takeLines(int width)
     return lines;
 }
 
-QString TextTable::line(const QStringList &cells, int width) const
+size_t TextTable::fittingColumns(int width) const
 {
-    size_t end = m_widths.size();
-    while (end > 0 && m_widths[end - 1] == 0)
-        --end;
-    QString text;
-    for (size_t column = 0; column < end; ++column) {
+    size_t fitting = 0;
+    int used = 0;
+    for (size_t column = 0; column < m_widths.size(); ++column) {
         if (m_widths[column] == 0)
             continue;
-        const int rest = width - displayWidth(text);
-        const int lastWidth = rest >= minLastColumnWidth ? rest : overflowingColumnWidth;
-        const int limit = column + 1 == end ? lastWidth : m_widths[column];
+        // Only the text of the layout's last column may be shortened.
+        const bool mayShorten = column + 1 == m_widths.size()
+            && m_layout->columns[column].kind == TableColumn::Text;
+        const int needed = mayShorten ? std::min(m_widths[column], minLastColumnWidth)
+                                      : m_widths[column];
+        if (fitting > 0 && used + needed > width)
+            break;
+        used += m_widths[column] + columnGap;
+        fitting = column + 1;
+    }
+    return fitting;
+}
+
+// Returns lines such as "Last: 2026-11-30 08:00:00  Error: ..." for the columns that do not fit.
+QStringList TextTable::linesBelow(const QStringList &cells, int width) const
+{
+    QStringList lines;
+    for (size_t column = m_fitting; column < m_widths.size(); ++column) {
+        const QString &cell = cells[qsizetype(column)];
+        if (m_widths[column] == 0 || cell.isEmpty())
+            continue;
+        const QString heading = QString::fromLatin1(m_layout->columns[column].heading);
+        const QString text = heading + u": "_s + elided(cell, maxLinesOfMovedCell * width);
+        if (!lines.isEmpty()
+            && displayWidth(lines.last()) + columnGap + displayWidth(text) <= width)
+            lines.last() += QString(columnGap, u' ') + text;
+        else
+            lines << noteLines(text, width);
+    }
+    return lines;
+}
+
+QString TextTable::line(const QStringList &cells, int width) const
+{
+    QString text;
+    for (size_t column = 0; column < m_fitting; ++column) {
+        if (m_widths[column] == 0)
+            continue;
+        const int limit = column + 1 == m_fitting ? width - displayWidth(text) : m_widths[column];
         const QString cell = elided(cells[qsizetype(column)], limit);
         const QString padding(std::max(0, m_widths[column] - displayWidth(cell)), u' ');
         const bool isNumber = m_layout->columns[column].kind == TableColumn::Number;
         text += (isNumber ? padding : QString()) + cell + (isNumber ? QString() : padding);
-        text += u"  "_s;
+        text += QString(columnGap, u' ');
     }
     while (text.endsWith(u' '))
         text.chop(1);
