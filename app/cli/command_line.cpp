@@ -167,6 +167,7 @@ private:
                       Operands operands) override;
     QString selectedCommand() const;
     QString firstSteps() const;
+    Result<void> takeChannelOperands(CommandLine &line) const;
     Result<void> checkRequirements(const CommandLine &line) const;
 
     CLI::App m_app{"Runs Open Integration Engine channels. Without a command, opens the UI.",
@@ -262,10 +263,8 @@ Result<CommandLine> CommandParser::parse(const QStringList &arguments)
     Result<void> state = collectArguments(m_app, line);
     if (state && !line.command.isEmpty()) {
         state = collectArguments(*m_commands.at(line.command).app, line);
-        // These commands have no other operands, so `deploy ADT` can only mean a channel.
-        if (const Definition &command = m_commands.at(line.command); !line.files.isEmpty()
-            && command.operands.max == 0 && !command.details.alternatives.isEmpty())
-            line.options[u"--channel"_s] += std::exchange(line.files, {});
+        if (state)
+            state = takeChannelOperands(line);
         if (state)
             state = checkRequirements(line);
     }
@@ -274,6 +273,30 @@ Result<CommandLine> CommandParser::parse(const QStringList &arguments)
     if (line.has(u"--version"_s))
         line.command = u"version"_s;
     return line;
+}
+
+// If a command has no other operands, `messages ADT` can only mean `messages --channel ADT`.
+Result<void> CommandParser::takeChannelOperands(CommandLine &line) const
+{
+    const Definition &command = m_commands.at(line.command);
+    const CLI::Option *channel = command.app->get_option_no_throw("--channel");
+    if (!channel || command.operands.max > 0 || line.files.isEmpty())
+        return {};
+
+    QStringList &names = line.options[u"--channel"_s];
+    names += std::exchange(line.files, {});
+    if (names.size() > 1 && !channel->get_description().ends_with("(repeatable)")) {
+        return usageError(
+            u"%1 takes one channel, so \"%2\" is one argument too many. Put a name with spaces in quotes"_s
+                .arg(line.command, names[1]));
+    }
+    for (const CLI::Option *other : channel->get_excludes()) {
+        if (other->count() > 0) {
+            return usageError(u"%1 takes either a channel or %2"_s.arg(
+                line.command, QString::fromStdString(other->get_name())));
+        }
+    }
+    return {};
 }
 
 Result<void> CommandParser::checkRequirements(const CommandLine &line) const
@@ -292,8 +315,11 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
     }
 
     if (line.files.size() > operands.max) {
-        return usageError(
-            u"%1: \"%2\" is one argument too many"_s.arg(line.command, line.files[operands.max]));
+        const bool lacksChannel = app->get_option_no_throw("--channel")
+            && !line.has(u"--channel"_s);
+        return usageError(u"%1: \"%2\" is one argument too many%3"_s.arg(
+            line.command, line.files[operands.max],
+            lacksChannel ? u"; name the channel with --channel NAME"_s : QString()));
     }
 
     const CLI::Option *channel = app->get_option_no_throw("--channel");
@@ -340,6 +366,9 @@ QString CommandParser::help(const QString &command) const
 {
     const Definition *definition = find(command);
     QString text = QString::fromStdString((definition ? *definition->app : m_app).help()).trimmed();
+    if (definition && definition->operands.max == 0
+        && definition->app->get_option_no_throw("--channel"))
+        text += u"\n\nA channel can also be named without --channel."_s;
     text = wrappedHelp(text);
 
     // An example stays on one line, so that it can be copied.
@@ -509,6 +538,13 @@ QString suggestionFor(const QString &typed, const QStringList &names)
         nearest.isEmpty() && typed.size() >= shortestPart && longer.size() == 1)
         nearest = longer.first();
     return nearest.isEmpty() ? QString() : u"; did you mean \"%1\"?"_s.arg(nearest);
+}
+
+QString suggestionOrList(const QString &typed, const QStringList &names,
+                         const QString &listingCommand)
+{
+    const QString suggestion = suggestionFor(typed, names);
+    return suggestion.isEmpty() ? u"; see \"millrace %1\""_s.arg(listingCommand) : suggestion;
 }
 
 } // namespace millrace

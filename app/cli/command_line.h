@@ -71,5 +71,8 @@ QStringList choicesOf(const QString &command, const QString &option);
 
 /// Returns `; did you mean "NAME"?` with the nearest of `names`, or nothing if none is near.
 QString suggestionFor(const QString &typed, const QStringList &names);
+/// Like suggestionFor(), but if none is near, says that `listingCommand` lists the names.
+QString suggestionOrList(const QString &typed, const QStringList &names,
+                         const QString &listingCommand);
 
 } // namespace millrace

@@ -156,6 +156,10 @@ void TestCommandLine::refuses_data()
     QTest::newRow("local command with ssh") << "--ssh host compact" << "--ssh";
     QTest::newRow("key file with ssh") << "status --ssh host --key-file k" << "--key-file";
     QTest::newRow("no channel") << "start" << "--channel";
+    QTest::newRow("two channels") << "delete-messages --channel A 5 --all"
+                                  << "\"5\" is one argument";
+    QTest::newRow("a channel and all") << "export A --all" << "--all";
+    QTest::newRow("a channel beside a file") << "send A x" << "--channel";
     QTest::newRow("no file") << "send --channel A" << "file";
     QTest::newRow("two files") << "send --channel A x y" << "y";
 }

@@ -146,10 +146,14 @@ Result<ChannelId> namedChannel(ChannelService &channelService, const QString &na
     if (!id.isEmpty())
         return id;
     QStringList names;
-    for (const ChannelSnapshot &channel : channelService.snapshots())
+    for (const ChannelSnapshot &channel : channelService.snapshots()) {
+        if (channel.id == name)
+            return channel.id;
         names << channel.name;
+    }
     return Error{ErrorCode::NotFound,
-                 u"there is no channel named \"%1\"%2"_s.arg(name, suggestionFor(name, names))};
+                 u"there is no channel named \"%1\"%2"_s.arg(
+                     name, suggestionOrList(name, names, u"channels"_s))};
 }
 
 Result<QString> enginePath(const CommandLine &line, const QString &path)

@@ -69,7 +69,8 @@ Result<std::unique_ptr<Engine>> openEngine(const EngineOptions &options);
 /// Returns the options that locate the workspace, its database and its key.
 /// Fails like checkDefaultFolderOwner().
 Result<EngineOptions> workspaceOptions(const CommandLine &line);
-/// Returns the ID of the channel called `name`. Fails with NotFound.
+/// Returns the ID of the channel that has `name` as its name, or else as its ID. Fails with
+/// NotFound.
 Result<ChannelId> namedChannel(ChannelService &channelService, const QString &name);
 /// Makes a path absolute for the engine, which has another working directory. With `--ssh`, fails
 /// with Invalid if it is relative.

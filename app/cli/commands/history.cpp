@@ -124,7 +124,7 @@ Result<HistorySubject> namedSubject(const std::vector<HistoryEntry> &entries,
         : u"more than one deleted %1 was named \"%2\"; give its ID instead"_s;
     return Error{ErrorCode::NotFound,
                  text.arg(historyKindNames()[int(kind)], name)
-                     + (deleted.empty() ? suggestionFor(name, names) : QString())};
+                     + (deleted.empty() ? suggestionOrList(name, names, u"history"_s) : QString())};
 }
 
 QJsonObject revisionJson(const Revision &revision)

@@ -18,8 +18,9 @@ Result<T> namedCollection(const std::vector<T> &all, const QString &kind, const 
             return each;
         names << each.name;
     }
-    return Error{ErrorCode::NotFound,
-                 u"there is no %1 \"%2\"%3"_s.arg(kind, name, suggestionFor(name, names))};
+    return Error{
+        ErrorCode::NotFound,
+        u"there is no %1 \"%2\"%3"_s.arg(kind, name, suggestionOrList(name, names, u"channels"_s))};
 }
 
 } // namespace
