@@ -50,6 +50,15 @@ Result<EngineServices> unlessLeavingIsolation(const EngineServices &services,
     return services;
 }
 
+// A running engine has the key that this process lacks. But it must not hand that out, and calls
+// that really happen must have this process's files and environment.
+bool mayBorrowKey(const CommandLine &line, const Error &error)
+{
+    return error.message.contains(u"--key-file") && !line.has(u"--key-file"_s)
+        && line.command != u"export-key" && !line.has(u"--allow"_s)
+        && !line.has(u"--record-calls"_s);
+}
+
 } // namespace
 
 Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscription,
@@ -91,7 +100,14 @@ Result<EngineServices> EngineAccess::open(Need need, rpc::Subscription subscript
         return awaitResult(remote->services().monitor.recordEvent(event.name, event.attributes));
     };
 
-    ASSIGN_OR_RETURN(m_local, openEngine(options));
+    Result<std::unique_ptr<Engine>> opened = openEngine(options);
+    if (!opened && need == Need::Read && mayBorrowKey(m_line, opened.error())) {
+        if (auto attached = attachOnce(m_line, subscription, channelNames)) {
+            m_remote = std::move(*attached);
+            return unlessLeavingIsolation(m_remote->services(), m_line);
+        }
+    }
+    ASSIGN_OR_RETURN(m_local, std::move(opened));
     return unlessLeavingIsolation(m_local->services(), m_line);
 }
 

@@ -16,7 +16,9 @@ namespace millrace::commands {
 
 /// What a command requires of the services. With `--ssh`, they are always a running engine's.
 enum class Need {
-    Read, ///< Reads the workspace directly, so that long jobs do not burden a running engine.
+    /// Reads the workspace directly, so that long jobs do not burden a running engine. It uses that
+    /// engine only for lack of the key.
+    Read,
     Inspect, ///< Uses the running engine, or else reads the workspace.
     Write, ///< Uses the running engine, or else locks the workspace and sends nothing.
     Create, ///< Like Write, but creates the workspace if there is none.
