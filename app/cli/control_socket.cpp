@@ -10,6 +10,8 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <dirent.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <thread>
 #include <unistd.h>
@@ -26,7 +28,38 @@ bool isPrivateFolder(const QByteArray &path)
         && info.st_uid == ::getuid() && (info.st_mode & 077) == 0;
 }
 
+std::shared_ptr<DIR> openFolderToLock(const QString &path)
+{
+    DIR *folder = ::opendir(QFile::encodeName(path).constData());
+    return folder ? std::shared_ptr<DIR>(folder, ::closedir) : nullptr;
+}
+
+struct flock lockOfType(short type)
+{
+    struct flock lock = {};
+    lock.l_type = type;
+    return lock;
+}
+
+bool hasStandby(const QString &dataDir)
+{
+    const std::shared_ptr<DIR> folder = openFolderToLock(dataDir);
+    struct flock lock = lockOfType(F_WRLCK);
+    return folder && ::fcntl(::dirfd(folder.get()), F_OFD_GETLK, &lock) == 0
+        && lock.l_type != F_UNLCK;
+}
+
 } // namespace
+
+// A lock on the folder itself leaves nothing behind after a crash, and keeps nobody out.
+std::shared_ptr<void> markStandby(const QString &dataDir)
+{
+    std::shared_ptr<DIR> folder = openFolderToLock(dataDir);
+    struct flock lock = lockOfType(F_RDLCK);
+    if (folder)
+        ::fcntl(::dirfd(folder.get()), F_OFD_SETLK, &lock);
+    return folder;
+}
 
 QString controlSocketFolder()
 {
@@ -76,6 +109,11 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
             "another container, run the command there, as with \"docker exec\""_s.arg(dataDir)};
     }
 
+    if (hasStandby(dataDir)) {
+        return Error{ErrorCode::Stopped,
+                     u"a standby is waiting on %1. Run the command on the machine of the active "
+                     "engine, or with --ssh HOST"_s.arg(dataDir)};
+    }
     return Error{ErrorCode::Stopped, u"no engine is running on %1"_s.arg(dataDir)};
 }
 

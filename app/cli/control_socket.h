@@ -26,4 +26,7 @@ QString controlSocketPath(const QString &folder, const QString &dataDir);
 /// which can take three seconds. Thread-safe.
 Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir);
 
+/// Makes connectToEngine() say that a standby waits on `dataDir`, as long as the result exists.
+std::shared_ptr<void> markStandby(const QString &dataDir);
+
 } // namespace millrace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/failover.h"
 
+#include "app/cli/control_socket.h"
 #include "app/cli/output/console.h"
 #include "app/server/engine_process.h"
 #include "app/server/service_notifier.h"
@@ -48,9 +49,11 @@ Result<std::unique_ptr<Engine>> openAsStandby(EngineOptions options, const Engin
 {
     options.start = EngineOptions::Start::Takeover;
     bool isAnnounced = false;
+    std::shared_ptr<void> mark;
     const auto announce = [&] {
         if (std::exchange(isAnnounced, true))
             return;
+        mark = markStandby(options.dataDir);
         Log::toFile(options.dataDir);
         Log::info("app", u"Standing by"_s);
         notifier.reportReady("Standing by");

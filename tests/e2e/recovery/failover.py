@@ -281,6 +281,8 @@ class Site:
         if fault != "isolate":
             new.serve("--standby")
             new.wait_for("standby")
+            code, output = new.run("status")
+            assert code == 5 and "a standby is waiting" in output, output
             until(old.has_standby, "the status with a standby")
         self.luck.is_down = with_backlog
         # Unless it is killed or isolated, the engine needs a beat to learn of the standby.
