@@ -4,6 +4,7 @@
 #include "app/cli/message_json.h"
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
+#include "engine/model/errors/error_wording.h"
 
 #include <algorithm>
 
@@ -80,7 +81,7 @@ QString workPhrase(const ChannelWork &work, const QString &connector)
     return u"%1 to be sent by \"%2\""_s.arg(message, connector);
 }
 
-QString attentionReason(const AttentionItem &item)
+QString attentionReason(const AttentionItem &item, Audience audience)
 {
     if (item.kind == AttentionItem::Kind::Silence)
         return u"No message within the limit of %1 min"_s.arg(item.limitMinutes);
@@ -100,16 +101,26 @@ QString attentionReason(const AttentionItem &item)
         return item.reason;
     if (const QString category = errorCategory(item.reason); !category.isEmpty())
         return category;
-    // A source that cannot poll, listen or connect gives its reason without a category.
-    return item.metaDataId == sourceMetaDataId ? u"Source error"_s : u"Processing error"_s;
+    if (item.metaDataId != sourceMetaDataId)
+        return u"Processing error"_s;
+
+    // A source that cannot poll, listen or connect gives its reason without a category. The name
+    // of a file may identify a patient, so only the system's own words are kept.
+    const QString cause = item.reason.section(u": "_s, -1);
+    const auto fixed = fixedWordingIn(cause);
+    if (audience == Audience::Script || fixed.isEmpty())
+        return u"Source error"_s;
+    const bool isFolder = item.reason.contains(u"cannot list ");
+    return (isFolder ? u"The source cannot read its folder: "_s : u"Source error: "_s)
+        + cause.first(fixed.first().second);
 }
 
 // Leaves out what does not apply to the kind.
-QJsonObject attentionItemJson(const AttentionItem &item)
+QJsonObject attentionItemJson(const AttentionItem &item, Audience audience)
 {
     QJsonObject json{{u"kind"_s, attentionKindName(item.kind)},
                      {u"name"_s, item.name},
-                     {u"reason"_s, attentionReason(item)},
+                     {u"reason"_s, attentionReason(item, audience)},
                      {u"since"_s, timestampToJson(item.since)}};
     const auto add = [&json](bool applies, const char *key, const QJsonValue &value) {
         if (applies)
@@ -219,12 +230,13 @@ QJsonArray activitiesJson(const std::vector<ThreadActivity> &activities,
     return rows;
 }
 
-QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels)
+QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels,
+                          Audience audience)
 {
     const UndeliveredWork &work = attention.work;
     QJsonArray items;
     for (const AttentionItem &item : attention.items)
-        items.append(attentionItemJson(item));
+        items.append(attentionItemJson(item, audience));
     QJsonArray rows;
     for (const ChannelSnapshot &channel : channels) {
         const auto found = std::ranges::find(work.channels, channel.id,

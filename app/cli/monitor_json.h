@@ -30,8 +30,11 @@ QJsonArray activitiesJson(const std::vector<ThreadActivity> &activities,
                           const std::vector<ChannelSnapshot> &channels);
 /// Returns the member `undelivered` of `millrace status`.
 QJsonObject undeliveredJson(const UndeliveredWork &work);
+/// Scripts may compare the reasons, so only a reader gets those of sources in more detail.
+enum class Audience { Script, Reader };
 /// Returns what needs attention, and the failures and warnings in all and by channel.
-QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels);
+QJsonObject attentionJson(const Attention &attention, const std::vector<ChannelSnapshot> &channels,
+                          Audience audience);
 /// Returns the output of `millrace trace`.
 QJsonObject traceJson(const MessageTrace &trace);
 /// Returns a phrase for each item of ChannelSnapshot::waitingFor.

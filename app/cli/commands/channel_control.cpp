@@ -120,7 +120,9 @@ Result<ExitCode> status(const CommandLine &line, EngineAccess &engine)
         ASSIGN_OR_RETURN(const auto problem, awaitResult(services.monitor.storageProblem()));
         json = statusJson(services.channels.snapshots(), attention);
         json.insert(u"undelivered"_s, undeliveredJson(attention.work));
-        json.insert(u"attention"_s, attentionJson(attention, services.channels.snapshots()));
+        json.insert(u"attention"_s,
+                    attentionJson(attention, services.channels.snapshots(),
+                                  printsText(line) ? Audience::Reader : Audience::Script));
         if (!problem.isEmpty())
             json.insert(u"storageProblem"_s, problem);
         ASSIGN_OR_RETURN(const auto hasStandby, awaitResult(services.monitor.hasStandby()));
