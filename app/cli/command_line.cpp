@@ -35,7 +35,17 @@ public:
     std::string make_option_opts(const CLI::Option *option) const override
     {
         const std::string text = CLI::Formatter::make_option_opts(option);
-        return text.substr(0, text.find(" Excludes:"));
+        return text.substr(0, std::min(text.find(" Needs:"), text.find(" Excludes:")));
+    }
+
+    std::string make_option_desc(const CLI::Option *option) const override
+    {
+        std::string text = option->get_description();
+        for (const CLI::Option *needed : option->get_needs()) {
+            text[0] = char(std::tolower(text[0]));
+            text.insert(0, "With " + needed->get_name() + ": ");
+        }
+        return text;
     }
 
 private:

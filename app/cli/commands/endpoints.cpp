@@ -277,7 +277,7 @@ void addEndpointCommands(CommandList &list)
     using enum OptionBuilder::Earlier;
     list.add(Topic::Workspace, "endpoints", listEndpoints,
              "List, simulate or redirect the hosts, databases and folders of channels")
-        .flag("--source", "Choose the row of the sources that have this address")
+        .flag("--source", "Mean the source that has this address, and not a destination")
         .flag("--add", "Accept a HOST:PORT or JDBC URL that is not listed yet")
         .option("--redirect", "TARGET", "Use this HOST:PORT, JDBC URL or folder instead")
         .option("--user", "NAME", "The account of that database")
@@ -292,7 +292,8 @@ void addEndpointCommands(CommandList &list)
         .mode("--poll", "CHANNEL", "Let an idle JavaScript Reader poll once", ExcludeIt)
         .exclusive("--map", "--address")
         .exclusive("--redirect", "--simulate")
-        .example("endpoints");
+        .example("endpoints")
+        .example("endpoints --address lab.example.org:6661 --simulate down");
     list.add(Topic::Workspace, "sample-reply", setSampleReply,
              "Set what the simulated receiver of a destination answers")
         .channel()
