@@ -81,6 +81,8 @@ struct ActionTable
         const char *help;
         ActionNeeds needs;
         ActionAnswer (*run)(Call &);
+        /// Confirms a change on a terminal. Any "%1" becomes the first argument.
+        const char *success = nullptr;
     };
 
     /// Returns the actions with their arguments and purposes, for the help of the command.
@@ -118,6 +120,9 @@ struct ActionTable
             Call call(services, ActionArguments(arguments, input));
             return (*action)->run(call);
         });
+        if (answer && (*action)->success)
+            printSuccess(
+                QString::fromLatin1((*action)->success).replace(u"%1"_s, arguments.value(0)));
         return printAnswer(line, answer, layout);
     }
     /// Checks the name of an action and the number of its arguments. Fails with Invalid.

@@ -223,13 +223,15 @@ const ActionTable<As4Call> &as4Actions()
         u"as4"_s,
         {
             {"import FILE", "Add or replace policies, profiles and settings", Input,
-             importAs4Configuration},
+             importAs4Configuration, "Imported %1"},
             {"export", "Print the configuration, without passwords", ReadAccess,
              [](As4Call &c) { return c.call(&S::configuration); }},
             {"remove-policy NAME", "Remove a policy that no profile uses", Nothing,
-             [](As4Call &c) { return c.call(&S::removePolicy, c.text(), Unconditional()); }},
+             [](As4Call &c) { return c.call(&S::removePolicy, c.text(), Unconditional()); },
+             "Removed the policy %1"},
             {"remove-profile NAME", "Remove a profile without undelivered transfers", Nothing,
-             [](As4Call &c) { return c.call(&S::removeProfile, c.text(), Unconditional()); }},
+             [](As4Call &c) { return c.call(&S::removeProfile, c.text(), Unconditional()); },
+             "Removed the profile %1"},
             {"test PROFILE", "Submit a test message, which the partner only acknowledges", Nothing,
              sendAs4Test},
             {"transfers [NAME=VALUE...]", "List transfers, newest first", ReadAccess,
@@ -246,21 +248,24 @@ const ActionTable<As4Call> &as4Actions()
              [](As4Call &c) {
                  const as4::TransferId id = c.number();
                  return c.call(&S::exportSourceMessage, id, c.text());
-             }},
+             },
+             "Wrote the source message of transfer %1"},
             {"resubmit ID [same-id|new-id]", "Start a failed transfer again", Nothing,
              [](As4Call &c) {
                  const as4::TransferId id = c.number();
                  const int how = c.hasMore() ? c.choice({u"same-id"_s, u"new-id"_s}) : 0;
                  return c.call(&S::resubmit, id, as4::Resubmission(how));
-             }},
+             },
+             "Started transfer %1 again"},
             {"resubmit-failed [PROFILE]", "Start all failed transfers again, in order", Nothing,
              resubmitFailedAs4Transfers},
             {"cancel ID", "Make an unfinished outbound transfer fail", Nothing,
-             [](As4Call &c) { return c.call(&S::cancel, c.number()); }},
+             [](As4Call &c) { return c.call(&S::cancel, c.number()); }, "Canceled transfer %1"},
             {"remove ID", "Delete a failed transfer with its payload", Nothing,
-             [](As4Call &c) { return c.call(&S::remove, c.number()); }},
+             [](As4Call &c) { return c.call(&S::remove, c.number()); }, "Deleted transfer %1"},
             {"retry", "Make all retries and pull requests due now", RunningEngine,
-             [](As4Call &c) { return c.call(&S::retryNow); }},
+             [](As4Call &c) { return c.call(&S::retryNow); },
+             "All retries and pull requests are due now"},
         },
         {{u"time"_s, MemberFormat::Time}}};
     return table;

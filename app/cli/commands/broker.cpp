@@ -127,37 +127,44 @@ const ActionTable<BrokerCall> &brokerActions()
         {"status", "Print destinations, subscriptions and clients", Nothing,
          [](BrokerCall &c) { return c.call(&S::status); }},
         {"online", "Accept clients", RunningEngine,
-         [](BrokerCall &c) { return c.call(&S::goOnline, std::nullopt); }},
+         [](BrokerCall &c) { return c.call(&S::goOnline, std::nullopt); }, "The broker is online"},
         {"offline", "Close all connections and refuse new ones", RunningEngine,
-         [](BrokerCall &c) { return c.call(&S::goOffline); }},
+         [](BrokerCall &c) { return c.call(&S::goOffline); }, "The broker is offline"},
         {"settings [NAME=VALUE...]", "Print or change the broker's settings", Nothing,
          [](BrokerCall &c) {
              if (!c.hasMore())
                  return c.call(&S::settings);
              const broker::Settings original = c.settings();
-             return c.call(&S::setSettings, c.changed(original), original);
+             const ActionAnswer saved = c.call(&S::setSettings, c.changed(original), original);
+             if (saved)
+                 printSuccess(u"Saved the settings"_s);
+             return saved;
          }},
         {"set-user NAME FILE", "Add a user, with the password in FILE", Input,
          [](BrokerCall &c) {
              return c.call(&S::setUser, c.text(),
                            QString::fromUtf8(c.input).section(u'\n', 0, 0).remove(u'\r'));
-         }},
+         },
+         "Saved the user %1"},
         {"remove-user NAME", "Remove a user. Without any, loopback needs no login.", Nothing,
-         [](BrokerCall &c) { return c.call(&S::setUser, c.text(), std::nullopt); }},
+         [](BrokerCall &c) { return c.call(&S::setUser, c.text(), std::nullopt); },
+         "Removed the user %1"},
         {"save ADDRESS [NAME=VALUE...]", "Create or change a destination", Nothing,
-         saveBrokerDestination},
+         saveBrokerDestination, "Saved %1"},
         {"pause ADDRESS producers|consumers|all", "Pause a destination", Nothing,
          [](BrokerCall &c) {
              const broker::DestinationName name = c.address();
              return c.call(&S::pause, name,
                            broker::Pause(1 + c.choice({u"producers"_s, u"consumers"_s, u"all"_s})));
-         }},
+         },
+         "Paused %1"},
         {"resume ADDRESS", "Resume a destination", Nothing,
-         [](BrokerCall &c) { return c.call(&S::pause, c.address(), broker::Pause::None); }},
+         [](BrokerCall &c) { return c.call(&S::pause, c.address(), broker::Pause::None); },
+         "Resumed %1"},
         {"purge TARGET discard|keep", "Remove all waiting messages", Nothing,
-         disposeOf<&S::purge, &S::purgeSubscription>},
+         disposeOf<&S::purge, &S::purgeSubscription>, "Purged %1"},
         {"remove TARGET discard|keep", "Remove a destination or subscription", Nothing,
-         disposeOf<&S::removeDestination, &S::removeSubscription>},
+         disposeOf<&S::removeDestination, &S::removeSubscription>, "Removed %1"},
         {"browse TARGET [SELECTOR] [AFTER]", "List up to 100 messages", Nothing,
          [](BrokerCall &c) {
              broker::BrowseRequest request{c.subscription()};
@@ -170,7 +177,8 @@ const ActionTable<BrokerCall> &brokerActions()
              const broker::SubscriptionId id = c.subscription();
              return c.call(&S::message, id, c.number());
          }},
-        {"send ADDRESS FILE", "Send a persistent message", Input, sendBrokerMessage},
+        {"send ADDRESS FILE", "Send a persistent message", Input, sendBrokerMessage,
+         "Sent the message to %1"},
         {"delete TARGET discard|keep NUMBER...", "Remove messages", Nothing,
          [](BrokerCall &c) {
              const broker::SubscriptionId id = c.subscription();
@@ -182,9 +190,11 @@ const ActionTable<BrokerCall> &brokerActions()
         {"trace", "Print the delivery steps of recent messages", RunningEngine,
          [](BrokerCall &c) { return c.call(&S::traces); }},
         {"disconnect ID", "Close a connection", RunningEngine,
-         [](BrokerCall &c) { return c.call(&S::closeConnection, c.number()); }},
+         [](BrokerCall &c) { return c.call(&S::closeConnection, c.number()); },
+         "Closed connection %1"},
         {"roll-back ID", "Roll back a transaction", RunningEngine,
-         [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); }},
+         [](BrokerCall &c) { return c.call(&S::rollBack, c.number()); },
+         "Rolled back transaction %1"},
     };
 
     static const ActionTable<BrokerCall> table{u"broker"_s,

@@ -120,9 +120,11 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
                                             services.channels.runConnectorAction(config, call)));
         if (outcome.question)
             return openQuestion(*outcome.question);
-        if (!outcome.changes.empty() && line.has(u"--save"_s))
+        if (!outcome.changes.empty() && line.has(u"--save"_s)) {
             RETURN_IF_ERROR(saveActionChanges(services.channels, config, call.connector, *type,
                                               outcome.changes));
+            printSuccess(u"Saved the channel with these settings"_s);
+        }
         output = actionOutcomeText(outcome);
     }
 

@@ -216,6 +216,9 @@ Result<ExitCode> alerts(const CommandLine &line, EngineAccess &engine)
             RETURN_IF_ERROR(awaitResult(option == u"--remove"
                                             ? service.removeAlert(id, Unconditional())
                                             : service.setAlertEnabled(id, option == u"--enable")));
+            // Turns "--enable" into "Enabled".
+            printSuccess(
+                u"%1%2d the alert \"%3\""_s.arg(option[2].toUpper(), option.sliced(3), name));
         }
     }
 
@@ -267,7 +270,7 @@ Result<ExitCode> settings(const CommandLine &line, EngineAccess &engine)
     ConfigurationService &service = services.configuration;
     if (testsEmail) {
         const Result<void> sent = service.sendTestEmail(service.workspaceSettings()).result();
-        return sent ? ExitCode::Done : failed(sent.error());
+        return exitCodeOf(sent, u"Sent the test email"_s);
     }
 
     if (printsText(line))

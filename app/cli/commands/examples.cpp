@@ -282,6 +282,7 @@ void addExampleCommands(CommandList &list)
         .option("--set-destination", "NAME=VALUE",
                 "Change an element of the destination's properties (repeatable)")
         .footer(templateList())
+        .success("Created the channel")
         .example("create-channel mllp-to-file --name ADT --port 6661 --folder received")
         .example("create-channel reader-to-queue --name Orders --set-destination "
                  "destinationName=orders");

@@ -257,10 +257,20 @@ Result<ExitCode> history(const CommandLine &line, EngineAccess &engine)
         return printHistory(line, services.history, *subject);
 
     ASSIGN_OR_RETURN(const EngineServices writable, engine.open(Need::Write));
-    return exitCodeOf(awaitResult(
-        line.has(u"--clear"_s)
-            ? writable.history.clear(*subject)
-            : writable.history.revert(*subject, line.value(u"--revert"_s).toLongLong())));
+    if (line.has(u"--clear"_s))
+        return exitCodeOf(awaitResult(writable.history.clear(*subject)),
+                          u"Deleted the revisions"_s);
+
+    const qint64 wanted = line.value(u"--revert"_s).toLongLong();
+    RETURN_IF_ERROR(awaitResult(writable.history.revert(*subject, wanted)));
+    const auto revisions = awaitResult(writable.history.revisions(*subject));
+    printSuccess(
+        revisions && !revisions->empty()
+            ? u"Revision %1 is now saved, with the content of revision %2. Nothing was deployed."_s
+                  .arg(revisions->front().number)
+                  .arg(wanted)
+            : u"Saved the content of revision %1"_s.arg(wanted));
+    return ExitCode::Done;
 }
 
 Result<ExitCode> folder(const CommandLine &line, EngineAccess &engine)

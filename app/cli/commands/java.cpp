@@ -176,7 +176,8 @@ Result<ExitCode> java(const CommandLine &line, EngineAccess &engine)
         && !line.has(u"--remove-resource"_s))
         return printChannelJava(line, engine);
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
-    return exitCodeOf(retryOnConflict([&] { return changeChannelJava(line, services); }));
+    return exitCodeOf(retryOnConflict([&] { return changeChannelJava(line, services); }),
+                      u"Saved the channel. The change applies from its next deployment."_s);
 }
 
 } // namespace

@@ -676,7 +676,8 @@ Result<ExitCode> deleteMessages(const CommandLine &line, EngineAccess &engine)
             resultWithProgress("Deleting",
                                services.messages.deleteAllMessages(
                                    {channel, line.has(u"--restart"_s) ? StopAndRestart : Refuse,
-                                    line.has(u"--clear-statistics"_s)})));
+                                    line.has(u"--clear-statistics"_s)})),
+            u"Deleted all messages of the channel"_s);
     }
 
     // An error that also concerns the deletion is reported with it.

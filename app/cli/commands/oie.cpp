@@ -130,7 +130,8 @@ Result<ExitCode> addOieServer(const OieCall &call)
 {
     ServerProfile profile{call.server};
     RETURN_IF_ERROR(applyOieOptions(call, profile));
-    return exitCodeOf(awaitResult(call.servers.addServer(profile)));
+    return exitCodeOf(awaitResult(call.servers.addServer(profile)),
+                      u"Added the server \"%1\""_s.arg(call.server));
 }
 
 Result<ExitCode> changeOieServer(const OieCall &call)
@@ -140,12 +141,14 @@ Result<ExitCode> changeOieServer(const OieCall &call)
     if (profile == profiles.end())
         return Error{ErrorCode::NotFound, u"there is no server named \"%1\""_s.arg(call.server)};
     RETURN_IF_ERROR(applyOieOptions(call, *profile));
-    return exitCodeOf(awaitResult(call.servers.changeServer(*profile)));
+    return exitCodeOf(awaitResult(call.servers.changeServer(*profile)),
+                      u"Changed the server \"%1\""_s.arg(call.server));
 }
 
 Result<ExitCode> removeOieServer(const OieCall &call)
 {
-    return exitCodeOf(awaitResult(call.servers.removeServer(call.server)));
+    return exitCodeOf(awaitResult(call.servers.removeServer(call.server)),
+                      u"Removed the server \"%1\""_s.arg(call.server));
 }
 
 Result<ExitCode> printOieStatus(const OieCall &call)

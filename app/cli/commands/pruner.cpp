@@ -35,6 +35,7 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
                          engine.open(Need::RunningEngine, rpc::Subscription::Status));
         services.messages.haltPruner();
         engine.refresh();
+        printSuccess(u"Asked the Data Pruner to stop"_s);
         return ExitCode::Done;
     }
 

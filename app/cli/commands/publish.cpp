@@ -190,7 +190,8 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
         ASSIGN_OR_RETURN(const EngineServices services,
                          engine.open(Need::Write, rpc::Subscription::Status));
         return exitCodeOf(
-            awaitResult((services.publisher.*remove)(line.value(u"--remove"_s), Unconditional())));
+            awaitResult((services.publisher.*remove)(line.value(u"--remove"_s), Unconditional())),
+            u"Removed \"%1\""_s.arg(line.value(u"--remove"_s)));
     }
     if (!line.has(u"--save"_s)) {
         ASSIGN_OR_RETURN(const EngineServices services,
@@ -216,13 +217,15 @@ Result<ExitCode> editPublisherItems(const CommandLine &line, EngineAccess &engin
 
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Create, rpc::Subscription::Status));
-    return exitCodeOf(retryOnConflict([&]() -> Result<void> {
-        ASSIGN_OR_RETURN(const auto items, awaitResult((services.publisher.*list)()));
-        const std::optional<Item> original = findItemBy(items, &Item::name, added.name);
-        Item edited = original.value_or(added);
-        RETURN_IF_ERROR(applyOptions(line, *text, edited));
-        return awaitResult((services.publisher.*save)(edited, original));
-    }));
+    return exitCodeOf(
+        retryOnConflict([&]() -> Result<void> {
+            ASSIGN_OR_RETURN(const auto items, awaitResult((services.publisher.*list)()));
+            const std::optional<Item> original = findItemBy(items, &Item::name, added.name);
+            Item edited = original.value_or(added);
+            RETURN_IF_ERROR(applyOptions(line, *text, edited));
+            return awaitResult((services.publisher.*save)(edited, original));
+        }),
+        u"Saved \"%1\""_s.arg(added.name));
 }
 
 Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
@@ -321,7 +324,8 @@ Result<ExitCode> publishAudit(const CommandLine &line, EngineAccess &engine)
     if (line.has(u"--delete"_s)) {
         ASSIGN_OR_RETURN(const EngineServices services,
                          engine.open(Need::Write, rpc::Subscription::Status));
-        return exitCodeOf(awaitResult(services.publisher.deleteAudited(entry)));
+        return exitCodeOf(awaitResult(services.publisher.deleteAudited(entry)),
+                          u"Deleted the document of entry %1"_s.arg(entry));
     }
 
     ASSIGN_OR_RETURN(const EngineServices services,

@@ -208,11 +208,13 @@ void addStorageCommands(CommandList &list)
 {
     list.add(Topic::Storage, "backup", backup,
              "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1})
+        .success("Wrote the backup")
         .example("backup /backups/2026-11-30");
     list.add(Topic::Storage, "restore", restore, "Create the workspace from a backup",
              {" FOLDER", 1, 1})
         .option("--database", "URL", "Restore into postgresql://user@host/name")
         .flag("--release", "Let it run when it is started, without the command release")
+        .success("Restored the workspace")
         .example("restore --data-dir restored /backups/2026-11-30");
     list.add(Topic::Storage, "release", releaseWorkspace, "Let a restored workspace run")
         .example("release --data-dir restored");

@@ -146,11 +146,11 @@ ExitCode misused(const Error &error)
     return ExitCode::Usage;
 }
 
-ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
-                     const RecordLayout &layout)
+Result<ExitCode> printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
+                             const RecordLayout &layout)
 {
     if (!answer)
-        return failed(answer.error());
+        return answer.error();
     if (answer->isString()) {
         const auto written = writeOut(QByteArray::fromBase64(answer->toString().toLatin1()));
         return written ? ExitCode::Done : failed(written.error());
@@ -169,9 +169,12 @@ ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
     return ExitCode::Done;
 }
 
-ExitCode exitCodeOf(const Result<void> &result)
+Result<ExitCode> exitCodeOf(const Result<void> &result, const QString &confirmation)
 {
-    return result ? ExitCode::Done : failed(result.error());
+    RETURN_IF_ERROR(result);
+    if (!confirmation.isEmpty())
+        printSuccess(confirmation);
+    return ExitCode::Done;
 }
 
 void printMigrationSummary(QStringList items)

@@ -48,11 +48,11 @@ ExitCode failed(const Error &error);
 /// Prints the error and returns ExitCode::Usage.
 ExitCode misused(const Error &error);
 
-/// Prints an error, objects as a Listing, or the content that a string holds in Base64.
-ExitCode printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
-                     const RecordLayout &layout = {});
-/// Returns ExitCode::Done, or what failed() returns.
-ExitCode exitCodeOf(const Result<void> &result);
+/// Prints objects as a Listing, or the content that a string holds in Base64. Passes on an error.
+Result<ExitCode> printAnswer(const CommandLine &line, const Result<QJsonValue> &answer,
+                             const RecordLayout &layout = {});
+/// Passes on an error. Otherwise gives any `confirmation` to printSuccess(), and returns Done.
+Result<ExitCode> exitCodeOf(const Result<void> &result, const QString &confirmation = {});
 /// Returns an import's warnings, and one for each change that it held back. Values are omitted
 /// because they may be secret.
 QStringList importWarnings(const ImportOutcome &outcome);
