@@ -59,6 +59,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/message_selection.cpp
         cli/monitor_json.cpp
         cli/output/console.cpp
+        cli/output/error_advice.cpp
         cli/output/listing.cpp
         cli/output/problem_places.cpp
         cli/output/progress_line.cpp

@@ -82,6 +82,15 @@ Error usageError(const QString &text)
     return {ErrorCode::Invalid, text};
 }
 
+QString parseErrorText(const CLI::ParseError &error)
+{
+    static const QRegularExpression noValue(uR"(^(\S+): \d+ required (.+) missing$)"_s);
+    static const QRegularExpression excludes(uR"(^(\S+) excludes (\S+)$)"_s);
+    return QString::fromUtf8(error.what())
+        .replace(noValue, u"\\1 needs a value, as in \\1 \\2"_s)
+        .replace(excludes, u"\\1 excludes \\2; leave one of them out"_s);
+}
+
 // Returns the arguments in the reverse order that CLI11 expects.
 std::vector<std::string> toCliArguments(const QStringList &arguments)
 {
@@ -266,7 +275,7 @@ Result<CommandLine> CommandParser::parse(const QStringList &arguments)
             line.files << topic;
         return line;
     } catch (const CLI::ParseError &error) {
-        return usageError(QString::fromUtf8(error.what()));
+        return usageError(parseErrorText(error));
     }
 
     line.command = selectedCommand();
@@ -320,7 +329,8 @@ Result<void> CommandParser::checkRequirements(const CommandLine &line) const
         const bool hasChoices = usage.startsWith(u"ACTION") || usage == u"TEMPLATE"
             || usage == u"EXAMPLE";
         return usageError(
-            hasChoices ? u"%1\n%2"_s.arg(text, QString::fromStdString(app->get_footer()).trimmed())
+            hasChoices ? u"%1\n%2"_s.arg(
+                             text, wrappedHelp(QString::fromStdString(app->get_footer()).trimmed()))
                        : text);
     }
 

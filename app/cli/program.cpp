@@ -27,6 +27,11 @@ void printUnlessLocaleNotice(QtMsgType, const QMessageLogContext &, const QStrin
         commands::printError(text, LogLevel::Warning);
 }
 
+void printHelpAdvice(const QString &command)
+{
+    commands::printError(u"see: millrace help %1"_s.arg(command).trimmed());
+}
+
 ExitCode runCommand(const CommandLine &line)
 {
     if (const LocalCommand *command = std::get_if<LocalCommand>(&line.function))
@@ -61,7 +66,10 @@ int runProgram(int argc, char **argv, ProgramKind program, const char *version,
     auto line = parseCommandLine(arguments, program);
     if (!line) {
         commands::printError(line.error().message);
-        commands::printError(u"see: millrace help"_s);
+        // Every command has this option.
+        const auto isCommand = [](const QString &word) { return hasOption(word, u"--data-dir"_s); };
+        const auto command = std::ranges::find_if(arguments, isCommand);
+        printHelpAdvice(command == arguments.end() ? QString() : *command);
         return int(ExitCode::Usage);
     }
 
@@ -72,6 +80,8 @@ int runProgram(int argc, char **argv, ProgramKind program, const char *version,
         qInstallMessageHandler(usualHandler);
 
         ExitCode code = runCommand(*line);
+        if (code == ExitCode::Usage)
+            printHelpAdvice(line->command);
         if (code == ExitCode::Done && !line->successText.isEmpty())
             commands::printSuccess(line->successText);
         if (code == ExitCode::Done && (std::fflush(stdout) != 0 || std::ferror(stdout))) {

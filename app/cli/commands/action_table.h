@@ -141,11 +141,8 @@ struct ActionTable
             return &action;
         }
         const QString suggestion = suggestionFor(arguments.value(0), names);
-        return Error{
-            ErrorCode::Invalid,
-            u"%1 has no action \"%2\"%3"_s.arg(
-                command, arguments.value(0),
-                suggestion.isEmpty() ? u"; see millrace help %1"_s.arg(command) : suggestion)};
+        return Error{ErrorCode::Invalid,
+                     u"%1 has no action \"%2\"%3"_s.arg(command, arguments.value(0), suggestion)};
     }
 
     QString command;

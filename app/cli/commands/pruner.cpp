@@ -52,7 +52,10 @@ Result<ExitCode> prune(const CommandLine &line, EngineAccess &engine)
             code = ExitCode::Failed;
     }
 
-    printRecord(line, {{u"channels"_s, channels}}, printJson);
+    if (channels.isEmpty() && printsText(line))
+        printSuccess(u"No messages were pruned"_s);
+    else
+        printRecord(line, {{u"channels"_s, channels}}, printJson);
     return code;
 }
 

@@ -282,6 +282,15 @@ Result<ExitCode> outboundStore(const CommandLine &line, EngineAccess &engine)
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::Inspect, rpc::Subscription::Status));
     const QString connection = line.value(u"--connection"_s);
+    if (line.has(u"--connection"_s)) {
+        ASSIGN_OR_RETURN(const auto all, awaitResult(services.publisher.connections()));
+        if (!findItemBy(all, &publisher::Connection::name, connection)) {
+            printError(
+                u"warning: there is no connection named \"%1\"; see \"millrace outbound-store\""_s
+                    .arg(connection),
+                LogLevel::Warning);
+        }
+    }
     if (line.has(u"--show"_s))
         return printPublisherResult(line, services.publisher.storedContent(connection, number));
     if (line.has(u"--connection"_s))

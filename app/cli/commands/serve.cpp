@@ -184,10 +184,8 @@ ExitCode serve(const CommandLine &line)
         options.brokerPortAtRelease = int(*brokerPort);
     auto opened = line.has(u"--standby"_s) ? openAsStandby(options, process, notifier)
                                            : openEngine(options);
-    if (!opened) {
-        printError(opened.error().message);
-        return opened.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
-    }
+    if (!opened)
+        return failedToLock(opened.error());
     const std::unique_ptr<Engine> engine = std::move(*opened);
     Log::toFile(line.dataDir);
     if (line.has(u"--log-confidential"_s))

@@ -129,10 +129,8 @@ ExitCode compact(const CommandLine &line)
         const Result<EngineOptions> options = workspaceOptions(line);
         return options ? Engine::compact(*options) : options.error();
     }();
-    if (!freed) {
-        printError(freed.error().message);
-        return freed.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
-    }
+    if (!freed)
+        return failedToLock(freed.error());
     printRecord(line, {{u"freedBytes"_s, *freed}});
     return ExitCode::Done;
 }
@@ -141,11 +139,12 @@ ExitCode setAsideDamaged(const CommandLine &line)
 {
     const Result<EngineOptions> options = workspaceOptions(line);
     const Result<QStringList> names = options ? setAsideDamagedItems(*options) : options.error();
-    if (!names) {
-        printError(names.error().message);
-        return names.error().code == ErrorCode::Busy ? ExitCode::InUse : ExitCode::Failed;
-    }
-    printRecord(line, {{u"setAside"_s, QJsonArray::fromStringList(*names)}});
+    if (!names)
+        return failedToLock(names.error());
+    if (names->isEmpty() && printsText(line))
+        printSuccess(u"Nothing had to be set aside"_s);
+    else
+        printRecord(line, {{u"setAside"_s, QJsonArray::fromStringList(*names)}});
     return ExitCode::Done;
 }
 

@@ -7,6 +7,7 @@
 #include "app/cli/commands/test_updates.h"
 #include "app/cli/commands/workspace_check.h"
 #include "app/cli/output/console.h"
+#include "app/cli/output/error_advice.h"
 #include "app/cli/output/progress_line.h"
 #include "app/cli/output/test_report.h"
 #include "engine/model/testing/replay_verdict.h"
@@ -275,7 +276,7 @@ ExitCode runTestsOnce(const CommandLine &line, EngineAccess &engine, SideEffects
     std::vector<ChannelOutcomes> all;
     const Result<void> ran = testChannels(line, engine, allowed, all);
     if (!ran) {
-        printError(ran.error().message);
+        printError(withAdvice(ran.error().message));
         // A build server may read only the report.
         all.push_back({u"millrace test"_s});
         all.back().tests.emplace_back(u"Run the tests"_s, TestOutcome{{ran.error().message}});

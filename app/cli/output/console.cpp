@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/output/console.h"
 
+#include "app/cli/output/error_advice.h"
 #include "app/cli/output/listing.h"
 #include "app/cli/output/record_text.h"
 #include "app/cli/output/terminal.h"
@@ -136,8 +137,14 @@ void printError(const QString &text, LogLevel level)
 
 ExitCode failed(const Error &error)
 {
-    printError(error.message);
+    printError(withAdvice(error.message));
     return ExitCode::Failed;
+}
+
+ExitCode failedToLock(const Error &error)
+{
+    const ExitCode code = failed(error);
+    return error.code == ErrorCode::Busy ? ExitCode::InUse : code;
 }
 
 ExitCode misused(const Error &error)
@@ -207,8 +214,12 @@ Result<QByteArray> readInput(const QString &name)
     QFile file(name);
     const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly)
                                                    : file.open(QIODevice::ReadOnly);
-    if (!opened)
-        return Error{ErrorCode::Io, u"%1 can't be read: %2"_s.arg(name, file.errorString())};
+    if (!opened) {
+        return Error{
+            ErrorCode::Io,
+            u"%1 can't be read: %2. Check its %3"_s.arg(
+                name, file.errorString(), QFileInfo(name).isFile() ? u"permissions"_s : u"path"_s)};
+    }
     return file.readAll();
 }
 

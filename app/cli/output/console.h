@@ -43,8 +43,10 @@ void printDone(const CommandLine &line, const QString &verb, qint64 count, const
 Result<void> writeOut(const QByteArray &bytes);
 /// Writes "millrace: " and `text` to stderr, or an object with `level` if the log is in JSON.
 void printError(const QString &text, LogLevel level = LogLevel::Error);
-/// Prints the error and returns ExitCode::Failed.
+/// Prints the error, withAdvice(), and returns ExitCode::Failed.
 ExitCode failed(const Error &error);
+/// Like failed(), but returns ExitCode::InUse if the error is Busy.
+ExitCode failedToLock(const Error &error);
 /// Prints the error and returns ExitCode::Usage.
 ExitCode misused(const Error &error);
 
