@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs each command that `millrace help` lists on a pseudo-terminal. None may print JSON."""
+"""Runs each command that `millrace help` lists on a pseudo-terminal.
+
+None may print JSON, overflow 80 columns, or stay silent."""
 import contextlib
 import json
 import os
 import pathlib
-import pty
 import re
 import socket
 import subprocess
@@ -15,6 +16,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
 from driver import reserve_port, until
 from harness import check, expect, main
+from terminal import on_terminal, open_terminal, read_until_closed, too_wide
 
 # A command that is not named here or in the check runs without arguments, and must succeed.
 WITH_ENGINE = """
@@ -41,17 +43,16 @@ WITH_ENGINE = """
     broker browse queue://q; broker trace; as4 transfers; as4 resubmit-failed
     document-types --save note --format text; document-types; publish --type note message
     publish-audit; publish-audit --resubmit-all
+    java lab --mode built-in; history --channel lab --revert 1; history lab --clear
+    broker pause queue://q all; broker resume queue://q; broker purge queue://q discard
+    broker set-user me message; broker remove-user me; broker remove queue://q discard; as4 retry
+    oie add prod --url http://127.0.0.1:1 --user me --password-file message
+    oie set prod --access read-write; oie remove prod; delete-messages next --all --restart
+    publish-connections --save far --url amqp://127.0.0.1:1; publish-connections --remove far
 """
+# These print data for another program, which is not wrapped and may be empty.
+DATA = {"export --channel lab", "relay"}
 WITHOUT_ENGINE = "compact; set-aside-damaged; rotate-key; folder --link files"
-
-
-def read_until_closed(master):
-    output = b""
-    with contextlib.suppress(OSError):  # EIO once the command has ended
-        while chunk := os.read(master, 65536):
-            output += chunk
-    os.close(master)
-    return output
 
 
 class Terminal:
@@ -62,7 +63,7 @@ class Terminal:
 
     @contextlib.contextmanager
     def running(self, line):
-        master, slave = pty.openpty()
+        master, slave = open_terminal()
         process = subprocess.Popen(
             self.w.command(*line.split()),
             cwd=self.w.folder,
@@ -145,6 +146,11 @@ def every_command_prints_for_a_reader(w):
     has_json = re.compile(r'^\s*(\[?\{"|\[\]$|\{\}?$)', re.M)
     expect([line for line, text in terminal.printed.items() if has_json.search(text)], [])
     expect([line for line, text in terminal.printed.items() if "\x1b" in text], [])
+    for_reader = {line: text for line, text in terminal.printed.items() if line not in DATA}
+    expect({line: wide for line, text in for_reader.items() if (wide := too_wide(text))}, {})
+    silent = [line for line, text in for_reader.items() if not text.strip()]
+    expect(silent, ["connector-action --channel lab --connector 1"])  # It has no actions to list.
+    assert "Revision 3 is now saved" in terminal.printed["history --channel lab --revert 1"]
 
     assert "<elements/>" in terminal.printed["export --channel lab"]
     message = terminal.printed["messages --channel lab --id 1"]
@@ -153,17 +159,6 @@ def every_command_prints_for_a_reader(w):
     assert "\n    next, message 1: " in terminal.printed["trace --channel lab --id 1"]
     for line in "trace --channel lab --id 1", "messages --channel lab --id 1", "pruner-settings":
         expect([json.loads(terminal.run(line + " --json"))], w.json(*line.split()))
-
-
-def on_terminal(w, line):
-    """Returns the bytes that a command writes to a terminal that is its stdout and stderr."""
-    master, slave = pty.openpty()
-    # A dumb terminal gets no progress line, which has an escape sequence of its own.
-    w.spawn(
-        *line.split(), cwd=w.folder, stdout=slave, stderr=slave, env=os.environ | {"TERM": "dumb"}
-    )
-    os.close(slave)
-    return read_until_closed(master)
 
 
 @check
@@ -188,7 +183,9 @@ def a_sender_cannot_control_the_terminal(w):
         "lookup export codes",
         "messages --channel lab --json",
     ]
-    printed = {line: on_terminal(w, line).decode() for line in with_data + others}
+    printed = {
+        line: on_terminal(w.command(*line.split()), w.folder)[1] for line in with_data + others
+    }
     expect([line for line, text in printed.items() if re.search("[\x1b\x07\x9b\u202e]", text)], [])
     expect([line for line, text in printed.items() if "start\\u001b" not in text], [])
     assert not re.search(r"\\r|\\ufeff", printed[with_data[0]]), printed
