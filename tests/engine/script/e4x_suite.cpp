@@ -29,7 +29,7 @@ namespace {
 
 // What the suite expects of a shell besides print, and what rewritten code calls besides __e4x.
 const char shimSource[] = R"js(
-    Object.defineProperty(globalThis, '__rhino', {value: {noteThrow: (value) => value, explain() {}, changing: (object) => object, proto: '__proto__', keys: (object) => (Array.isArray(object) ? object : Object.keys(object)), addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value))}});
+    Object.defineProperty(globalThis, '__rhino', {value: {noteThrow: (value) => value, explain() {}, changing: (object) => object, reaching: (object) => object, proto: '__proto__', keys: (object) => (Array.isArray(object) ? object : Object.keys(object)), addTo: (object, key, value) => (object[key] = __e4x.add(object[key], value))}});
     XML.setSettings({ignoreComments: true, ignoreProcessingInstructions: true, ignoreWhitespace: true, prettyPrinting: true, prettyIndent: 2});
     function version() { return 180; }
     function options() { return ''; }
