@@ -2,6 +2,7 @@
 #include "ui/editor/revisions/changes_view.h"
 
 #include "engine/base/when_ready.h"
+#include "ui/common/theme/fonts.h"
 
 #include <QtConcurrentRun>
 
@@ -10,6 +11,7 @@ namespace millrace::ui {
 ChangesView::ChangesView(QWidget *parent) : DiffView(parent)
 {
     setFrameShape(QFrame::NoFrame);
+    document()->setDocumentMargin(scaled(12, this));
     setTabStopDistance(4 * fontMetrics().horizontalAdvance(u' '));
     m_portionTimer.setSingleShot(true);
     connect(&m_portionTimer, &QTimer::timeout, this, &ChangesView::addPortion);

@@ -53,7 +53,7 @@ ListenerPane::ListenerPane(TestPeerService &service, QWidget *parent)
     addressRow->addWidget(m_button);
     QHBoxLayout *replyRow = makeFieldRow(m_reply->accessibleName(), this);
     replyRow->addWidget(m_reply);
-    replyRow->addWidget(new QLabel(m_delay->accessibleName(), this));
+    replyRow->addLayout(makeFieldRow(m_delay->accessibleName(), this));
     replyRow->addWidget(m_delay);
     replyRow->addStretch();
     auto *upper = new QVBoxLayout;

@@ -14,7 +14,8 @@ namespace millrace::ui {
 QHBoxLayout *makeFieldRow(const QString &label, QWidget *pane)
 {
     auto *heading = new QLabel(label, pane);
-    heading->setFont(semibold(heading->font()));
+    heading->setForegroundRole(QPalette::PlaceholderText);
+    heading->setMinimumWidth(scaled(60, pane)); // The first fields of the rows line up.
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(6, pane));
     row->addWidget(heading);

@@ -38,7 +38,8 @@ RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &
     layout->addWidget(m_problem);
     layout->addWidget(m_text, 1);
     layout->addWidget(buttons);
-    notice->show(MessageBar::Kind::Info, tr("A recording is not pruned, and can be kept in git."),
+    notice->show(MessageBar::Kind::Info,
+                 tr("A recording is kept until you delete it, and can end up in git."),
                  tr("Remove any patient data from it, and any credential that is not masked."));
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -185,6 +185,7 @@ QWidget *TestDialog::makeResults()
     layout->setSpacing(scaled(4, this));
     layout->addLayout(heading);
     layout->addWidget(m_results, 1);
+    layout->addSpacing(scaled(8, this));
     layout->addWidget(label);
     layout->addWidget(m_ignored);
     return results;
@@ -230,7 +231,8 @@ void TestDialog::showResults()
 
 void TestDialog::showPrivacyNotice()
 {
-    m_notice->show(MessageBar::Kind::Info, tr("A test is not pruned, and can be kept in git."),
+    m_notice->show(MessageBar::Kind::Info,
+                   tr("A test is kept until you delete it, and can end up in git."),
                    tr("De-identify a message that is about a real patient."));
 }
 
@@ -349,7 +351,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
         m_calls->setContent(recording->calls, m_shown);
         if (!m_identified || permission.recorded) {
             m_notice->show(MessageBar::Kind::Warning,
-                           tr("A test is not pruned, and can be kept in git."),
+                           tr("A test is kept until you delete it, and can end up in git."),
                            tr("Remove any patient data from its input and its calls."));
         }
     }

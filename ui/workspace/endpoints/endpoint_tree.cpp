@@ -214,10 +214,10 @@ void EndpointTree::resizeEvent(QResizeEvent *event)
     QTreeWidget::resizeEvent(event);
     const int shortColumn = scaled(140, this);
     const int rest = std::max(viewport()->width() - 2 * shortColumn, shortColumn);
-    setColumnWidth(AddressColumn, rest * 44 / 100);
-    setColumnWidth(UsersColumn, rest * 26 / 100);
+    setColumnWidth(AddressColumn, rest * 41 / 100);
+    setColumnWidth(UsersColumn, rest * 30 / 100);
     setColumnWidth(HandlingColumn, shortColumn);
-    setColumnWidth(DetailColumn, rest * 30 / 100);
+    setColumnWidth(DetailColumn, rest * 29 / 100);
 }
 
 } // namespace millrace::ui
