@@ -291,6 +291,10 @@ void SentPreview::showResult()
         const ConnectorConfig *destination = edited.connector(m_destination);
         if (destination && !destination->enabled)
             showRemark(tr("if this destination were enabled"), Token::Warning);
+        else if (own->status == MessageStatus::Error && !own->processingError.isEmpty())
+            showRemark(tr("It would fail: %1")
+                           .arg(mask.sentence(errorReason(own->processingError)).left(1000)),
+                       Token::Error);
         else if (!own->warnings.isEmpty())
             showRemark(mask.name(textsOf(own->warnings).join(u' ')), Token::Warning);
         else if (const QStringList &found = run->outputProblems.at(own->metaDataId);
