@@ -43,6 +43,8 @@ bool isOption(const PropertySpec &spec, const ConnectorTypeInfo &type)
         return false;
     if (spec.group == PropertyGroup::Content && spec.kind == PropertyKind::Flag)
         return false;
+    if (spec.key == "topic") // It says what the name of the destination means.
+        return false;
     if (spec.key == "keepConnectionOpen" || spec.shownWhenKey == "keepConnectionOpen")
         return false;
     return spec.kind == PropertyKind::Duration || spec.kind == PropertyKind::Encoding
