@@ -77,6 +77,7 @@ millrace_add_module(millrace_authoring
         mapping/table_problems.cpp
         mapping/template_items.cpp
         message_file.cpp
+        messaging_channels.cpp
         patient_fields.cpp
         rule_label.cpp
         samples/hl7_problems.cpp

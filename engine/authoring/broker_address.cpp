@@ -33,7 +33,7 @@ std::optional<broker::DestinationName> embeddedDestinationOf(const ConnectorConf
 {
     if (!isJmsConnector(connector.transportName) || !usesEmbeddedBroker(connector.properties))
         return std::nullopt;
-    const bool isTopic = connector.properties.flag("topic", false);
+    const bool isTopic = selectsTopic(connector.properties);
     return broker::DestinationName{isTopic ? broker::DestinationKind::Topic
                                            : broker::DestinationKind::Queue,
                                    connector.properties.trimmed("destinationName")};
@@ -47,6 +47,51 @@ bool isUnusedProviderSetting(const QByteArray &key, const PropertyTree &properti
     const bool hasLogin = !properties.value("username").isEmpty()
         || !properties.value("password").isEmpty();
     return (provider.contains(key) || (isLogin && !hasLogin)) && usesEmbeddedBroker(properties);
+}
+
+bool selectsTopic(const PropertyTree &properties)
+{
+    return properties.flag("topic", false);
+}
+
+std::optional<QString> durableClientIdOf(const ConnectorConfig &listener)
+{
+    if (!listener.properties.flag("durableTopic", false))
+        return std::nullopt;
+    return listener.properties.trimmed("clientId");
+}
+
+bool isDocumentPublisher(const QString &transportName)
+{
+    return transportName == u"Document Publisher";
+}
+
+QString publishedTypeOf(const ConnectorConfig &connector)
+{
+    return isDocumentPublisher(connector.transportName)
+        ? connector.properties.trimmed("documentType")
+        : QString();
+}
+
+void selectOtherBroker(PropertyTree &properties)
+{
+    properties.set("connectionFactoryClass", "org.apache.qpid.jms.JmsConnectionFactory");
+}
+
+void setBrokerDestination(PropertyTree &properties, const broker::DestinationName &destination)
+{
+    properties.set("destinationName", destination.name.toUtf8());
+    properties.set("topic", destination.kind == broker::DestinationKind::Topic ? "true" : "false");
+}
+
+void completeSubscriber(PropertyTree &properties, const QString &channelName)
+{
+    const bool subscribes = selectsTopic(properties) && usesEmbeddedBroker(properties);
+    if (!subscribes)
+        return;
+    properties.set("durableTopic", "true");
+    if (properties.trimmed("clientId").isEmpty())
+        properties.set("clientId", newClientId(channelName).toUtf8());
 }
 
 QString newClientId(const QString &name)

@@ -27,6 +27,24 @@ std::optional<broker::DestinationName> embeddedDestinationOf(const ConnectorConf
 /// which select the embedded one.
 bool isUnusedProviderSetting(const QByteArray &key, const PropertyTree &properties);
 
+/// Returns whether the `properties` of a JMS connector name a topic instead of a queue.
+bool selectsTopic(const PropertyTree &properties);
+/// Returns the client ID of a JMS Listener whose subscription is durable, and otherwise nothing.
+std::optional<QString> durableClientIdOf(const ConnectorConfig &listener);
+/// Returns whether `transportName` is that of the Document Publisher.
+bool isDocumentPublisher(const QString &transportName);
+/// Returns the document type of a Document Publisher, and otherwise an empty string.
+QString publishedTypeOf(const ConnectorConfig &connector);
+
+/// Switches the `properties` of a JMS connector from the embedded broker to one that is yet to be
+/// named.
+void selectOtherBroker(PropertyTree &properties);
+/// Sets the queue or topic in the `properties` of a JMS connector.
+void setBrokerDestination(PropertyTree &properties, const broker::DestinationName &destination);
+/// Makes a JMS Listener that has just become a subscriber of the embedded broker durable. If it has
+/// no client ID, it gets one of its own, which begins with `channelName`.
+void completeSubscriber(PropertyTree &properties, const QString &channelName);
+
 /// Returns a client ID that begins like `name`, and that no other subscriber is likely to have.
 QString newClientId(const QString &name);
 

@@ -4,6 +4,7 @@
 #include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/messaging_channels.h"
 #include "engine/base/shared_promise.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/errors/warning_levels.h"
@@ -191,9 +192,7 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
         Q_EMIT failed(tr("The channel was not created."), channel.error().message);
         return;
     }
-    if (PropertyTree *profile = channel->find(
-            "destinationConnectors/connector/properties/exchangeProfile"))
-        profile->text.clear(); // It is that of the example.
+    authoring::setExchangeProfile(*channel, {}); // It is that of the example.
     setMetaDataColumns(*channel, m_configurationService.workspaceSettings().newChannelColumns);
     prepareFolder(values.folder, [this, chosen, xml = writeProperties(*channel)] {
         if (chosen.isBlank || chosen.unfinishedConnector)

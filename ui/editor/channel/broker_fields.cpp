@@ -63,23 +63,6 @@ std::optional<broker::DestinationName> BrokerNames::meantBy(
     return exists ? std::optional(named) : std::nullopt;
 }
 
-void setBrokerDestination(PropertyTree &properties, const broker::DestinationName &destination)
-{
-    properties.set("destinationName", destination.name.toUtf8());
-    properties.set("topic", destination.kind == broker::DestinationKind::Topic ? "true" : "false");
-}
-
-void completeSubscriber(PropertyTree &properties, const QString &channelName)
-{
-    const bool subscribes = properties.flag("topic", false)
-        && authoring::usesEmbeddedBroker(properties);
-    if (!subscribes)
-        return;
-    properties.set("durableTopic", "true");
-    if (properties.trimmed("clientId").isEmpty())
-        properties.set("clientId", authoring::newClientId(channelName).toUtf8());
-}
-
 BrokerNameLine::BrokerNameLine(ChannelDocument &document, MetaDataId connector, QWidget *parent)
     : QWidget(parent), m_document(document), m_connector(connector),
       m_text(new ColorLabel(Token::Text2, this)), m_correct(new LinkButton({}, this))
@@ -163,9 +146,9 @@ void BrokerNameLine::correct()
     const auto meant = m_names.meantBy(*authoring::embeddedDestinationOf(*config()));
     (void)m_document.edit(m_correct->text(), [&](PropertyTree &document) {
         PropertyTree &properties = *connectorElement(document, m_connector)->child("properties");
-        setBrokerDestination(properties, *meant);
+        authoring::setBrokerDestination(properties, *meant);
         if (m_connector == sourceMetaDataId)
-            completeSubscriber(properties, m_document.channel().name);
+            authoring::completeSubscriber(properties, m_document.channel().name);
     });
 }
 
@@ -173,7 +156,7 @@ void BrokerNameLine::useAnotherBroker()
 {
     (void)m_document.edit(tr("Use another broker"), [this](PropertyTree &document) {
         PropertyTree &properties = *connectorElement(document, m_connector)->child("properties");
-        properties.set("connectionFactoryClass", "org.apache.qpid.jms.JmsConnectionFactory");
+        authoring::selectOtherBroker(properties);
     });
 }
 

@@ -28,12 +28,6 @@ struct BrokerNames
     std::optional<broker::DestinationName> meantBy(const broker::DestinationName &named) const;
 };
 
-/// Sets the queue or topic in the `properties` of a JMS connector.
-void setBrokerDestination(PropertyTree &properties, const broker::DestinationName &destination);
-/// Makes a JMS Listener that has just become a subscriber of the embedded broker durable. If it has
-/// no client ID, it gets one of its own, which begins with `channelName`.
-void completeSubscriber(PropertyTree &properties, const QString &channelName);
-
 /// The line below the destination name of a JMS connector on the embedded broker. It says what the
 /// name means there, and offers to correct it or to use another broker. UI thread only.
 class BrokerNameLine : public QWidget

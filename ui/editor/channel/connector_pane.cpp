@@ -334,10 +334,10 @@ void ConnectorPane::completeBrokerEdit(const QByteArray &key, PropertyTree &prop
                                               &broker::DestinationName::name);
         if (chosen != all.end()
             && std::ranges::count(all, chosen->name, &broker::DestinationName::name) == 1)
-            setBrokerDestination(properties, *chosen);
+            authoring::setBrokerDestination(properties, *chosen);
     }
-    if (config()->isSource() && !config()->properties.flag("topic", false))
-        completeSubscriber(properties, m_document.channel().name);
+    if (config()->isSource() && !authoring::selectsTopic(config()->properties))
+        authoring::completeSubscriber(properties, m_document.channel().name);
 }
 
 void ConnectorPane::offerItemNames()

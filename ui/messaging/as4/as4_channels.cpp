@@ -3,8 +3,8 @@
 
 #include "engine/api/channel_service.h"
 #include "engine/authoring/as4_example.h"
-#include "engine/authoring/built_in_channels.h"
 #include "engine/authoring/connector_forms.h"
+#include "engine/authoring/messaging_channels.h"
 #include "engine/base/literals.h"
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/channel_list.h"
@@ -18,7 +18,7 @@ namespace millrace::ui {
 bool As4Channels::listens(const ChannelSnapshot &channel)
 {
     return !channel.connectors.empty()
-        && channel.connectors.front().transportName == u"AS4 Listener";
+        && authoring::isAs4Listener(channel.connectors.front().transportName);
 }
 
 QString As4Channels::describe(const MessagingWorkspace &workspace, const QString &idOrName)
@@ -31,7 +31,7 @@ QString As4Channels::describe(const MessagingWorkspace &workspace, const QString
     if (!channel)
         return tr("This channel does not exist.");
     if (!listens(*channel))
-        return tr("This channel has no AS4 Listener.");
+        return tr("This channel's source does not receive AS4.");
 
     QStringList sentences;
     if (const Result<ChannelConfig> config = workspace.channelService.channelConfig(channel->id))
@@ -64,13 +64,8 @@ void As4Channels::newListener(const MessagingWorkspace &workspace, QWidget *pare
                       dialog, tr("Write to folder"), *channel,
                       folderFor(channel->name, QDir(workspace.folder).filePath(u"out"_s)));
 
-                  const auto make = [&host, &port, values = channel]() -> Result<PropertyTree> {
-                      ASSIGN_OR_RETURN(PropertyTree document,
-                                       authoring::newChannelFrom(u":/templates/as4_receive.xml"_s,
-                                                                 {{}, port, values->folder}));
-                      document.set("sourceConnector/properties/listenerConnectorProperties/host",
-                                   host.trimmed().toUtf8());
-                      return document;
+                  const auto make = [&host, &port, values = channel] {
+                      return authoring::as4ListeningChannel(host.trimmed(), port, values->folder);
                   };
                   Prerequisites::finishChannel(dialog, workspace, *channel, make, onStored);
               });
@@ -90,14 +85,8 @@ void As4Channels::newSender(const MessagingWorkspace &workspace, const QString &
     Prerequisites::addFolder(dialog, tr("Send from folder"), *channel,
                              folderFor(channel->name, QDir(workspace.folder).filePath(u"in"_s)));
 
-    const auto make = [profile, values = channel]() -> Result<PropertyTree> {
-        ASSIGN_OR_RETURN(
-            PropertyTree document,
-            authoring::newChannelFrom(u":/templates/as4_send.xml"_s, {{}, 0, values->folder}));
-        document.set("destinationConnectors/connector/name", "Partner");
-        document.set("destinationConnectors/connector/properties/exchangeProfile",
-                     profile.toUtf8());
-        return document;
+    const auto make = [profile, values = channel] {
+        return authoring::as4SendingChannel(profile, values->folder);
     };
     Prerequisites::finishChannel(
         dialog, workspace, *channel, make,

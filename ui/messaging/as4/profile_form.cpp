@@ -34,9 +34,9 @@ public:
         addUs();
         addPartner();
         m_dialog->addLeftHalf(tr("Message"));
-        place("service", m_dialog->addText(tr("Service"), m_profile.service));
+        place("message.service", m_dialog->addText(tr("Service"), m_profile.service));
         m_dialog->addRightHalf(u" "_s);
-        place("action", m_dialog->addText(tr("Action"), m_profile.action));
+        place("message.action", m_dialog->addText(tr("Action"), m_profile.action));
         addMore();
 
         const auto save = [this, &original] {
@@ -408,8 +408,8 @@ private:
         needs("partner.certificates", profile.partnerCertificates, tr("the partner's certificate"),
               as4::needsPartnerCertificate(profile, rules));
         needs("http.url", profile.url, tr("the partner's URL"), as4::needsUrl(profile, rules));
-        needs("service", profile.service, tr("the service"));
-        needs("action", profile.action, tr("the action"));
+        needs("message.service", profile.service, tr("the service"));
+        needs("message.action", profile.action, tr("the action"));
         needs("pull.user", profile.pullUser, tr("a pull user"),
               profile.binding == as4::Binding::Pull && !rules.security.signs);
         if (profile.pullPassword)
@@ -417,6 +417,8 @@ private:
 
         Problems other;
         addProblem(other, as4::validate(profile, rules));
+        if (!other.empty() && m_dialog->findChild<QWidget *>(u"message."_s + other.front().field))
+            other.front().field.prepend(u"message."_s);
         if (!other.empty()
             && std::ranges::count(found, other.front().field, &FormDialog::Problem::field) == 0)
             found.push_back(other.front());

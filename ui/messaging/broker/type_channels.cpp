@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/messaging/broker/type_channels.h"
 
-#include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_address.h"
-#include "engine/authoring/built_in_channels.h"
 #include "engine/authoring/data_types.h"
-#include "engine/authoring/documents.h"
+#include "engine/authoring/messaging_channels.h"
 #include "engine/base/literals.h"
 #include "engine/model/settings/broker_settings.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -33,10 +31,10 @@ bool receivesTopic(const broker::DestinationName &subscribed, const broker::Dest
     return subscribed.kind == topic.kind && broker::matchesPattern(subscribed.name, topic.name);
 }
 
-// The broker example's channels, which are the models, are for XML.
-Result<PropertyTree> channelForDocuments(const QString &example, publisher::Format format)
+// Gives a channel for XML the data type that suits `format`.
+Result<PropertyTree> channelForDocuments(Result<PropertyTree> forXml, publisher::Format format)
 {
-    ASSIGN_OR_RETURN(PropertyTree channel, authoring::newChannelFrom(example, {}));
+    ASSIGN_OR_RETURN(PropertyTree channel, std::move(forXml));
     if (format == publisher::Format::Xml)
         return channel;
     const QString name = format == publisher::Format::Json ? u"JSON"_s : u"RAW"_s;
@@ -70,7 +68,7 @@ TypeChannels::TypeChannels(const BrokerContext &context, QWidget *parent)
     sides->setSizes({scaled(4000, this), scaled(5000, this)});
     m_publishers.emptyState->setText(
         tr("No publishing channel"),
-        tr("No channel has a Document Publisher for this type. Scripts can also publish."));
+        tr("No channel has a destination for this type. Scripts can also publish."));
 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -155,10 +153,9 @@ void TypeChannels::setType(const publisher::DocumentType &type)
 // Takes the subscriptions of channels out of `subscriptions`.
 void TypeChannels::listChannels(std::vector<broker::SubscriptionStatus> &subscriptions)
 {
-    const QString publisherType = u"Document Publisher"_s;
-    const auto mayMatter = [&publisherType](const ConnectorSnapshot &connector) {
-        return connector.transportName == publisherType
-            || connector.transportName == u"JMS Listener";
+    const auto mayMatter = [](const ConnectorSnapshot &connector) {
+        return authoring::isDocumentPublisher(connector.transportName)
+            || authoring::isJmsConnector(connector.transportName);
     };
     for (const ChannelSnapshot &channel : m_context.workspace.channels.all()) {
         if (std::ranges::none_of(channel.connectors, mayMatter))
@@ -170,8 +167,7 @@ void TypeChannels::listChannels(std::vector<broker::SubscriptionStatus> &subscri
         addSubscriber(channel, config->source, subscriptions);
         const auto publisher = std::ranges::find_if(
             config->destinations, [&](const ConnectorConfig &each) {
-                return each.enabled && each.transportName == publisherType
-                    && each.properties.trimmed("documentType") == m_type.name;
+                return each.enabled && authoring::publishedTypeOf(each) == m_type.name;
             });
         if (publisher == config->destinations.end())
             continue;
@@ -190,8 +186,8 @@ void TypeChannels::addSubscriber(const ChannelSnapshot &channel, const Connector
     if (!receivesTopic(*subscribed, authoring::topicOfDocuments(m_type.name)))
         return addIfMistaken(channel, *subscribed);
 
-    const bool isDurable = listener.properties.flag("durableTopic", false);
-    const QString clientId = listener.properties.trimmed("clientId");
+    const std::optional<QString> clientId = authoring::durableClientIdOf(listener);
+    const bool isDurable = clientId.has_value();
     const bool isStarted = channel.state == ChannelState::Started;
     const auto own = std::ranges::find_if(
         subscriptions, [&](const broker::SubscriptionStatus &each) {
@@ -205,7 +201,7 @@ void TypeChannels::addSubscriber(const ChannelSnapshot &channel, const Connector
                              consumer->connection)
                 : std::nullopt;
             return each.destination == *subscribed && each.isDurable == isDurable
-                && (isDurable ? each.clientId == clientId
+                && (isDurable ? each.clientId == *clientId
                               : isStarted && connection && connection->address.isEmpty());
         });
 
@@ -248,11 +244,8 @@ void TypeChannels::newPublisher()
            "give it another source afterward.")
             .arg(m_type.name),
         tr("Publish %1").arg(m_type.name), this);
-    const auto make = [type = m_type]() -> Result<PropertyTree> {
-        ASSIGN_OR_RETURN(PropertyTree document,
-                         channelForDocuments(u":/examples/publish_admissions.xml"_s, type.format));
-        document.set("destinationConnectors/connector/properties/documentType", type.name.toUtf8());
-        return document;
+    const auto make = [type = m_type] {
+        return channelForDocuments(authoring::publishingChannel(type), type.format);
     };
     Prerequisites::finishChannel(
         dialog, m_context.workspace, *channel, make, [this, values = channel](const ChannelId &id) {
@@ -275,17 +268,9 @@ void TypeChannels::newSubscriber()
         dialog, tr("Folder"), *channel,
         folderFor(channel->name, QDir(m_context.workspace.folder).filePath(u"out"_s)));
 
-    const auto make = [type = m_type, &clientId, values = channel]() -> Result<PropertyTree> {
-        ASSIGN_OR_RETURN(PropertyTree document,
-                         channelForDocuments(u":/examples/receive_admissions.xml"_s, type.format));
-        document.set("sourceConnector/properties/destinationName",
-                     authoring::topicOfDocuments(type.name).name.toUtf8());
-        document.set("sourceConnector/properties/clientId", clientId.trimmed().toUtf8());
-        document.set("destinationConnectors/connector/name", "File");
-        const QByteArrayList endings{".txt", ".xml", ".json"}; // In the order of publisher::Format.
-        return authoring::readElement(authoring::adt_example::withFileWriter(
-            writeProperties(document), values->folder,
-            "${message.messageId}" + endings.at(int(type.format))));
+    const auto make = [type = m_type, &clientId, values = channel] {
+        return channelForDocuments(
+            authoring::subscribingChannel(type, clientId.trimmed(), values->folder), type.format);
     };
     Prerequisites::finishChannel(
         dialog, m_context.workspace, *channel, make,

@@ -323,11 +323,13 @@ private Q_SLOTS:
             u"Still needed: a name, our party ID, our certificate, a listening channel, "
             "the partner's ID, the partner's certificate, the partner's URL, the service, the action"_s);
         submit();
-        for (const char *path : {"name", "own.certificates", "channel", "http.url", "action"})
+        for (const char *path :
+             {"name", "own.certificates", "channel", "http.url", "message.action"})
             QCOMPARE(problem(path), u"A value is required."_s);
 
         find<QComboBox>("policy")->setCurrentText(u"Signed"_s);
-        for (const char *path : {"name", "own.id", "partner.id", "service", "action"})
+        for (const char *path :
+             {"name", "own.id", "partner.id", "message.service", "message.action"})
             find<QLineEdit>(path)->setText(u"x"_s);
         for (const char *path : {"own.certificates", "partner.certificates"})
             find<QComboBox>(path)->setCurrentText(u"ours"_s);
