@@ -489,6 +489,13 @@ void FormDialog::openWithButtons(const QString &action, const std::function<void
         return review();
     }
 
+    // Without an editor to take spare height, it would go to the notes between the fields.
+    const auto isTall = [](const QWidget *field) {
+        return field->sizePolicy().verticalPolicy() == QSizePolicy::Expanding;
+    };
+    if (!m_sections && std::ranges::none_of(m_fields, isTall))
+        m_form->setRowStretch(m_form->rowCount() + 2, 1);
+
     // Has room for all rows and a problem, so that the buttons stay in place when they appear.
     if (m_validate)
         resize(sizeHint() + QSize(0, 3 * fontMetrics().height()));

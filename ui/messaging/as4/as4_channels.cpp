@@ -35,7 +35,7 @@ QString As4Channels::describe(const MessagingWorkspace &workspace, const QString
 
     QStringList sentences;
     if (const Result<ChannelConfig> config = workspace.channelService.channelConfig(channel->id))
-        sentences << tr("Its URL is %1").arg(authoring::as4AddressOf(config->source));
+        sentences << tr("Its URL is\n%1").arg(authoring::as4AddressOf(config->source));
     if (channel->state != ChannelState::Started)
         sentences.prepend(tr("It is not started."));
     return sentences.join(u' ');
