@@ -68,7 +68,10 @@ void ContentPreview::showContent()
         mask = std::make_shared<PatientMask>(message);
     }
 
-    m_pane->setContent(stage, m_content->isHarmless ? nullptr : mask);
+    if (m_content->absence.isEmpty())
+        m_pane->setContent(stage, m_content->isHarmless ? nullptr : mask);
+    else
+        m_pane->setNotice(m_content->absence);
     m_properties->clear();
     constexpr qsizetype longestWrapped = 600; // A longer error would push the content away.
     const QString error = mask ? maskedError(m_content->error) : m_content->error;

@@ -19,6 +19,7 @@ struct PreviewContent
     QList<std::pair<QString, QString>> properties = {};
     QString error = {}; ///< It can quote content that is not in `body`, so all of it is masked.
     bool isHarmless = false; ///< Whether `body` is shown as it is while Mask is on.
+    QString absence = {}; ///< If set, says why there is no `body`.
 };
 
 /// Shows content in a pane of the Message Browser, below its error and above its properties. No

@@ -39,8 +39,8 @@ QString As4Text::advice(const as4::Transfer &transfer)
                   "direction and the message partition channel with the partner's settings.");
     if (error.startsWith(u"EBMS:0010"))
         return tr("The partner has no profile for this message. Compare the party IDs, roles, "
-                  "service, action and direction with the partner's settings. If the partner runs "
-                  "Millrace, its log names those that differ.");
+                  "service, action and direction with the partner's settings. Both sides must also "
+                  "agree on push or pull.");
     if (error.startsWith(u"EBMS:0302") || (error.startsWith(u"EBMS:0101") && wasRefusedHere))
         return tr(
             "Check that the certificate under Partner is the one that the partner signs with.");

@@ -191,7 +191,8 @@ void TransferView::showFacts()
         facts << tr("Payload: %1, %2").arg(what, byteSize(payload.size));
     }
     if (!m_detail.sourceDigest.isEmpty())
-        facts << tr("Source SHA-256: %1").arg(QString::fromLatin1(m_detail.sourceDigest));
+        facts << tr("SHA-256 of the MIME message: %1")
+                     .arg(QString::fromLatin1(m_detail.sourceDigest));
     if (!transfer.groupId.isEmpty())
         facts << tr("Group: %1").arg(transfer.groupId);
     m_facts->setText(facts.join(u"  ·  "_s));

@@ -125,10 +125,14 @@ void AuditTab::showContent()
                             {tr("Published by"), entry->publisher},
                             {tr("Attempt"), QString::number(entry->attempt)}},
                            entry->error};
+    if (!entry->hasContent)
+        content.absence = tr("This entry has no copy of the document.");
     m_list->loadContent(entry->hasContent ? context().publisher.auditContent(entry->id)
                                           : readyFuture(Result<QByteArray>(QByteArray())),
                         [content](const QByteArray &body) {
-                            return PreviewContent{body, content.properties, content.error};
+                            PreviewContent loaded = content;
+                            loaded.body = body;
+                            return loaded;
                         });
 }
 
