@@ -322,7 +322,14 @@ void BrokerDialogs::publishAs(const BrokerContext &context,
     for (const publisher::DocumentType &each : types)
         names << each.name;
     dialog->addChoice(tr("Document type"), request.documentType, names);
-    dialog->addText(tr("Recipient"), request.recipient, tr("All subscribers"));
+    QWidget *recipient = dialog->addText(tr("Recipient"), request.recipient, tr("All subscribers"));
+    dialog->addNote(recipient, [&request] {
+        if (request.recipient.isEmpty())
+            return QString();
+        return tr("No subscriber gets this document. It waits in the queue %1 until a client reads "
+                  "that queue.")
+            .arg(authoring::queueOfRecipient(request.recipient).name);
+    });
     dialog->addEditor(tr("Content"), request.content);
     dialog->openFor(
         tr("Publish"), [context, &request] { return context.publisher.publish(request); },
