@@ -131,7 +131,12 @@ void FieldHelp::setField(const PropertySpec &spec)
 {
     m_title->setText(specText(spec.label));
     m_text->setText(specText(spec.help));
-    m_facts[0]->setText(valueText(spec, spec.defaultValue));
+
+    // A long template may wrap at its dots, but not between $ and {.
+    QString initial = valueText(spec, spec.defaultValue);
+    if (initial.contains(u"${"_s))
+        initial.replace(u"${"_s, u"$\u2060{"_s).replace(u'.', u".\u200B"_s);
+    m_facts[0]->setText(initial);
     m_facts[1]->setText(acceptedText(spec));
     m_facts[2]->setText(breakable(QString::fromUtf8(spec.key.mid(spec.key.lastIndexOf('/') + 1))));
     const bool takesVariables = spec.use == PropertyUse::Template;

@@ -17,6 +17,7 @@ void showButtonText(QAbstractButton *button, const QString &text)
                                                 : Qt::ToolButtonTextBesideIcon);
     else
         button->setText(text);
+    button->updateGeometry(); // A hidden tool button does not tell its layout.
 }
 
 } // namespace
@@ -54,7 +55,8 @@ QSize CompactRow::minimumSizeHint() const
 bool CompactRow::event(QEvent *event)
 {
     const bool isHandled = QWidget::event(event);
-    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest
+        || event->type() == QEvent::Show)
         fit();
     return isHandled;
 }

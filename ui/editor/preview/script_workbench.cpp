@@ -165,9 +165,10 @@ void ScriptWorkbench::shareHeight()
     // A form takes back what a short script has left to the preview.
     const int total = m_columns->height() + m_pane->height();
     if (!m_editor || !m_editor->isVisible()) {
-        const int pane = std::min(m_pane->height(),
-                                  total * std::max(m_panePercentage, usualPanePercentage) / 100);
-        return m_rows->setSizes({total - pane, pane});
+        const int most = total * std::max(m_panePercentage, usualPanePercentage) / 100;
+        if (m_pane->height() > most)
+            m_rows->setSizes({total - most, most});
+        return;
     }
 
     auto *area = m_editor->findChild<CodeArea *>();
