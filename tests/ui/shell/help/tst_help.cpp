@@ -122,6 +122,23 @@ private Q_SLOTS:
         }
     }
 
+    void ranksTheAnswerAmongTheFirstThree()
+    {
+        const HelpLibrary library;
+        HelpIndex index(library);
+        const std::pair<QString, QString> expectations[] = {
+            {u"lost key"_s, u"If the key is lost"_s},
+            {u"one server is not enough"_s, u"Use more than one machine"_s}};
+        for (const auto &[query, heading] : expectations) {
+            const auto hits = index.search(helpSearchWords(query));
+            QVERIFY(hits);
+            QStringList headings;
+            for (const HelpHit &hit : *hits)
+                headings << hit.heading;
+            QVERIFY2(headings.mid(0, 3).contains(heading), qPrintable(headings.join(u'\n')));
+        }
+    }
+
     void everyConnectorHasASection()
     {
         const HelpLibrary library;
