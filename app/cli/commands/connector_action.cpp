@@ -130,6 +130,8 @@ Result<ExitCode> connectorAction(const CommandLine &line, EngineAccess &engine)
 
     if (!output.isEmpty())
         printText(output);
+    else
+        printSuccess(call.action.isEmpty() ? u"The connector has no actions"_s : u"Done"_s);
     return ExitCode::Done;
 }
 

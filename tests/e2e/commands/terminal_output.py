@@ -149,7 +149,7 @@ def every_command_prints_for_a_reader(w):
     for_reader = {line: text for line, text in terminal.printed.items() if line not in DATA}
     expect({line: wide for line, text in for_reader.items() if (wide := too_wide(text))}, {})
     silent = [line for line, text in for_reader.items() if not text.strip()]
-    expect(silent, ["connector-action --channel lab --connector 1"])  # It has no actions to list.
+    expect(silent, [])
     assert "Revision 3 is now saved" in terminal.printed["history --channel lab --revert 1"]
 
     assert "<elements/>" in terminal.printed["export --channel lab"]
