@@ -3,9 +3,9 @@
 
 #include <QScrollArea>
 
+#include <QSplitter>
 #include <algorithm>
 #include <numeric>
-#include <QSplitter>
 
 namespace millrace::ui {
 
