@@ -127,11 +127,10 @@ std::vector<Story> stories()
         u"Kafka Listener"_s,
         {{"servers", u"@KAFKA@"_s}, {"topics", u"adt"_s}, {"groupId", u"ward"_s}}};
     const Entries queued{{"destinationConnectorProperties/queueEnabled", u"always"_s}};
-    const Connector subscriber{u"JMS Listener"_s,
-                               {{"destinationName", u"doc.order"_s},
-                                {"topic", u"on"_s},
-                                {"durableTopic", u"on"_s},
-                                {"clientId", u"ward"_s}}};
+    // Choosing a topic also makes the subscription durable.
+    const Connector subscriber{
+        u"JMS Listener"_s,
+        {{"destinationName", u"doc.order"_s}, {"topic", u"on"_s}, {"clientId", u"ward"_s}}};
 
     return {
         {"HL7 over MLLP", Hl7, {{listener(u"TCP Listener"_s), tcpSender}}},
@@ -583,17 +582,18 @@ private Q_SLOTS:
             await(engine().services().as4.save({as4::Policy{u"Plain"_s}}, {}, Unconditional())));
         QVERIFY(build(u"C1"_s, {u"AS4 Listener"_s}, {u"Document Publisher"_s}, {}));
         const ChannelId id = m_user->page()->location().subject;
-        for (const auto &[connector, link, title] :
-             {std::tuple(0, "newExchangeProfile", u"profile"_s),
-              std::tuple(1, "field.properties/documentType.new", u"New document type"_s)}) {
-            m_user->window()->navigateTo({PageId::Channel, id, ConnectorPlace{connector}});
-            QVERIFY(m_user->see(link));
-            m_user->keepScreen(connector == 0 ? "as4-profiles" : "new-type");
-            QVERIFY(m_user->click(link));
-            QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), pollTimeoutMs);
-            QVERIFY(QApplication::activeModalWidget()->windowTitle().contains(title));
-            QApplication::activeModalWidget()->close();
-        }
+
+        m_user->window()->navigateTo({PageId::Channel, id, ConnectorPlace{1}});
+        QVERIFY(m_user->click("field.properties/documentType.new"));
+        QTRY_VERIFY_WITH_TIMEOUT(QApplication::activeModalWidget(), pollTimeoutMs);
+        QCOMPARE(QApplication::activeModalWidget()->windowTitle(), u"New document type"_s);
+        QApplication::activeModalWidget()->close();
+
+        // The form of a profile is a page.
+        m_user->window()->navigateTo({PageId::Channel, id, ConnectorPlace{sourceMetaDataId}});
+        QVERIFY(m_user->click("newExchangeProfile"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->find("policy.new"), pollTimeoutMs);
+        QCOMPARE(m_user->page()->location().page, PageId::As4);
     }
 
     void fromABlankChannel_data()
