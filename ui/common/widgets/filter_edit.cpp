@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/common/theme/icons.h"
 
+#include <QAbstractButton>
 #include <QAction>
 #include <QKeyEvent>
 
@@ -12,12 +13,13 @@ namespace millrace::ui {
 FilterEdit::FilterEdit(const QString &iconName, const QString &placeholder, QWidget *parent)
     : QLineEdit(parent)
 {
-    addAction(icon(iconName, Token::Text2), LeadingPosition)->setText(tr("Search"));
+    addAction(icon(iconName, Token::Text2), LeadingPosition);
+    findChild<QAbstractButton *>()->setAccessibleName(placeholder);
     setPlaceholderText(placeholder);
     setAccessibleName(placeholder);
     QAction *clear = addAction(icon(u"close"_s, Token::Text2), TrailingPosition);
-    clear->setText(tr("Clear"));
     clear->setToolTip(tr("Clear (Esc)"));
+    findChildren<QAbstractButton *>().last()->setAccessibleName(clear->toolTip());
     clear->setVisible(false);
     connect(clear, &QAction::triggered, this, &QLineEdit::clear);
     connect(this, &QLineEdit::textChanged, clear,

@@ -15,7 +15,8 @@ QHBoxLayout *makeFieldRow(const QString &label, QWidget *pane)
 {
     auto *heading = new QLabel(label, pane);
     heading->setForegroundRole(QPalette::PlaceholderText);
-    heading->setMinimumWidth(scaled(60, pane)); // The first fields of the rows line up.
+    // The first fields of the rows line up.
+    heading->setMinimumWidth(std::max(scaled(60, pane), heading->sizeHint().width()));
     auto *row = new QHBoxLayout;
     row->setSpacing(scaled(6, pane));
     row->addWidget(heading);

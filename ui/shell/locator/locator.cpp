@@ -159,7 +159,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     setObjectName(u"locator"_s);
     setAccessibleName(tr("Go to a channel, step, message or command"));
     setPlaceholderText(tr("Go to channel, command or patient"));
-    addAction(icon(u"search"_s, Token::Text2), QLineEdit::LeadingPosition)->setText(tr("Search"));
+    addAction(icon(u"search"_s, Token::Text2), QLineEdit::LeadingPosition);
     m_key->setAttribute(Qt::WA_TransparentForMouseEvents);
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setMinimumWidth(scaled(140, this));
