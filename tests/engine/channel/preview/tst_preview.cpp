@@ -44,7 +44,7 @@ private Q_SLOTS:
         QCOMPARE(
             linesOf(f->run()),
             QStringList({u"1 name \"Doe\""_s, u"3 if false;true"_s, u"3 n 5"_s, u"2 return 10"_s,
-                         u"3 n 10"_s, u"4 put [\"Doe\", {n: 10, z: (getter)}]"_s,
+                         u"3 n 10"_s, u"4 'k' [\"Doe\", {n: 10, z: (getter)}]"_s,
                          u"5 list [a\\rb]"_s, u"5 none (empty XMLList)"_s,
                          u"5 pid <PID.3><PID.3.1>123</PID.3.1></PID.3>"_s}));
         QVERIFY(f->run(PreviewRequest::Detail::Results).lines.empty());
