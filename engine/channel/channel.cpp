@@ -109,6 +109,9 @@ Result<void> Channel::startPipeline()
             return abandonStart({started.error().code,
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
+        // As after a stop, it does not count as empty. A source that waits for it takes nothing.
+        if (staysStopped)
+            destination->queue()->buffer().invalidate();
     }
 
     if (m_compiled.execution == Execution::Preview)
