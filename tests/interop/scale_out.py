@@ -420,6 +420,23 @@ def unread_records_are_deleted(box):
 
 
 @check
+def expired_transactions_are_no_loss(box):
+    """Offsets 1 and 3 are the markers of the transactions."""
+    kafka = Kafka(box, 1)
+    kafka.create_topic("t", 1)
+    for outcome in "commit", "abort":
+        kafka.write("t", [(0, b"k", outcome.encode())], "none", outcome)
+    box.serve(reader(box, "in", servers=kafka.servers))
+    until(lambda: kafka.peer("offsets", "in") == ["4"], "the commit behind the markers")
+    box.engine.stop()
+    kafka.peer("delete", "t", 4)
+    kafka.write("t", [(0, b"k", b"next")])
+    box.serve()
+    expect([line.split()[0] for line in lines_read(box, "in", 2)], ["commit", "next"])
+    box.wait_for("in", error=0)
+
+
+@check
 def tls_and_logins(box):
     ours, other = Authority(box.folder), Authority(box.folder, "other")
     client = ours.issue("client")

@@ -11,17 +11,18 @@
 
 namespace millrace::test {
 
-/// librdkafka's mock cluster with one broker on loopback, and clients that share no code with the
+/// librdkafka's mock cluster on loopback, and clients that share no code with the
 /// connectors. A failure aborts. Use it from one thread.
 class MockKafka
 {
 public:
     static constexpr int16_t produceRequest = 0;
+    static constexpr int16_t fetchRequest = 1;
     static constexpr int16_t commitRequest = 8;
 
-    MockKafka()
+    explicit MockKafka(int brokers = 1)
         : m_host(newClient(RD_KAFKA_PRODUCER, {})),
-          m_cluster(rd_kafka_mock_cluster_new(m_host.get(), 1), rd_kafka_mock_cluster_destroy)
+          m_cluster(rd_kafka_mock_cluster_new(m_host.get(), brokers), rd_kafka_mock_cluster_destroy)
     {}
 
     rd_kafka_mock_cluster_t *cluster() const { return m_cluster.get(); }
@@ -43,6 +44,19 @@ public:
                 RD_KAFKA_VTYPE_VALUE, value.isNull() ? nullptr : value.constData(),
                 size_t(value.size()), RD_KAFKA_VTYPE_END));
         }
+        MILLRACE_CHECK(!rd_kafka_flush(producer.get(), pollTimeoutMs));
+    }
+
+    /// Writes a record with more headers than librdkafka reads.
+    void putWithUnreadableHeaders(const char *topic, const QByteArray &value)
+    {
+        const Handle producer = newClient(RD_KAFKA_PRODUCER, {{"bootstrap.servers", servers()}});
+        rd_kafka_headers_t *headers = rd_kafka_headers_new(0);
+        for (int i = 0; i <= 100'000; ++i)
+            rd_kafka_header_add(headers, "h", 1, "", 0);
+        MILLRACE_CHECK(!rd_kafka_producev(
+            producer.get(), RD_KAFKA_VTYPE_TOPIC, topic, RD_KAFKA_VTYPE_HEADERS, headers,
+            RD_KAFKA_VTYPE_VALUE, value.constData(), size_t(value.size()), RD_KAFKA_VTYPE_END));
         MILLRACE_CHECK(!rd_kafka_flush(producer.get(), pollTimeoutMs));
     }
 

@@ -10,6 +10,8 @@
 
 #include <openssl/x509.h>
 
+#include <span>
+
 #include <netdb.h>
 
 namespace millrace::kafka {
@@ -67,6 +69,25 @@ Properties connectionProperties(const ClientSettings &settings)
 }
 
 } // namespace
+
+Owned<PartitionList> listOf(const Positions &positions)
+{
+    Owned<PartitionList> list(rd_kafka_topic_partition_list_new(1),
+                              rd_kafka_topic_partition_list_destroy);
+    for (const Position &each : positions) {
+        rd_kafka_topic_partition_list_add(list.get(), qPrintable(each.topic), each.partition)
+            ->offset = each.offset;
+    }
+    return list;
+}
+
+Positions positionsOf(const PartitionList &list)
+{
+    Positions positions;
+    for (const rd_kafka_topic_partition_t &each : std::span(list.elems, size_t(list.cnt)))
+        positions.push_back({QString::fromUtf8(each.topic), each.partition, each.offset});
+    return positions;
+}
 
 struct Client::Callbacks
 {
@@ -190,6 +211,35 @@ Result<Owned<const rd_kafka_metadata_t>> Client::metadata(const QString &topic,
             u"Topic %1: %2"_s.arg(topic, QLatin1String(rd_kafka_err2str(answer->topics[0].err)))};
     }
     return owned;
+}
+
+Result<Positions> Client::partitionsOf(const QString &topic, std::chrono::milliseconds timeout)
+{
+    ASSIGN_OR_RETURN(const auto found, metadata(topic, timeout));
+    if (found->topic_cnt != 1)
+        return error(RD_KAFKA_RESP_ERR__BAD_MSG);
+    Positions partitions;
+    for (qint32 number = 0; number < found->topics[0].partition_cnt; ++number)
+        partitions.push_back({topic, number, RD_KAFKA_OFFSET_INVALID});
+    return partitions;
+}
+
+// rd_kafka_query_watermark_offsets() takes one partition, and can overrun its timeout by far.
+Result<Positions> Client::offsetsAt(Edge edge, Positions partitions,
+                                    std::chrono::milliseconds timeout)
+{
+    if (partitions.empty())
+        return partitions;
+    for (Position &each : partitions)
+        each.offset = qint64(edge);
+    const auto list = listOf(partitions);
+    if (const auto code = rd_kafka_offsets_for_times(m_handle, list.get(), int(timeout.count())))
+        return error(code);
+    for (const rd_kafka_topic_partition_t &each : std::span(list->elems, size_t(list->cnt))) {
+        if (each.err || each.offset < 0)
+            return error(each.err ? each.err : RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE);
+    }
+    return positionsOf(*list);
 }
 
 bool Client::hasConnectionError() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/connectors/kafka/kafka_record.h"
 #include "engine/connectors/kafka/kafka_settings.h"
 
 #include <librdkafka/rdkafka.h>
@@ -13,6 +14,11 @@ namespace millrace::kafka {
 /// Owns an object of librdkafka.
 template<typename T>
 using Owned = std::unique_ptr<T, void (*)(T *)>;
+
+using Positions = std::vector<Position>;
+using PartitionList = rd_kafka_topic_partition_list_t;
+Owned<PartitionList> listOf(const Positions &positions);
+Positions positionsOf(const PartitionList &list);
 
 /// A handle of librdkafka, with the login, TLS and the workspace's gate applied to all of its
 /// connections. Use it from one thread at a time. librdkafka runs its own threads until close().
@@ -42,6 +48,13 @@ public:
     /// says, also if there is no such topic.
     Result<Owned<const rd_kafka_metadata_t>> metadata(const QString &topic,
                                                       std::chrono::milliseconds timeout);
+
+    /// Returns the partitions of `topic`, without offsets. Fails like metadata().
+    Result<Positions> partitionsOf(const QString &topic, std::chrono::milliseconds timeout);
+
+    enum class Edge { Oldest = RD_KAFKA_OFFSET_BEGINNING, End = RD_KAFKA_OFFSET_END };
+    /// Asks the leaders of all `partitions` at once, and returns the same list with those offsets.
+    Result<Positions> offsetsAt(Edge edge, Positions partitions, std::chrono::milliseconds timeout);
 
     /// Returns whether a connection has failed since forgetConnectionError(). Such failures are
     /// noticed while the handle is polled.

@@ -3,24 +3,18 @@
 
 #include "engine/base/literals.h"
 
-#include <QSet>
-
+#include <algorithm>
 #include <span>
 
 namespace millrace::kafka {
 
 namespace {
 
-constexpr int queryMillis = 5000;
+constexpr std::chrono::milliseconds queryTimeout{5000};
 
-Owned<rd_kafka_topic_partition_list_t> newPartitionList()
+bool hasOffset(const Position &position)
 {
-    return {rd_kafka_topic_partition_list_new(1), rd_kafka_topic_partition_list_destroy};
-}
-
-std::span<rd_kafka_topic_partition_t> itemsOf(rd_kafka_topic_partition_list_t &list)
-{
-    return {list.elems, size_t(list.cnt)};
+    return position.offset >= 0;
 }
 
 QByteArray copyOf(const void *bytes, size_t size)
@@ -28,17 +22,23 @@ QByteArray copyOf(const void *bytes, size_t size)
     return {static_cast<const char *>(bytes), qsizetype(size)};
 }
 
+Position positionOf(const rd_kafka_message_t &message)
+{
+    return {QString::fromUtf8(rd_kafka_topic_name(message.rkt)), message.partition, message.offset};
+}
+
 Record recordOf(const rd_kafka_message_t &message)
 {
-    Record record{
-        {QString::fromUtf8(rd_kafka_topic_name(message.rkt)), message.partition, message.offset}};
+    Record record{positionOf(message)};
     record.value = copyOf(message.payload, message.len);
     if (message.key)
         record.key = copyOf(message.key, message.key_len);
 
     rd_kafka_headers_t *headers = nullptr;
-    if (rd_kafka_message_headers(&message, &headers) != RD_KAFKA_RESP_ERR_NO_ERROR)
+    if (const rd_kafka_resp_err_t code = rd_kafka_message_headers(&message, &headers)) {
+        record.hasUnreadableHeaders = code != RD_KAFKA_RESP_ERR__NOENT;
         return record;
+    }
     const char *name = nullptr;
     const void *value = nullptr;
     size_t size = 0;
@@ -57,14 +57,14 @@ Consumer::~Consumer()
     m_client.close();
 }
 
-Result<void> Consumer::open(const ClientSettings &settings, const Subscription &subscription)
+Result<void> Consumer::open(const ClientSettings &settings)
 {
-    m_start = subscription.start;
     const Properties properties{
-        {"group.id", subscription.group.toUtf8()},
-        {"client.id", subscription.memberName},
+        {"group.id", m_subscription.group.toUtf8()},
+        {"client.id", m_subscription.memberName},
         {"enable.auto.commit", "false"},
         {"enable.auto.offset.store", "false"},
+        {"enable.partition.eof", "true"},
         {"auto.offset.reset", "error"},
         {"isolation.level", "read_committed"},
         {"check.crcs", "true"},
@@ -80,8 +80,8 @@ Result<void> Consumer::open(const ClientSettings &settings, const Subscription &
         }));
 
     rd_kafka_poll_set_consumer(m_client.handle());
-    const auto topics = newPartitionList();
-    for (const QString &topic : subscription.topics)
+    const auto topics = listOf({});
+    for (const QString &topic : std::as_const(m_subscription.topics))
         rd_kafka_topic_partition_list_add(topics.get(), qPrintable(topic), RD_KAFKA_PARTITION_UA);
     if (const rd_kafka_resp_err_t code = rd_kafka_subscribe(m_client.handle(), topics.get()))
         return m_client.error(code);
@@ -102,7 +102,7 @@ Result<Consumer::Event> Consumer::poll()
     return checkConnection();
 }
 
-Result<void> Consumer::commit(const std::vector<Position> &next)
+Result<void> Consumer::commit(const Positions &next)
 {
     // The broker checks this too, by the generation of the group. That stays the old one until the
     // next poll().
@@ -110,13 +110,13 @@ Result<void> Consumer::commit(const std::vector<Position> &next)
     if (rd_kafka_assignment_lost(m_client.handle()))
         return lost;
 
-    const auto offsets = newPartitionList();
-    for (const Position &each : next) {
-        rd_kafka_topic_partition_list_add(offsets.get(), qPrintable(each.topic), each.partition)
-            ->offset = each.offset;
-    }
-    switch (const rd_kafka_resp_err_t code = rd_kafka_commit(m_client.handle(), offsets.get(), 0)) {
-    case RD_KAFKA_RESP_ERR_NO_ERROR: return {};
+    switch (const auto code = rd_kafka_commit(m_client.handle(), listOf(next).get(), 0)) {
+    case RD_KAFKA_RESP_ERR_NO_ERROR:
+        for (const Position &each : next) {
+            if (Position *position = assigned(each))
+                *position = each;
+        }
+        return {};
     case RD_KAFKA_RESP_ERR__ASSIGNMENT_LOST:
     case RD_KAFKA_RESP_ERR__FATAL:
     case RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION:
@@ -131,106 +131,123 @@ void Consumer::rebalance(rd_kafka_t *handle, rd_kafka_resp_err_t code, Partition
                          void *opaque)
 {
     Consumer &self = *static_cast<Consumer *>(Client::ownerOf(opaque));
-    if (code != RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS || self.m_isClosing) {
-        rd_kafka_assign(handle, nullptr);
-        return;
+    self.m_positions.clear();
+    if (code == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS && !self.m_isClosing) {
+        self.m_assignment = self.assign(positionsOf(*partitions));
+        if (*self.m_assignment)
+            return;
     }
-    self.m_assignment = self.findPositions(*partitions);
-    const rd_kafka_resp_err_t failed = rd_kafka_assign(handle,
-                                                       *self.m_assignment ? partitions : nullptr);
-    if (failed && *self.m_assignment)
-        self.m_assignment = self.m_client.error(failed);
+    rd_kafka_assign(handle, nullptr);
 }
 
-// A starting position is committed at once. Otherwise the next owner of the partition would start
-// at a later "newest" record, and nobody would notice if the oldest ones were deleted unread.
-Result<void> Consumer::findPositions(PartitionList &partitions)
+// A starting position is committed at once. Otherwise nobody would notice if the oldest records
+// were deleted unread.
+Result<void> Consumer::assign(const Positions &partitions)
 {
-    RETURN_IF_ERROR(readCommitted(partitions));
-    QSet<QByteArray> knownTopics;
-    for (const rd_kafka_topic_partition_t &each : itemsOf(partitions)) {
-        if (each.offset >= 0)
-            knownTopics.insert(each.topic);
+    if (m_subscription.start == Subscription::Start::Newest) {
+        for (const QString &topic : std::as_const(m_subscription.topics))
+            RETURN_IF_ERROR(startAtEndIfNew(topic));
+        m_subscription.start = Subscription::Start::Oldest;
     }
 
-    std::vector<Position> starts;
-    for (rd_kafka_topic_partition_t &each : itemsOf(partitions)) {
-        if (each.offset >= 0)
-            continue;
-        // A partition that was added to a topic has only records that are new to the group.
-        const bool isNewGroup = !knownTopics.contains(each.topic);
-        ASSIGN_OR_RETURN(const Range range, rangeOf(each));
-        each.offset = isNewGroup && m_start == Subscription::Start::Newest ? range.end
-                                                                           : range.oldest;
-        starts.push_back({QString::fromUtf8(each.topic), each.partition, each.offset});
+    ASSIGN_OR_RETURN(m_positions, readCommitted(partitions));
+    Positions unread = m_positions;
+    std::erase_if(unread, hasOffset);
+    if (!unread.empty()) {
+        ASSIGN_OR_RETURN(unread, m_client.offsetsAt(Client::Edge::Oldest, unread, queryTimeout));
+        RETURN_IF_ERROR(commit(unread));
     }
-    if (!starts.empty())
-        RETURN_IF_ERROR(commit(starts));
-    m_start = Subscription::Start::Oldest;
+    if (const auto code = rd_kafka_assign(m_client.handle(), listOf(m_positions).get()))
+        return m_client.error(code);
     return {};
 }
 
-Result<void> Consumer::readCommitted(PartitionList &partitions)
+// One commit starts the partitions of all members. So a partition that has no position while others
+// have one was added later, and all its records are new to the group.
+Result<void> Consumer::startAtEndIfNew(const QString &topic)
 {
-    if (partitions.cnt == 0)
+    ASSIGN_OR_RETURN(const Positions all, m_client.partitionsOf(topic, queryTimeout));
+    // The ends come first, so that none is later than the start that another member commits.
+    const Result<Positions> ends = m_client.offsetsAt(Client::Edge::End, all, queryTimeout);
+    ASSIGN_OR_RETURN(const Positions committed, readCommitted(all));
+    if (std::ranges::any_of(committed, hasOffset))
         return {};
-    if (const auto code = rd_kafka_committed(m_client.handle(), &partitions, queryMillis))
+    RETURN_IF_ERROR(ends);
+    return commit(*ends);
+}
+
+Result<Positions> Consumer::readCommitted(const Positions &partitions)
+{
+    if (partitions.empty())
+        return partitions;
+    const auto list = listOf(partitions);
+    if (const auto code = rd_kafka_committed(m_client.handle(), list.get(), queryTimeout.count()))
         return m_client.error(code);
-    for (const rd_kafka_topic_partition_t &each : itemsOf(partitions)) {
+    for (const rd_kafka_topic_partition_t &each : std::span(list->elems, size_t(list->cnt))) {
         if (each.err)
             return m_client.error(each.err);
     }
-    return {};
+    return positionsOf(*list);
 }
 
-Result<Consumer::Range> Consumer::rangeOf(const rd_kafka_topic_partition_t &partition)
+Position *Consumer::assigned(const Position &partition)
 {
-    Range range;
-    if (const auto code = rd_kafka_query_watermark_offsets(m_client.handle(), partition.topic,
-                                                           partition.partition, &range.oldest,
-                                                           &range.end, queryMillis))
-        return m_client.error(code);
-    return range;
+    const auto found = std::ranges::find_if(m_positions, [&](const Position &each) {
+        return each.partition == partition.partition && each.topic == partition.topic;
+    });
+    return found == m_positions.end() ? nullptr : &*found;
 }
 
 Result<Consumer::Event> Consumer::eventOf(const rd_kafka_message_t &message)
 {
     if (!message.err)
         return Event(recordOf(message));
+    if (message.err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+        // Aborted records and the markers of transactions have offsets too. If the position stayed
+        // before them, their expiry would look like a loss. Nothing else depends on this commit.
+        const Position end = positionOf(message);
+        if (const Position *position = assigned(end); position && position->offset < end.offset)
+            (void)commit({end});
+        return Event(Idle());
+    }
     if (message.err == RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET && message.rkt) {
-        ASSIGN_OR_RETURN(Gaps gaps, findGaps(message));
+        ASSIGN_OR_RETURN(Gaps gaps, findGaps(positionOf(message)));
         return Event(std::move(gaps));
     }
     return Error{ErrorCode::Io, QString::fromUtf8(rd_kafka_message_errstr(&message))};
 }
 
 // Records expire in all partitions at about the same time, and each new consumer costs a rebalance.
-Result<Consumer::Gaps> Consumer::findGaps(const rd_kafka_message_t &error)
+Result<Consumer::Gaps> Consumer::findGaps(const Position &refused)
 {
-    PartitionList *assigned = nullptr;
-    if (const rd_kafka_resp_err_t code = rd_kafka_assignment(m_client.handle(), &assigned))
-        return m_client.error(code);
-    const Owned<PartitionList> partitions(assigned, rd_kafka_topic_partition_list_destroy);
-    RETURN_IF_ERROR(readCommitted(*partitions));
-
+    using enum Client::Edge;
+    ASSIGN_OR_RETURN(const Positions oldest, m_client.offsetsAt(Oldest, m_positions, queryTimeout));
+    ASSIGN_OR_RETURN(const Positions end, m_client.offsetsAt(End, {refused}, queryTimeout));
     Gaps gaps;
-    for (const rd_kafka_topic_partition_t &each : itemsOf(*partitions)) {
-        ASSIGN_OR_RETURN(const Range range, rangeOf(each));
-        const bool isReported = each.partition == error.partition
-            && qstrcmp(each.topic, rd_kafka_topic_name(error.rkt)) == 0;
-        if (isReported || each.offset < range.oldest)
-            gaps.push_back(
-                {{QString::fromUtf8(each.topic), each.partition, each.offset}, range.oldest});
+    for (size_t i = 0; i < m_positions.size(); ++i) {
+        const Position &each = m_positions[i];
+        const bool isBeyondEnd = &each == assigned(refused) && each.offset > end[0].offset;
+        if (isBeyondEnd || each.offset < oldest[i].offset)
+            gaps.push_back({each, oldest[i].offset});
     }
-    return gaps;
+    if (!gaps.empty())
+        return gaps;
+    return Error{ErrorCode::Io,
+                 u"Kafka has refused %1, but has it now, so the listener continues there. If the "
+                 "partition was cut short meanwhile, records before it may be unread."_s.arg(
+                     refused.text())};
 }
 
-// The failure of one broker is no failure of the cluster, and librdkafka reports no recovery.
+// Only the brokers that this consumer needs count, and librdkafka reports no recovery. The first
+// server may well answer, while the addresses that it advertises cannot be reached.
 Consumer::Event Consumer::checkConnection()
 {
     if (!m_client.hasConnectionError())
         return Idle();
-    if (const auto answer = m_client.metadata({}, std::chrono::seconds(2)); !answer)
+    Result<Positions> answer = readCommitted({{m_subscription.topics.value(0)}});
+    if (answer)
+        answer = m_client.offsetsAt(Client::Edge::End, m_positions, queryTimeout);
+    if (!answer)
         return Unreachable{answer.error().message};
     m_client.forgetConnectionError();
     return Connected();

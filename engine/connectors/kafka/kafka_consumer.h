@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/connectors/kafka/kafka_client.h"
-#include "engine/connectors/kafka/kafka_record.h"
 
 #include <variant>
 
@@ -26,20 +25,23 @@ struct Subscription
 class Consumer
 {
 public:
-    Consumer() = default;
+    /// `subscription` must outlive the consumer. Its start becomes Oldest once the group has
+    /// positions, so that a later consumer skips nothing if Kafka has forgotten them.
+    explicit Consumer(Subscription &subscription) : m_subscription(subscription) {}
     /// Leaves the group without committing anything.
     ~Consumer();
     Q_DISABLE_COPY_MOVE(Consumer)
 
     /// Begins to join the group. Fails like Client::open().
-    Result<void> open(const ClientSettings &settings, const Subscription &subscription);
+    Result<void> open(const ClientSettings &settings);
 
     struct Idle
     {};
     /// The consumer has joined the group, or can reach the cluster again.
     struct Connected
     {};
-    /// No broker answers. The consumer keeps trying.
+    /// The group's coordinator or the leader of a partition does not answer. The consumer keeps
+    /// trying.
     struct Unreachable
     {
         QString reason;
@@ -55,33 +57,28 @@ public:
     using Gaps = std::vector<Gap>;
     using Event = std::variant<Idle, Connected, Unreachable, Record, Gaps>;
 
-    /// Waits briefly for an event. After a failure, the consumer must be replaced, because it might
-    /// go on behind records that it could not read.
+    /// Waits briefly for an event. Commit each record before the next call. After a failure, the
+    /// consumer must be replaced, because it might go on behind records that it could not read.
     Result<Event> poll();
 
     /// Makes `next` the group's position, and waits until Kafka confirms that. Fails with Conflict
     /// if the partition is no longer this consumer's; it must then be replaced. After Io, the call
     /// can be repeated.
-    Result<void> commit(const std::vector<Position> &next);
+    Result<void> commit(const Positions &next);
 
 private:
-    using PartitionList = rd_kafka_topic_partition_list_t;
-    struct Range
-    {
-        int64_t oldest = 0;
-        int64_t end = 0;
-    };
-
     static void rebalance(rd_kafka_t *, rd_kafka_resp_err_t code, PartitionList *partitions,
                           void *opaque);
-    Result<void> findPositions(PartitionList &partitions);
-    Result<void> readCommitted(PartitionList &partitions);
-    Result<Range> rangeOf(const rd_kafka_topic_partition_t &partition);
+    Result<void> assign(const Positions &partitions);
+    Result<void> startAtEndIfNew(const QString &topic);
+    Result<Positions> readCommitted(const Positions &partitions);
+    Position *assigned(const Position &partition);
     Result<Event> eventOf(const rd_kafka_message_t &message);
-    Result<Gaps> findGaps(const rd_kafka_message_t &error);
+    Result<Gaps> findGaps(const Position &refused);
     Event checkConnection();
 
-    Subscription::Start m_start = Subscription::Start::Oldest;
+    Subscription &m_subscription;
+    Positions m_positions; ///< The assigned partitions, with the offsets that are committed.
     std::optional<Result<void>> m_assignment; ///< The outcome of one that poll() has yet to return.
     bool m_isClosing = false;
     Client m_client;

@@ -8,9 +8,6 @@
 
 #include <QDeadlineTimer>
 
-#include <set>
-#include <span>
-
 namespace millrace {
 
 namespace {
@@ -103,23 +100,6 @@ Result<void> askKafka(kafka::Client &client, const std::stop_token &stop,
     }
 }
 
-// The first server may well answer, while the addresses that it advertises cannot be reached.
-Result<void> askLeaders(kafka::Client &client, const rd_kafka_metadata_topic_t &topic,
-                        std::chrono::milliseconds timeout)
-{
-    std::set<int32_t> leaders;
-    for (const auto &partition : std::span(topic.partitions, size_t(topic.partition_cnt))) {
-        if (!leaders.insert(partition.leader).second)
-            continue;
-        int64_t oldest = 0;
-        int64_t end = 0;
-        if (const auto code = rd_kafka_query_watermark_offsets(
-                client.handle(), topic.topic, partition.id, &oldest, &end, int(timeout.count())))
-            return client.error(code);
-    }
-    return {};
-}
-
 // Joins no group and writes nothing.
 Result<ActionOutcome> testKafkaConnection(const ActionRequest &request)
 {
@@ -138,11 +118,10 @@ Result<ActionOutcome> testKafkaConnection(const ActionRequest &request)
             continue;
         RETURN_IF_ERROR(kafka::checkTopicName(u"The topic"_s, topic));
         RETURN_IF_ERROR(askKafka(client, request.stop, [&](auto timeout) -> Result<void> {
-            ASSIGN_OR_RETURN(const auto found, client.metadata(topic, timeout));
-            if (found->topic_cnt != 1)
-                return client.error(RD_KAFKA_RESP_ERR__BAD_MSG);
-            RETURN_IF_ERROR(askLeaders(client, found->topics[0], timeout));
-            results << u"Partitions of %1: %2."_s.arg(topic).arg(found->topics[0].partition_cnt);
+            ASSIGN_OR_RETURN(const auto partitions, client.partitionsOf(topic, timeout));
+            // The first server may well answer, while the leaders that it names cannot be reached.
+            RETURN_IF_ERROR(client.offsetsAt(kafka::Client::Edge::End, partitions, timeout));
+            results << u"Partitions of %1: %2."_s.arg(topic).arg(partitions.size());
             return {};
         }));
     }

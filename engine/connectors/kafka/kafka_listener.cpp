@@ -98,9 +98,9 @@ class KafkaListener final : public RetryingSource
 public:
     KafkaListener(ConnectorContext &context, kafka::Subscription subscription,
                   std::optional<Charset> charset)
-        : RetryingSource(context), m_subscription(std::move(subscription)),
-          m_charset(std::move(charset)),
-          m_waitsForDelivery(properties().flag("waitForDelivery", true))
+        : RetryingSource(context), m_charset(std::move(charset)),
+          m_waitsForDelivery(properties().flag("waitForDelivery", true)),
+          m_subscription(std::move(subscription))
     {}
 
     Result<void> start() override
@@ -145,8 +145,8 @@ private:
         using kafka::Consumer;
         if (!isFailing())
             context().connectionChanged(ConnectionState::Connecting, endpoint());
-        Consumer consumer;
-        RETURN_IF_ERROR(consumer.open(m_settings, m_subscription));
+        Consumer consumer(m_subscription);
+        RETURN_IF_ERROR(consumer.open(m_settings));
 
         // Other messages than records, such as reprocessed ones, can get stuck in a queue too.
         while (!stop.stop_requested() && waitForDelivery(Clock::now() + longPause, stop)) {
@@ -200,7 +200,9 @@ private:
 
         RawMessage failed = envelopeOf(record);
         failed.content = decoded(record.value).value_or(record.value);
-        failed.error = dispatched.error().message;
+        // Some storage modes keep neither the value nor the source map.
+        failed.error = u"%1\nThe record has %2."_s.arg(dispatched.error().message,
+                                                       record.position.text());
         return storeAsError(failed, stop);
     }
 
@@ -208,6 +210,8 @@ private:
     {
         if (record.value.isEmpty())
             return Error{ErrorCode::Invalid, u"The record is empty."_s};
+        if (record.hasUnreadableHeaders)
+            return Error{ErrorCode::Invalid, u"The record's headers cannot be read."_s};
         const std::optional<QByteArray> content = decoded(record.value);
         if (!content) {
             return Error{
@@ -272,11 +276,11 @@ private:
         for (const auto &[missing, oldest] : gaps) {
             RawMessage failed = envelopeOf({missing});
             failed.error =
-                u"Kafka no longer has offset %1 in partition %2 of the topic %3, so records may "
-                "have been lost unread. The listener continues at the oldest record, offset %4. "
-                "Have the missing ones sent again, and then resolve this error."_s.arg(
-                    QString::number(missing.offset), QString::number(missing.partition),
-                    missing.topic, QString::number(oldest));
+                u"Kafka no longer has %1, so records may have been lost unread. The listener "
+                "continues at the oldest record, offset %2%3. Have the missing ones sent again, "
+                "and then resolve this error."_s.arg(
+                    missing.text(), QString::number(oldest),
+                    oldest < missing.offset ? u", so others may be repeated"_s : QString());
             RETURN_IF_ERROR(storeAsError(failed, stop));
             RETURN_IF_ERROR(commit(consumer, {{missing.topic, missing.partition, oldest}}, stop));
         }
@@ -303,7 +307,7 @@ private:
         }
     }
 
-    Result<void> commit(kafka::Consumer &consumer, const std::vector<kafka::Position> &next,
+    Result<void> commit(kafka::Consumer &consumer, const kafka::Positions &next,
                         const std::stop_token &stop)
     {
         for (;;) {
@@ -345,10 +349,10 @@ private:
         context().reportSourceError(text);
     }
 
-    const kafka::Subscription m_subscription;
     const std::optional<Charset> m_charset; // Not set for binary values.
     const bool m_waitsForDelivery;
     // While the thread runs, only it uses these.
+    kafka::Subscription m_subscription;
     kafka::ClientSettings m_settings;
     std::map<Partition, kafka::Record> m_uncommitted; // The channel has these already.
     bool m_hasFailedSinceCommit = false;

@@ -16,6 +16,12 @@ struct Position
     qint32 partition = 0;
     qint64 offset = 0;
 
+    /// Returns a text like "offset 7 in partition 0 of the topic adt".
+    QString text() const
+    {
+        return QStringLiteral("offset %1 in partition %2 of the topic %3")
+            .arg(QString::number(offset), QString::number(partition), topic);
+    }
     bool operator==(const Position &) const = default;
 };
 
@@ -26,6 +32,7 @@ struct Record
     std::optional<QByteArray> key = {}; ///< An empty key selects a partition like any other.
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
     QByteArray value = {};
+    bool hasUnreadableHeaders = false;
 
     bool operator==(const Record &) const = default;
 };

@@ -16,17 +16,11 @@ namespace {
 // Other properties load libraries, run commands, or would break what the connectors promise.
 const QByteArrayList &tuningNames()
 {
-    static const QByteArrayList names{"broker.address.family",
-                                      "client.id",
-                                      "client.rack",
-                                      "compression.type",
-                                      "connections.max.idle.ms",
-                                      "fetch.max.bytes",
-                                      "fetch.wait.max.ms",
-                                      "heartbeat.interval.ms",
-                                      "max.partition.fetch.bytes",
-                                      "metadata.max.age.ms",
-                                      "queued.max.messages.kbytes",
+    static const QByteArrayList names{"broker.address.family", "client.id",
+                                      "compression.type",      "connections.max.idle.ms",
+                                      "fetch.max.bytes",       "fetch.wait.max.ms",
+                                      "heartbeat.interval.ms", "max.partition.fetch.bytes",
+                                      "metadata.max.age.ms",   "queued.max.messages.kbytes",
                                       "session.timeout.ms"};
     return names;
 }

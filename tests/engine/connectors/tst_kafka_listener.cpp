@@ -43,6 +43,23 @@ private Q_SLOTS:
         QCOMPARE(values.join(u' '), u"adt 0 4 k {h=[v]}"_s);
     }
 
+    // Without its source map, nothing else tells where to find the record.
+    void theErrorNamesTheRecord()
+    {
+        m_kafka->put("adt", {"a", ""});
+        m_kafka->putWithUnreadableHeaders("adt", "b");
+        KafkaWorker worker(*m_kafka);
+        worker.pipeline.config.storageMode = StorageMode::Metadata;
+        worker.pipeline.config.destinations[0].properties.set(
+            "destinationConnectorProperties/queueEnabled", "false");
+        QVERIFY(worker.pipeline.deploy());
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
+        QVERIFY(worker.source(2).processingError.contains(
+            u"offset 1 in partition 0 of the topic adt"_s));
+        QVERIFY(worker.source(3).processingError.contains(u"headers cannot be read"_s));
+        QCOMPARE(worker.delivered(), "a");
+    }
+
     void storesABatchThatCannotBeSplit()
     {
         m_kafka->put("adt", {"bad", "none", "a"});

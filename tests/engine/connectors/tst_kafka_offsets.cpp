@@ -82,16 +82,22 @@ private Q_SLOTS:
         for (const MessageId id : {1, 2, 3})
             errors << worker.source(id).processingError;
         QCOMPARE(errors.filter(u"no longer has offset 70 in partition 0"_s).size(), 1);
+        QCOMPARE(errors.filter(u"may be repeated"_s).size(), 1);
     }
 
-    void failsWhileKafkaIsUnreachable()
+    void anOffsetThatExistsIsNotGivenUp()
     {
-        rd_kafka_mock_broker_set_down(m_kafka->cluster(), 1);
-        KafkaWorker worker(*m_kafka);
+        m_kafka->put("adt", {"read", "unread"});
+        m_kafka->commit("g", "adt", 0, 1);
+        m_kafka->commit("g", "adt", 1, 0);
+        rd_kafka_mock_push_request_errors(m_kafka->cluster(), MockKafka::fetchRequest, 2,
+                                          RD_KAFKA_RESP_ERR_OFFSET_OUT_OF_RANGE,
+                                          RD_KAFKA_RESP_ERR_OFFSET_OUT_OF_RANGE);
+        KafkaWorker worker(*m_kafka, shortSession);
         QVERIFY(worker.pipeline.deploy());
-        QTRY_VERIFY_WITH_TIMEOUT(worker.isFailing(), pollTimeoutMs);
-        rd_kafka_mock_broker_set_up(m_kafka->cluster(), 1);
-        QTRY_VERIFY_WITH_TIMEOUT(!worker.isFailing(), pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 2, pollTimeoutMs);
+        QCOMPARE(worker.delivered(), "unread");
+        QVERIFY(!worker.pipeline.events().filter(u"Kafka has refused offset"_s).isEmpty());
     }
 };
 

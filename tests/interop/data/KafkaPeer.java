@@ -26,6 +26,8 @@ public class KafkaPeer {
                     RecordsToDelete.beforeOffset(Long.parseLong(args[3])))).all().get();
                 case "in-sync" -> admin.describeTopics(List.of(name)).allTopicNames().get().get(name)
                     .partitions().forEach(each -> System.out.println(each.isr().size()));
+                case "offsets" -> admin.listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata().get()
+                    .values().forEach(each -> System.out.println(each.offset()));
                 case "group" -> describe(admin.describeConsumerGroups(List.of(name)).all().get().get(name));
                 default -> throw new IllegalArgumentException(args[1]);
             }
