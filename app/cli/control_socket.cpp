@@ -105,7 +105,7 @@ Result<std::unique_ptr<rpc::Transport>> connectToEngine(const QString &dataDir)
     if (isServed) {
         return Error{
             ErrorCode::Stopped,
-            u"an engine is running on %1, but can't be reached from here. If it is in "
+            u"an engine is running on %1, but cannot be reached from here. If it is in "
             "another container, run the command there, as with \"docker exec\""_s.arg(dataDir)};
     }
 

@@ -166,14 +166,14 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
     const bool filtersByConnector = !connectors->empty() && !line.has(u"--content"_s);
     if (line.has(u"--query"_s)) {
         if (hasFilter || filtersByConnector)
-            return Error{ErrorCode::Invalid, u"--query can't be combined with other filters"_s};
+            return Error{ErrorCode::Invalid, u"--query cannot be combined with other filters"_s};
         // An unset shell variable must not select all messages.
         if (splitFilter(line.value(u"--query"_s)).empty())
             return badValue(u"--query"_s, u"a search"_s, line.value(u"--query"_s));
         hasFilter = true;
     }
     if (selection.ids && (hasFilter || filtersByConnector))
-        return Error{ErrorCode::Invalid, u"--id can't be combined with filters"_s};
+        return Error{ErrorCode::Invalid, u"--id cannot be combined with filters"_s};
     if ((selection.ids || hasFilter) == line.has(u"--all"_s))
         return Error{ErrorCode::Invalid,
                      u"%1: say which messages (--id, --since, --status, --from, "

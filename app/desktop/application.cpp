@@ -45,9 +45,9 @@ constexpr std::chrono::seconds startSettling{3};
 // Shows the error in a dialog, as there is no main window yet. Returns an empty string if canceled.
 QString askForAnotherFolder(const QString &folder, const QString &reason)
 {
-    QMessageBox box(
-        QMessageBox::Warning, u"Millrace"_s,
-        Application::tr("The workspace %1 can't be opened.").arg(QDir::toNativeSeparators(folder)));
+    QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
+                    Application::tr("The workspace %1 cannot be opened.")
+                        .arg(QDir::toNativeSeparators(folder)));
     box.setInformativeText(reason);
     QPushButton *choose = box.addButton(Application::tr("Choose another folder…"),
                                         QMessageBox::AcceptRole);
@@ -126,7 +126,7 @@ bool asksToSetAside(const QStringList &items)
         Application::tr("You can open the workspace without them. No channel is deployed then, so "
                         "that you can first restore them from their history or a linked folder, "
                         "or enter them again. Messages are kept."));
-    const QPushButton *setAside = box.addButton(Application::tr("Set aside and open"),
+    const QPushButton *setAside = box.addButton(Application::tr("Open without them"),
                                                 QMessageBox::AcceptRole);
     box.addButton(QMessageBox::Cancel);
     box.exec();
@@ -141,10 +141,11 @@ bool asksForKey(const EngineOptions &options)
     for (;;) {
         QMessageBox box(QMessageBox::Warning, u"Millrace"_s, problem);
         box.setTextFormat(Qt::PlainText);
-        box.setInformativeText(Application::tr(
-            "Its channels and settings are encrypted with that key. Where the workspace still "
-            "opens, choose Export key under Settings > Backup. Millrace keeps a copy of the key "
-            "that you choose in the desktop's keyring or, without one, in the workspace folder."));
+        box.setInformativeText(
+            Application::tr("Its channels and settings are encrypted with that key. To get it, "
+                            "choose Export key under Settings > Backup on a computer where the "
+                            "workspace still opens. Millrace keeps a copy of the key in the "
+                            "desktop's keyring or, without one, in the workspace folder."));
         const QPushButton *choose = box.addButton(Application::tr("Choose the key file…"),
                                                   QMessageBox::AcceptRole);
         box.addButton(QMessageBox::Cancel);
@@ -200,7 +201,7 @@ bool asksForSafeStart()
 void showAttachFailure(QWidget *parent, const QString &host, const Error &error)
 {
     QMessageBox box(QMessageBox::Warning, u"Millrace"_s,
-                    Application::tr("The engine on %1 can't be reached.").arg(host),
+                    Application::tr("The engine on %1 cannot be reached.").arg(host),
                     QMessageBox::Close, parent);
     box.setInformativeText(error.message);
     box.exec();
@@ -478,10 +479,11 @@ void Application::showWindow()
             Qt::QueuedConnection);
     if (std::exchange(m_hasOtherEdits, false)) {
         (new ui::MessageBar(m_window->centralWidget()))
-            ->announce(ui::MessageBar::Kind::Warning,
-                       tr("Another window has left its own edits of a recovered item."),
-                       tr("To get them back, save or discard the recovered edits, and restart "
-                          "Millrace."));
+            ->announce(
+                ui::MessageBar::Kind::Warning,
+                tr("Another window also had unsaved edits of an item that was just recovered."),
+                tr("To get them back, save or discard the recovered edits, and restart "
+                   "Millrace."));
     }
     m_window->showWithinScreen();
     QGuiApplication::setQuitOnLastWindowClosed(quits);

@@ -196,14 +196,17 @@ Result<RenamedVariable> variableToRename(const ScriptBindings &script, qsizetype
     for (const char *word : {"eval", "with", "class"}) {
         if (!script.usesOf(word).empty())
             return renameRefusal(
-                VariableRename::tr("Names can't be followed in a script that uses \"%1\"."), word);
+                VariableRename::tr(
+                    "Variables cannot be renamed safely in a script that uses \"%1\"."),
+                word);
     }
 
     // In Rhino's `let (a = a) ...`, the value is outside the scope that surrounds it.
     for (const size_t i : script.usesOf("let")) {
         if (tokens.is(i + 1, "("))
             return renameRefusal(
-                VariableRename::tr("Names can't be followed in a script that uses \"%1\"."),
+                VariableRename::tr(
+                    "Variables cannot be renamed safely in a script that uses \"%1\"."),
                 "let (");
     }
 

@@ -69,8 +69,9 @@ void addGiveUpSetting(ConnectorType &type)
          .kind = PropertyKind::Number,
          .defaultValue = "0",
          .label = SpecText::tr("Give up after refusals"),
-         .help = SpecText::tr("A message that the receiver has refused this often fails, and "
-                              "later ones pass it. An outage never counts. 0 means never."),
+         .help = SpecText::tr("A queued message fails after the receiver has refused it this many "
+                              "times, and the queue continues with the next one. Attempts during "
+                              "an outage do not count. 0 means never."),
          .choices = {{"0", SpecText::tr("never")}}});
 }
 
@@ -99,8 +100,9 @@ void addLongestIntervalSetting(ConnectorType &type)
          .kind = PropertyKind::Duration,
          .defaultValue = "0",
          .label = SpecText::tr("Longest retry interval"),
-         .help = SpecText::tr("The retry interval doubles up to this many milliseconds, and "
-                              "Retry-After is honored within them. 0 turns this off."),
+         .help = SpecText::tr(
+             "The retry interval doubles after each attempt, up to this many milliseconds. A "
+             "receiver's Retry-After header is followed up to the same limit. 0 turns this off."),
          .choices = {{"0", SpecText::tr("off")}}});
 
     type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {

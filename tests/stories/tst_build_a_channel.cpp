@@ -130,7 +130,7 @@ void tst_BuildAChannel::mapTheName()
 {
     QVERIFY(m_person->openSection({u"Source"_s, u"Transformer"_s}));
     QVERIFY(dragField(u"PID.5.1"_s));
-    QVERIFY(m_person->chooseFromMenu("stepsAdd", {u"OIE step"_s, u"Message Builder"_s}));
+    QVERIFY(m_person->chooseFromMenu("stepsAdd", {u"Other step types"_s, u"Message Builder"_s}));
     QVERIFY(m_person->write("step.messageSegment", u"msg['PID']['PID.5']['PID.5.1']"_s));
     QVERIFY(m_person->write("step.mapping",
                             u"channelMap.get('patientNameFamilyName').toUpperCase()"_s));

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(m_person->click("reprocess"));
         QVERIFY(m_person->choose("reprocessScope", u"All messages of these channels"_s)
                 && waitForIdle());
-        QCOMPARE(plan(), u"Sends nothing."_s);
+        QCOMPARE(plan(), u"Nothing will be sent."_s);
         QVERIFY(!m_person->find("jobStart")->isEnabled());
         QVERIFY(m_person->click("jobCancel"));
         expectEachSentOnce();

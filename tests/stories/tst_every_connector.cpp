@@ -433,7 +433,7 @@ class TestEveryConnector : public QObject
             && m_user->chooseFromMenu("addDestination", {destination.type})
             && fill(destination, nextChannel)
             && m_user->openSection({u"Source"_s, u"Transformer"_s})
-            && m_user->chooseFromMenu("stepsAdd", {u"OIE step"_s, u"Mapper"_s})
+            && m_user->chooseFromMenu("stepsAdd", {u"Other step types"_s, u"Mapper"_s})
             && m_user->write("step.variable", u"n"_s) && m_user->write("step.mapping", u"1"_s);
         m_user->press(Qt::Key_S, Qt::ControlModifier);
         return isBuilt && waitForIdle();

@@ -156,7 +156,7 @@ void tst_FortyEdits::editTheSteps()
         m_person->chooseFromMenu("sampleType", {u"Save the sample as the inbound template"_s})));
     const int before = steps()->model()->rowCount();
     QVERIFY(select(before - 1));
-    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"OIE step"_s, u"Mapper"_s})));
+    QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"Other step types"_s, u"Mapper"_s})));
     QCOMPARE(steps()->model()->rowCount(), before + 1);
     QVERIFY(isStep(m_person->write("step.variable", u"family"_s)));
     QVERIFY(isStep(

@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(m_person->chooseFromMenu("moreActions", {u"Take out of queue…"_s}));
         QCOMPARE(
             text("jobOvertaking"),
-            u"Takes 1 message out of the queue of “EHR”. Later messages that will overtake: 3."_s);
+            u"Takes 1 message out of the queue of “EHR”. Later messages that will then be sent first: 3."_s);
         m_person->keepScreen("queue-5-take-out");
         QCOMPARE(accepted(), QByteArrayList());
         QVERIFY(m_person->click("jobStart"));

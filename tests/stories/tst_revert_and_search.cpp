@@ -259,7 +259,7 @@ private Q_SLOTS:
         QVERIFY(m_user->clickLink(u"Show files"_s));
         m_user->keepScreen("files-deleted");
         QVERIFY(m_user->click("setAside") && waitForIdle());
-        QCOMPARE(m_user->cell("fileIssues", u"One"_s, u"State"_s), u"Set aside"_s);
+        QCOMPARE(m_user->cell("fileIssues", u"One"_s, u"State"_s), u"Files missing"_s);
         QVERIFY(m_user->click("takeFiles") && m_user->clickLink(u"Delete"_s) && waitForIdle());
         QCOMPARE(engine().channels().snapshots().at(0).statistics.current.queued, 1);
         QVERIFY(m_user->clickLink(u"Discard them and delete"_s) && waitForIdle());

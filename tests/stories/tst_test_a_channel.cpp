@@ -167,9 +167,9 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
 
     // Only "Probanda" is short enough.
     breakTheStep();
-    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("reviewCount")->text(),
-                              u"PID-5.1 would change in 2 of 5 · 3 tests expect another result"_s,
-                              pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        m_user->see<QAbstractButton>("reviewCount")->text(),
+        u"PID-5.1 would change in 2 of 5 · 3 tests expect a different result"_s, pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
     auto *list = m_user->see<QTreeWidget>("testList");
@@ -177,7 +177,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"Expected"_s),
              u"SAMPLESON"_s);
     QCOMPARE(m_user->cell("comparedFields", u"PID-5.1 Family Name"_s, u"Actual"_s), u"SAMPLESO"_s);
-    QCOMPARE(barText("testBar").trimmed(), u"The test expects another result. 1 difference."_s);
+    QCOMPARE(barText("testBar").trimmed(), u"The test expects a different result. 1 difference."_s);
     m_user->keepScreen("tests-4-failed");
     QVERIFY(m_user->clickLink(u"Accept the new result"_s));
     QCOMPARE(summary(), u"2 passed, 2 failed"_s);

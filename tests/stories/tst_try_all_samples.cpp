@@ -436,7 +436,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QCOMPARE(count(), u"1 of 1 message would get no reply"_s);
         QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
-                 u"The channel would make no reply."_s);
+                 u"The channel would not reply."_s);
         VERIFY_CONTAINS(deploy(), u"The sender would get no reply to 1 message."_s);
         QVERIFY(m_user->click("reviewBack") && !isDeployed());
 
@@ -445,7 +445,7 @@ private Q_SLOTS:
             each.set("sourceConnector/properties/listenerConnectorProperties/port", "1");
         };
         QVERIFY(document().edit(u"Edit"_s, movePort).ok() && waitForIdle());
-        QCOMPARE(count(), u"The source has another address"_s);
+        QCOMPARE(count(), u"The source's address would change"_s);
     }
 
     void anHttpSenderGetsAStatusWithoutAReply()
@@ -461,10 +461,9 @@ private Q_SLOTS:
         m_user->window()->navigateTo(
             {PageId::Channel, m_channel, ConnectorPlace{sourceMetaDataId}});
         QVERIFY(waitForIdle());
-        QCOMPARE(
-            m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
-            u"The channel would make no reply. The sender still gets an HTTP status, which is a "
-            "success by default, even if the message fails."_s);
+        QCOMPARE(m_user->see<QPlainTextEdit>("sentRequest")->toPlainText(),
+                 u"The channel would not reply. The sender still gets an HTTP status, which is a "
+                 "success by default, even if the message fails."_s);
     }
 
     void aLargeMessageIsCheckedOnRequest()
@@ -527,13 +526,13 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", "")}));
         acceptResult();
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        QCOMPARE(count(), u"1 test expects another result"_s);
-        VERIFY_CONTAINS(deploy(), u"1 saved test expects another value of PID-8"_s);
+        QCOMPARE(count(), u"1 test expects a different result"_s);
+        VERIFY_CONTAINS(deploy(), u"1 saved test expects a different value of PID-8"_s);
         m_user->keepScreen("review-test");
         QVERIFY(m_user->click("review.accept.button") && !isDeployed());
 
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'Damaged';");
-        VERIFY_CONTAINS(deploy(), u"expects another value"_s);
+        VERIFY_CONTAINS(deploy(), u"expects a different value"_s);
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
         QCOMPARE(deploy(), QString());
         QVERIFY(isDeployed());

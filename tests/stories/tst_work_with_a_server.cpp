@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(window.run(u"servers.pull"_s));
         QVERIFY(submit(window, "pullDialog"));
         QVERIFY(window.run(u"servers.prove"_s));
-        QVERIFY(window.clickLink(say("Read from the real peers…")));
+        QVERIFY(window.clickLink(say("Read from the real systems…")));
         auto *question = window.find<QMessageBox>("recordingQuestion");
         QVERIFY(question);
         QVERIFY2(question->informativeText().contains(u"lab.invalid"_s),

@@ -358,8 +358,9 @@ void ComparePage::showStage()
         const QString text = count > 0 ? tr("The first %1 of %2 differences are listed.")
                                              .arg(maxListedDifferences)
                                              .arg(grouped(qint64(count)))
-            : hasBoth ? tr("No field differs at this stage.")
-                      : tr("Only messages that both have this stage can be compared.");
+            : hasBoth
+            ? tr("No field differs at this stage.")
+            : tr("This stage cannot be compared, because one of the messages does not have it.");
         auto *row = new QTreeWidgetItem(m_differences, {text});
         row->setFlags(Qt::NoItemFlags);
         row->setFirstColumnSpanned(true);

@@ -27,9 +27,9 @@ static QString errorTextOf(const ErrorGroup &group)
 {
     QStringList parts;
     if (group.hasEnded)
-        parts += ErrorGroupsView::tr("Ended");
+        parts += ErrorGroupsView::tr("No longer failing");
     if (group.texts > 1)
-        parts += ErrorGroupsView::tr("1 of %1 texts").arg(grouped(group.texts));
+        parts += ErrorGroupsView::tr("1 of %1 error texts").arg(grouped(group.texts));
     return (parts << shownReason(group.example)).join(u" · "_s);
 }
 

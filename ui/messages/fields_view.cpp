@@ -314,7 +314,7 @@ QString FieldsView::summaryText() const
         if (std::min(m_statistics.messages, m_statistics.baselineMessages) == 0)
             sentences << tr("There is nothing to compare.");
         else if (m_statistics.changes.empty())
-            sentences << tr("They differ no more than by chance.");
+            sentences << tr("There are no significant differences.");
     }
 
     if (m_statistics.unreadable > 0)

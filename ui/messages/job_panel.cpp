@@ -289,7 +289,7 @@ void JobPanel::addResolve()
         m_subject->button(prefersWarnings ? OfWarnings : OfFailures)->setChecked(true);
     }
 
-    m_how = addChoices(tr("Mark as"), u"how"_s, {tr("Resolved"), tr("Open again")});
+    m_how = addChoices(tr("Mark as"), u"how"_s, {tr("Resolved"), tr("Unresolved")});
     m_note = new QLineEdit;
     m_note->setObjectName(u"jobNote"_s);
     m_note->setAccessibleName(tr("Note"));
@@ -561,11 +561,11 @@ void JobPanel::countQueued()
         if (!queues && queues.error().code != ErrorCode::NotFound)
             return m_meaning->setText(queues.error().message);
         for (const TakenOut &queue : queues ? *queues : std::vector<TakenOut>()) {
-            *lines +=
-                tr("Takes %1 out of the queue of “%2”. Later messages that will overtake: %3.")
-                    .arg(counted(int(queue.messages)),
-                         m_scope.destinationName(channel, queue.metaDataId),
-                         grouped(queue.overtaking));
+            *lines += tr("Takes %1 out of the queue of “%2”. Later messages that will then be sent "
+                         "first: %3.")
+                          .arg(counted(int(queue.messages)),
+                               m_scope.destinationName(channel, queue.metaDataId),
+                               grouped(queue.overtaking));
         }
         if (--*remaining > 0)
             return;
@@ -646,8 +646,8 @@ QString JobPanel::describeResolve()
     }
 
     QString meaning = resolves
-        ? tr("Nothing is sent. These failures are no longer counted, and Reprocess "
-             "can only copy them. Their statuses and statistics stay as they are.")
+        ? tr("Nothing is sent. These failures are no longer counted, and Reprocess can then only "
+             "send copies of them. Their statuses and statistics stay as they are.")
         : tr("Failures that a user has resolved count as failed again.");
     if (resolves && m_scope.mayHaveQueued)
         meaning += u' '

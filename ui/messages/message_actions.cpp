@@ -49,7 +49,7 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
               tr("Stop retrying a message, so that those behind it are sent"));
     addAction(Command::Resolve, tr("Mark as resolved…"), u"check"_s,
               QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_E),
-              tr("Close a failure or warning with a note, without sending anything"));
+              tr("Resolve a failure or warning with a note, without sending anything"));
     addAction(Command::Preview, tr("&Open in preview"), u"code"_s,
               QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
               tr("Edit the channel with this message as the sample"));
@@ -467,10 +467,11 @@ void MessageActions::resumeOrAsk(const ReprocessJob &job)
     std::vector<MessageBar::Link> links;
     for (const ReprocessWay way : {ReprocessWay::StoredContent, ReprocessWay::ProcessAgain})
         links.push_back({reprocessWayLabel(way), [this, id = job.id, way] { resume(id, way); }});
-    m_bar->ask(tr("How should this job of an earlier version go on?"),
-               tr("The stored content may predate an edit. Processing again repeats the effects "
-                  "of all scripts."),
-               std::move(links));
+    m_bar->ask(
+        tr("This job was started by an earlier version of Millrace. How should it continue?"),
+        tr("The stored content may predate an edit. Processing again repeats the effects "
+           "of all scripts."),
+        std::move(links));
 }
 
 void MessageActions::runReprocessing(const QFuture<Result<JobOutcome>> &job,
@@ -626,7 +627,7 @@ void MessageActions::exportMessages(const ExportRequest &request)
 
             const QString leftOut = request.isDeidentified()
                 ? tr("Left out, because they could not be de-identified: %1.")
-                : tr("Left out for lack of this content: %1.");
+                : tr("Left out, because they do not have this content: %1.");
             m_bar->show(MessageBar::Kind::Warning, lead, leftOut.arg(grouped(outcome.leftOut)),
                         links);
         },

@@ -91,8 +91,8 @@ QString textForNothingOpen(const QString &line)
                                        : MessageBrowser::tr("No messages are queued.");
     }
     if (condition == failedTerm) {
-        return namesConnector ? MessageBrowser::tr("This connector has no open failures.")
-                              : MessageBrowser::tr("There are no open failures here.");
+        return namesConnector ? MessageBrowser::tr("This connector has no unresolved failures.")
+                              : MessageBrowser::tr("There are no unresolved failures here.");
     }
     return {};
 }
@@ -949,10 +949,10 @@ void MessageBrowser::addViewCommands()
         return action;
     };
     add(createCommand("messages.maximizeViewer", tr("Maximize viewer"), {}, Qt::Key_F7,
-                      tr("Give the table's room to the message"), this),
+                      tr("Hide the table, and show only the message"), this),
         m_splitter->widget(0));
     add(createCommand("messages.maximizeTable", tr("Maximize table"), {}, Qt::SHIFT | Qt::Key_F7,
-                      tr("Give the message's room to the table"), this),
+                      tr("Hide the message, and show only the table"), this),
         m_viewer);
 
     QMenu *columns = m_panes->tools()->viewMenu()->addMenu(tr("Table columns"));
@@ -1072,7 +1072,7 @@ void MessageBrowser::showEmpty()
 {
     using Links = ListArea::Links;
     if (view() == View::Errors) {
-        m_list->showNotice(tr("None of these messages has an error or an open warning."),
+        m_list->showNotice(tr("None of these messages has an error or an unresolved warning."),
                            Links::None);
     } else if (!m_ranLine.isEmpty()) {
         // The line may hold another filter by now, which has not been run.

@@ -476,7 +476,7 @@ QStringList MessageListModel::outcomeParts(int row, const MessageSummary &messag
     const QString form = hasFailedToSend && failed->sendResult == SendResult::Refused
         ? tr("%1 refused: %2")
         : hasFailedToSend && failed->sendResult == SendResult::MayHaveArrived
-        ? tr("%1 may have it: %2")
+        ? tr("%1 may have received it: %2")
         : u"%1: %2"_s;
     return parts << form.arg(nameInNote(failed->connectorName), reason);
 }

@@ -211,7 +211,7 @@ void PeopleRow::showPeople()
 
     if (m_people.count > std::ssize(m_people.listed))
         more->menu()
-            ->addAction(tr("Add a word to the search to see the others"))
+            ->addAction(tr("Narrow the search to see the other patients"))
             ->setEnabled(false);
     if (!more->menu()->isEmpty())
         row->addWidget(more.release());

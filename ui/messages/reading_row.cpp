@@ -71,9 +71,9 @@ void ReadingRow::showReading()
 
     QStringList sentences;
     if (!m_reading.labels.isEmpty())
-        sentences << tr("Read as: %1.").arg(shownSearchText(m_reading.labels.join(u"; "_s)));
+        sentences << tr("Searching for: %1.").arg(shownSearchText(m_reading.labels.join(u"; "_s)));
     for (const QString &word : std::as_const(m_reading.notFields)) {
-        sentences << tr("A condition cannot name %1, so this is a search for words.")
+        sentences << tr("%1 does not name a field, so this is a search for words.")
                          .arg(shownSearchText(word));
     }
     if (m_reading.hasSeveralWords && sentences.isEmpty() && offers.empty()) {
@@ -86,7 +86,7 @@ void ReadingRow::showReading()
         sentences << tr("Or try:");
     else if (!offers.empty())
         sentences << (m_found == Found::Nothing ? tr("Nothing was found. Try:")
-                                                : tr("This may find others:"));
+                                                : tr("This may find more:"));
     m_label->setText(sentences.join(u' '));
 
     // This can run inside the click of a link.

@@ -68,7 +68,7 @@ public:
                        row.response ? std::optional(row.response->message) : std::nullopt);
         addEarlierAttempts(message, row.metaDataId);
         if (const EarlierAttempt *ended = endedFailureOf(row)) {
-            addTitle(tr("Ended failure"));
+            addTitle(tr("Earlier failure"));
             m_lines += failedAttemptsText(ended->count, timeWithOffset(ended->first),
                                           timeWithOffset(ended->time))
                 + u": "_s + reason(ended->reason);
@@ -153,7 +153,8 @@ private:
             addFact(title, tr("unknown, because this destination is a script"));
         else if (request.content == row.sent->data
                  && request.content.left(200).contains("Properties"))
-            addFact(title, tr("left out, because it cannot be told from the connector's settings"));
+            addFact(title,
+                    tr("left out, because it cannot be separated from the connector's settings"));
         else
             addContent(title, request.content);
     }

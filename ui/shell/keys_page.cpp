@@ -160,7 +160,7 @@ QWidget *KeysPage::makeForm()
     m_assign->setObjectName(u"keysAssign"_s);
     m_assign->setProperty("primary", true);
     m_remove->setObjectName(u"keysRemove"_s);
-    m_remove->setToolTip(tr("The command remains available in menus and the locator"));
+    m_remove->setToolTip(tr("The command remains available in the menus and in Go to"));
     m_default->setObjectName(u"keysDefault"_s);
     m_conflict->setObjectName(u"keysConflict"_s);
     m_conflict->setDismissable(false);

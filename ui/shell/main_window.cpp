@@ -180,7 +180,7 @@ MainWindow::MainWindow(const EngineServices &services,
                                           navigateTo({PageId::Dashboard});
                                       }}});
             else
-                alert->setLead(tr("%1 alerts, which Events lists. The last, at %2: %3")
+                alert->setLead(tr("%1 alerts have fired; see Events. The last, at %2: %3")
                                    .arg(QString::number(count), time, line));
         });
 
@@ -242,7 +242,7 @@ void MainWindow::navigateTo(const NavigationTarget &location)
         return;
     m_channels.reload(); // The notification for a new channel may still be pending.
     if (!m_pages->open(location))
-        m_dialogs->showFailure(tr("The page can't be opened."),
+        m_dialogs->showFailure(tr("The page cannot be opened."),
                                tr("The item is no longer in this workspace."));
 }
 
@@ -870,7 +870,7 @@ void MainWindow::connectParts()
 
     const auto copyFailed = [bar = new MessageBar(centralWidget())](const QString &reason) {
         bar->announce(MessageBar::Kind::Error,
-                      tr("Unsaved edits can't be backed up for crash recovery."), reason);
+                      tr("Unsaved edits cannot be backed up for crash recovery."), reason);
     };
 
     connect(&m_documents, &ChannelDocuments::recoveryFailed, this, copyFailed);
@@ -1051,7 +1051,7 @@ void MainWindow::setConnectionProblem(const QString &problem, const std::functio
         links.push_back({tr("Retry"), retry});
 
     // It cannot be closed, but need not take much of the page.
-    const QString lead = tr("The engine can't be reached.");
+    const QString lead = tr("The engine cannot be reached.");
     const auto shorten = [this, lead, links] {
         m_connection->showState(MessageBar::Kind::Error, lead, {}, links);
     };
@@ -1111,7 +1111,7 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
             writeRecoveryCopies();
             then();
         };
-        m_question->ask(tr("The edits can't be saved now."),
+        m_question->ask(tr("The edits cannot be saved now."),
                         tr("They come back when you attach to this engine again."),
                         {{tr("Keep the edits and %1").arg(actionText), keep}});
         m_question->focusCloseButton();

@@ -277,7 +277,7 @@ void PageArea::ask(Page *page)
 {
     m_panes->bringToFront(page);
     MessageBar *bar = m_panes->paneOf(page)->question();
-    bar->ask(tr("%1 has unsaved changes.").arg(page->title()), {},
+    bar->ask(tr("%1 has unsaved edits.").arg(page->title()), {},
              {{tr("Save"),
                [this, bar, page = QPointer(page)] {
                    bar->dismiss();
@@ -365,7 +365,7 @@ void PageArea::askToDiscard(const NavigationTarget &place)
             m_context.documents.discard(id);
     };
     bar->ask(tr("Discard the unsaved edits of %1?").arg(edits.names.join(tr(", "))),
-             tr("This can't be undone."), {{tr("Discard"), discard}});
+             tr("This cannot be undone."), {{tr("Discard"), discard}});
     bar->focusCloseButton();
 }
 

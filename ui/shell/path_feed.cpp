@@ -271,7 +271,7 @@ void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery
                      // A resubmitted document has a new number, by which it cannot be found.
                      const bool hasFailed = query.status == Deleted || entry->canResubmit;
                      const QString state = query.status == Deleted ? PathFeedTr::tr("Deleted")
-                         : entry->canResubmit                      ? PathFeedTr::tr("Parked")
+                         : entry->canResubmit                      ? PathFeedTr::tr("Failed")
                                                                    : PathFeedTr::tr("Resubmitted");
                      add(handover,
                          brokerStep(handover,

@@ -50,8 +50,8 @@ StatusLine::StatusLine(QStatusBar *bar, const ChannelList &channels,
 
     m_queued->setObjectName(u"statusQueued"_s);
     m_failed->setObjectName(u"statusFailed"_s);
-    m_failed->setToolTip(tr("Unresolved failures, including dead messages, parked documents and "
-                            "AS4 transfers"));
+    m_failed->setToolTip(tr(
+        "Unresolved failures, including dead messages, failed documents and failed AS4 transfers"));
     m_warned->setObjectName(u"statusWarned"_s);
     m_warned->setToolTip(tr("Show the messages with warnings"));
     m_failurePlaces->setObjectName(u"statusFailurePlaces"_s);

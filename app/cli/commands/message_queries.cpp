@@ -231,7 +231,7 @@ Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line
 {
     ASSIGN_OR_RETURN(std::vector<MessageQuery> queries, searchQueries(line, services));
     if (queries.empty() && line.has(u"--channel"_s))
-        return Error{ErrorCode::NotFound, u"the channel's definition can't be read"_s};
+        return Error{ErrorCode::NotFound, u"the channel's definition cannot be read"_s};
     std::vector<MessageSelection> selections;
     for (MessageQuery &query : queries) {
         MessageSelection &each = selections.emplace_back(selection);

@@ -104,7 +104,7 @@ ExitCode restore(const CommandLine &line)
     if (!report)
         return failed(report.error());
     if (const Result<void> opened = reportRestored(line); !opened) {
-        printError(u"the backup was restored, but the workspace can't be opened"_s);
+        printError(u"the backup was restored, but the workspace cannot be opened"_s);
         return failed(opened.error());
     }
     const bool releases = line.has(u"--release"_s);

@@ -217,7 +217,7 @@ Result<QByteArray> readInput(const QString &name)
     if (!opened) {
         return Error{
             ErrorCode::Io,
-            u"%1 can't be read: %2. Check its %3"_s.arg(
+            u"%1 cannot be read: %2. Check its %3"_s.arg(
                 name, file.errorString(), QFileInfo(name).isFile() ? u"permissions"_s : u"path"_s)};
     }
     return file.readAll();

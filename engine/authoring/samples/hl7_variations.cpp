@@ -351,7 +351,7 @@ QString traitText(const SampleTrait &trait)
     case Kind::Missing: return SampleTraits::tr("no %1").arg(trait.part);
     case Kind::Empty: return SampleTraits::tr("%1 is empty").arg(trait.part);
     case Kind::Present: return SampleTraits::tr("with %1").arg(trait.part);
-    case Kind::Escape: return SampleTraits::tr("%1 has an escape").arg(trait.part);
+    case Kind::Escape: return SampleTraits::tr("%1 has an escape sequence").arg(trait.part);
     case Kind::OtherValue: return SampleTraits::tr("another kind of %1").arg(trait.part);
     }
     return {};

@@ -380,8 +380,8 @@ QString VariationAggregator::summary() const
     QStringList parts{
         SampleVerdicts::tr("%1 of %2 ran without a new problem").arg(m_fine).arg(m_count)};
     if (m_unchecked > 0)
-        parts << SampleVerdicts::tr(
-                     "%1 ended at the source's filter, a blocked call or the sample's own error")
+        parts << SampleVerdicts::tr("%1 stopped early: at the source's filter, at a blocked call "
+                                    "or at an error that the sample had before")
                      .arg(m_unchecked);
     if (m_skipsDestination)
         parts << SampleVerdicts::tr(

@@ -80,8 +80,8 @@ std::vector<PropertySpec> as4SenderSpecs()
          .kind = PropertyKind::MultiLine,
          .defaultValue = "${message.encodedData}",
          .label = SpecText::tr("Template"),
-         .help = SpecText::tr(
-             "Each streamed attachment, and each text between them, becomes one payload."),
+         .help = SpecText::tr("The content to send. Each streamed attachment in it, and each text "
+                              "between them, becomes one payload."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::Content},
     };

@@ -31,8 +31,9 @@ std::vector<PropertySpec> databaseReaderSpecs()
          .kind = PropertyKind::MultiLine,
          .defaultValue = "",
          .label = SpecText::tr("Post-process SQL"),
-         .help = SpecText::tr("Marks rows as read, even if their message was filtered or failed. "
-                              "SQL can use ${column}, and a script resultMap."),
+         .help = SpecText::tr(
+             "Marks rows as read, even if their message was filtered or failed. SQL reads the "
+             "row's values as ${column}, and a script reads them from resultMap."),
          .shownWhenKey = "updateMode",
          .shownWhenValues = {"3", "2"},
          .requiredWhen = always,

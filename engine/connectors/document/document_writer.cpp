@@ -141,7 +141,8 @@ std::vector<PropertySpec> documentSpecs()
          .kind = PropertyKind::Choice,
          .defaultValue = "FILE",
          .label = SpecText::tr("Output"),
-         .help = SpecText::tr("For an attachment, the response is its token."),
+         .help = SpecText::tr(
+             "Where the document goes. For an attachment, the response is the attachment's token."),
          .choices = {{"FILE", SpecText::tr("File")},
                      {"ATTACHMENT", SpecText::tr("Attachment")},
                      {"BOTH", SpecText::tr("Both")}},

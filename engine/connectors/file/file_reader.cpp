@@ -385,9 +385,9 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "moveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Move-to file name"),
-         .help = SpecText::tr("Leave empty to keep the original name. A fixed or original name "
-                              "replaces an existing file, and any other gets a number if it "
-                              "is taken."),
+         .help = SpecText::tr("Leave empty to keep the original name. With a fixed or the original "
+                              "name, an existing file is replaced. With other variables in the "
+                              "name, a number is added instead."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move},
@@ -417,8 +417,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "errorMoveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Error move-to file name"),
-         .help = SpecText::tr(
-             "Leave empty to keep the original name. A name that is taken gets a number."),
+         .help = SpecText::tr("Leave empty to keep the original name. If a file has that name "
+                              "already, a number is added."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::FileName},
         {.key = "checkFileAge",

@@ -75,8 +75,8 @@ std::vector<PropertySpec> listenerResponseSpecs()
         {.key = "responseStatusCode",
          .defaultValue = "",
          .label = SpecText::tr("Response status code"),
-         .help = SpecText::tr(
-             "If this gives no number, the status is 200, or 500 for an error response."),
+         .help = SpecText::tr("The HTTP status of the response. If this is empty or not a number, "
+                              "it is 200, or 500 for an error response."),
          .use = PropertyUse::Template,
          .group = PropertyGroup::Response,
          .target = TemplateTarget::Line},

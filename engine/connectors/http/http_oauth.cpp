@@ -152,11 +152,13 @@ void addOAuthSettings(ConnectorType &type)
         type.properties.push_back(std::move(spec));
     }
     type.optionalElements.push_back({oAuthElement, oAuthSwitchKey, {"true"}});
-    type.addAction({.id = "test-token",
-                    .label = SpecText::tr("Request a token"),
-                    .help = SpecText::tr("Asks for an access token, and discards it."),
-                    .afterKey = oAuthKey("parameters")},
-                   testTokenRequest);
+    type.addAction(
+        {.id = "test-token",
+         .label = SpecText::tr("Request a token"),
+         .help = SpecText::tr(
+             "Tests these settings by requesting an access token, which is then discarded."),
+         .afterKey = oAuthKey("parameters")},
+        testTokenRequest);
 
     type.overriddenSettings = [others = type.overriddenSettings](const PropertyTree &properties) {
         std::vector<SettingProblem> problems = others(properties);

@@ -18,8 +18,8 @@ PropertySpec kafkaServersSpec()
             .kind = PropertyKind::Text,
             .defaultValue = "",
             .label = SpecText::tr("Servers"),
-            .help = SpecText::tr("Some brokers of the cluster, such as a:9092, b:9092. They tell "
-                                 "the addresses of the others."),
+            .help = SpecText::tr("One or more brokers of the cluster, such as a:9092, b:9092. The "
+                                 "others are discovered through them."),
             .requiredWhen = always};
 }
 

@@ -51,7 +51,8 @@ std::vector<PropertySpec> kafkaListenerSpecs()
          .help = SpecText::tr("Commits a record, and takes the next, only when nothing waits in "
                               "this channel's queues. Another engine can then take over in "
                               "order.")}};
-    return joinSpecs({own, kafkaContentSpecs(SpecText::tr("The message is the value as Base64.")),
+    return joinSpecs({own,
+                      kafkaContentSpecs(SpecText::tr("Stores the value of each record as Base64.")),
                       sourceConnectorSpecs()});
 }
 

@@ -200,8 +200,9 @@ std::vector<PropertySpec> TcpListener::propertySpecs()
          .kind = PropertyKind::Number,
          .defaultValue = "10",
          .label = SpecText::tr("Max connections"),
-         .help = SpecText::tr("At this limit, a new connection replaces one that has never sent "
-                              "a message and makes no progress, or else is closed."),
+         .help = SpecText::tr(
+             "The maximum number of open connections. At the limit, a new connection replaces an "
+             "idle one that has never sent a message. If there is none, the new one is closed."),
          .shownWhenKey = "serverMode",
          .shownWhenValues = {"true"},
          .validate = numberBetween(1, 100000),

@@ -31,7 +31,7 @@ std::vector<PropertySpec> ncpdpSpecs()
     ncpdpSpecs.push_back(flagSpec(
         "deserializationProperties/useStrictValidation", "false",
         SpecText::tr("Use strict validation"),
-        SpecText::tr("Not supported. A channel that requires this setting can't be deployed.")));
+        SpecText::tr("Not supported. A channel that requires this setting cannot be deployed.")));
     ncpdpSpecs.push_back(batchScriptSpec());
     return ncpdpSpecs;
 }

@@ -113,9 +113,10 @@ private:
             || (word.key == Content ? isPattern : takesNumbers && !isPattern);
         if (!fits || m_term->op == FilterOperator::NotEqual)
             return word.key == Content
-                ? MessageFilterTr::tr("%1 takes a colon, or ~ before a regular expression")
+                ? MessageFilterTr::tr(
+                      "%1 must be followed by a colon, or by ~ and a regular expression")
                       .arg(word.word())
-                : MessageFilterTr::tr("%1 takes a colon, as in %1:").arg(word.word());
+                : MessageFilterTr::tr("%1 must be followed by a colon, as in %1:").arg(word.word());
 
         switch (word.key) {
         case Status: return readStatuses();
@@ -737,8 +738,9 @@ QString comparisonProblem(const QString &typed)
         return MessageFilterTr::tr("Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; "
                                    "use quotes to search for this text");
     if (!StagedField::parse(typed.mid(typed.startsWith(u'-') ? 1 : 0)).connector.isEmpty())
-        return MessageFilterTr::tr("A stage with a connector takes a field, as in "
-                                   "sent[Lab]:PID-8=F; use connector: to search for text there");
+        return MessageFilterTr::tr(
+            "After a stage and a connector, name a field, as in sent[Lab]:PID-8=F. To search that "
+            "connector for text, use connector:");
     if (typed.startsWith(u'=') || typed.startsWith("!="_L1))
         return MessageFilterTr::tr(
             "Write a comparison without spaces, as in name=a; use quotes to search for this text");
@@ -752,8 +754,8 @@ QString foreignLabelProblem(const QString &line, const FilterTerm &term)
     static const QRegularExpression remark(uR"(\A +\([^()]* [^()]*\))"_s);
     if (term.op == FilterOperator::Words && rest.contains(remark))
         return MessageFilterTr::tr(
-            "A search cannot test what a label says in parentheses. "
-            "Without that, it may find other messages than the rule accepts");
+            "The part of this rule's condition in parentheses cannot be searched for. If you leave "
+            "it out, the search may find messages that the rule does not accept");
 
     if (!term.key.isEmpty() || !looksLikeCondition(line, term))
         return {};

@@ -53,7 +53,8 @@ QString UncheckedMessages::reasonText() const
     case Blocked: return EffectText::tr("a script made a call that is not recorded or not allowed");
     case TimedOut: return EffectText::tr("a script did not finish in time");
     case NoReply: return EffectText::tr("a script needs a reply that is not stored");
-    case SkippedWrite: return EffectText::tr("a query followed a write that was skipped");
+    case SkippedWrite:
+        return EffectText::tr("a query depends on a database write that the check skips");
     case TooLarge: return EffectText::tr("too large");
     case TooSlow: return EffectText::tr("it would take too long");
     }

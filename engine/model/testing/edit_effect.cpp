@@ -24,7 +24,7 @@ QString wordsFor(MessageEffect::Kind kind)
     case ContentChanges:
     case ReplyChanges:
     case OtherChange: return EffectText::tr("would change");
-    case NotReproduced: return EffectText::tr("not reproduced");
+    case NotReproduced: return EffectText::tr("would differ from the stored result");
     case PartlyChecked: return EffectText::tr("partly checked");
     case Same: return EffectText::tr("would not change");
     }
@@ -119,10 +119,10 @@ QString effectTitle(const MessageEffect &effect)
     case NoLongerSent: return EffectText::tr("Would no longer be sent to %1");
     case NoLongerFiltered: return EffectText::tr("Would no longer be filtered for %1");
     case TestDiffers:
-        return hasField ? EffectText::tr("A test expects another %2")
-                        : EffectText::tr("A test expects another result");
+        return hasField ? EffectText::tr("A test expects a different %2")
+                        : EffectText::tr("A test expects a different result");
     case DestinationGone:
-        return EffectText::tr("Would no longer be sent to %1, which is off or removed");
+        return EffectText::tr("Would no longer be sent to %1, which is disabled or deleted");
     case Repaired: return EffectText::tr("Would now pass at %1");
     case DestinationAdded: return EffectText::tr("Would now go to %1");
     case ContentChanges:
@@ -132,7 +132,7 @@ QString effectTitle(const MessageEffect &effect)
         return hasField ? EffectText::tr("Reply to the sender: %2 would change")
                         : EffectText::tr("The reply to the sender would change");
     case OtherChange: return EffectText::tr("%2 would change");
-    case NotReproduced: return EffectText::tr("Not reproduced: %2");
+    case NotReproduced: return EffectText::tr("Would differ from the stored result: %2");
     case PartlyChecked: return EffectText::tr("Partly checked: %2 could not be copied");
     case Same: return EffectText::tr("Would not change");
     }

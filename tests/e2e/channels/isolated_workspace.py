@@ -556,7 +556,7 @@ def a_check_reads_a_redirected_database_without_changing_it(box):
         box.send("lab", b"x")
         box.wait_for("lab", sent=1)
         said = box.output("check-history", "--channel", "lab")
-        assert "1 checked, 0 would change" in said and "not reproduced" not in said, said
+        assert "1 checked, 0 would change" in said and "would differ" not in said, said
         expect(database.execute("select * from seen").fetchall(), [(1,), (2,)])
 
 

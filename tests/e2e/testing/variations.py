@@ -50,9 +50,19 @@ MISTAKES = [
         "OBR…OBX repeats",
         "component of OBR.3",
     ),
-    ("$c('v', JSON.stringify({name: name}));", "${v}", "PID-5.1 has an escape", "escape sequence"),
-    (r"$c('v', name.replace('\\T\\', '&'));", "<name>${v}</name>", "PID-5.1 has an escape", "XML"),
-    (OUT + r" = name.replace(/\\/g, '\\E\\');", WHOLE, "PID-5.1 has an escape", "twice"),
+    (
+        "$c('v', JSON.stringify({name: name}));",
+        "${v}",
+        "PID-5.1 has an escape sequence",
+        "escape sequence",
+    ),
+    (
+        r"$c('v', name.replace('\\T\\', '&'));",
+        "<name>${v}</name>",
+        "PID-5.1 has an escape sequence",
+        "XML",
+    ),
+    (OUT + r" = name.replace(/\\/g, '\\E\\');", WHOLE, "PID-5.1 has an escape sequence", "twice"),
     ("$c('v', pid['PID.7']['PID.7.1'].toString());", '{"born": ${v}}', "PID-7 is empty", "JSON"),
 ]
 

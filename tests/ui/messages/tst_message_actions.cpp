@@ -278,7 +278,7 @@ void tst_MessageActions::reprocessesAsNewMessages()
     QVERIFY(m_browser->messageActions()->form());
     QCOMPARE(scopeText(), u"The 2 selected messages"_s);
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled());
-    QCOMPARE(meaning(), u"Sends nothing."_s);
+    QCOMPARE(meaning(), u"Nothing will be sent."_s);
     QVERIFY(!find<QWidget>("process-again")->isVisible());
     click("group-delivered");
     QVERIFY(!find<QPushButton>("jobStart")->isEnabled()); // There is no plan yet.
@@ -531,7 +531,7 @@ void tst_MessageActions::closesEarlierTriesWithOneClick()
     QCOMPARE(startText(), u"Reprocess 1 message"_s);
     QVERIFY(find<QLabel>("note-possibly-replaced")
                 ->text()
-                .contains(u"Message 2 came again as 3, which has not been sent"_s));
+                .contains(u"Message 2 was received again as message 3, which has not been sent"_s));
     ui::test::keepScreen(*m_browser, u"messages-possibly-replaced"_s);
     choose("group-possibly-replaced");
     QCOMPARE(startText(), u"Reprocess 3 messages"_s);
@@ -583,7 +583,7 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QVERIFY(waitForIdle());
     QCOMPARE(
         model()->index(1, model()->columnOf(MessageTableModel::Column::Note)).data().toString(),
-        u"Pharmacy may have it: It failed"_s);
+        u"Pharmacy may have received it: It failed"_s);
     click("reprocess");
     QCOMPARE(scopeText(), u"All 5 of this search"_s); // The user has selected no row.
     const auto startAfter = [this](const char *button) {
@@ -848,7 +848,7 @@ void tst_MessageActions::saysWhyNothingWouldBeSent()
     QVERIFY(m_engine->messages().deleteMessages(everything).result());
     chooseAllMatches();
     QVERIFY(waitForIdle());
-    QCOMPARE(meaning(), u"Sends nothing. No stored message is in the chosen scope."_s);
+    QCOMPARE(meaning(), u"Nothing will be sent. None of the chosen messages is stored."_s);
 }
 
 void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
@@ -922,7 +922,7 @@ void tst_MessageActions::aGroupSaysThatItHasEndedOrHasSeveralTexts()
     view.setGroups({group, ended}, {});
     QCOMPARE(view.topLevelItem(0)->text(ErrorGroupsView::Error), u"Connection refused"_s);
     QCOMPARE(view.topLevelItem(1)->text(ErrorGroupsView::Error),
-             u"Ended · 1 of 3 texts · Connection refused"_s);
+             u"No longer failing · 1 of 3 error texts · Connection refused"_s);
 }
 
 void tst_MessageActions::setsTheLevelOfAWarning()

@@ -250,21 +250,21 @@ void tst_MessageBrowser::highlightsSearchMatches()
     m_browser->setFilterText(u"raw~\"^pid.*fam7\""_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
-    QCOMPARE(label->text(), u"1 hit"_s);
+    QCOMPARE(label->text(), u"1 match"_s);
     const ContentText *text = m_browser->panes()->pane(1)->text();
     QVERIFY(waitForIdle());
     QCOMPARE(text->hits().size(), 1u);
     m_browser->table()->setFocus();
     QTest::keyClick(m_browser->table(), Qt::Key_F3);
     QCOMPARE(text->textCursor().selectedText(), u"PID|1||1007||FAM7"_s);
-    QCOMPARE(label->text(), u"Hit 1 of 1"_s);
+    QCOMPARE(label->text(), u"Match 1 of 1"_s);
     QVERIFY(m_browser->table()->hasFocus()); // one goes on through the rows
     type(u"given"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 12);
-    QVERIFY(label->text().endsWith(u"hits"_s));
+    QVERIFY(label->text().endsWith(u"matches"_s));
     QTest::keyClick(line(), Qt::Key_F3, Qt::ShiftModifier);
-    QVERIFY2(label->text().startsWith(u"Hit "_s), qPrintable(label->text()));
+    QVERIFY2(label->text().startsWith(u"Match "_s), qPrintable(label->text()));
     type(u"status:S"_s);
     QVERIFY(waitForIdle());
     QVERIFY(!label->isVisible());
@@ -509,7 +509,7 @@ void tst_MessageBrowser::copiesInTheOtherForm()
     QCOMPARE(clipboard(), u"before"_s);
     auto *bar = m_browser->panes()->pane(2)->findChild<MessageBar *>();
     QVERIFY(bar->isVisible());
-    QVERIFY2(bar->text().startsWith(u"The content can't be copied as HL7 v2. "_s)
+    QVERIFY2(bar->text().startsWith(u"The content cannot be copied as HL7 v2. "_s)
                  && bar->text().size() > 35,
              qPrintable(bar->text()));
 }

@@ -168,7 +168,7 @@ private Q_SLOTS:
 
         browser->setFilterText(u"OBX-3 is not K lee"_s);
         QCOMPARE(count(), 0);
-        QCOMPARE(reading->text(), u"Read as: no OBX-3 is \"K\". Or try:"_s);
+        QCOMPARE(reading->text(), u"Searching for: no OBX-3 is \"K\". Or try:"_s);
         QVERIFY(reading->isVisible() && reading->width() >= reading->sizeHint().width());
         offers().front()->click();
         QCOMPARE(browser->filterText(), u"any OBX-3 is not \"K\" lee"_s);

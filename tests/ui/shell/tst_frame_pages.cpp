@@ -251,7 +251,7 @@ void tst_FramePages::closingAsks()
     open(u"c"_s);
     m_area->close(m_area->pages());
     QCOMPARE(m_area->current()->title(), u"b"_s);
-    QVERIFY2(pane()->question()->text().contains(u"b has unsaved changes"_s),
+    QVERIFY2(pane()->question()->text().contains(u"b has unsaved edits"_s),
              qPrintable(pane()->question()->text()));
     answer(text);
     QCOMPARE(int(m_area->pages().size()), left);

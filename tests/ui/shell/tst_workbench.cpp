@@ -431,7 +431,7 @@ private Q_SLOTS:
             locator->open(QLatin1String(name));
             const QString first =
                 locator->list()->model()->index(0, 0).data(Qt::AccessibleTextRole).toString();
-            QVERIFY2(first.endsWith(QLatin1String(name) + u" in the Administrator"_s,
+            QVERIFY2(first.endsWith(QLatin1String(name) + u" in OIE's Administrator"_s,
                                     Qt::CaseInsensitive),
                      qPrintable(QLatin1String(name) + u": "_s + first));
         }

@@ -447,7 +447,7 @@ void ChannelCommands::reportSet(const QFuture<std::vector<ChannelFailure>> &done
         for (size_t at = 0; at < std::min(failures.size(), maxListed); ++at)
             reasons << failures[at].error.message;
         if (failures.size() > maxListed)
-            reasons << tr("Needs attention, on the Channels page, has all errors.");
+            reasons << tr("All errors are listed under Needs attention on the Channels page.");
         if (!failures.empty()) {
             if (!disabled.isEmpty())
                 reasons << skipped + u' ' + disabled.join(u", "_s);

@@ -208,8 +208,8 @@ void ReferenceList::showDetails()
     m_choose->setVisible(entry);
     m_code->setPlainText(entry ? entry->code.trimmed() : QString());
     if (entry && !entry->otherPlace.isEmpty())
-        m_detail->setText(tr("For another script: %1.").arg(entry->otherPlace) + u' '
-                          + entry->text);
+        m_detail->setText(tr("Written for another kind of script: %1.").arg(entry->otherPlace)
+                          + u' ' + entry->text);
     else if (entry)
         m_detail->setText(entry->text);
     else if (m_tree->topLevelItemCount() == 0)

@@ -37,8 +37,9 @@ void whenRecordingConfirmed(QWidget *context, QStringList receivers,
     const bool isIsolated = isInIsolatedWindow(*context);
     auto *box = new QMessageBox(
         QMessageBox::Warning, u"Millrace"_s,
-        isIsolated ? RecordingQuestionTr::tr("Reach the site from this isolated workspace?")
-                   : RecordingQuestionTr::tr("Reach the real systems?"),
+        isIsolated
+            ? RecordingQuestionTr::tr("Connect to the real systems from this isolated workspace?")
+            : RecordingQuestionTr::tr("Connect to the real systems?"),
         QMessageBox::Cancel, context);
     box->setObjectName(u"recordingQuestion"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -48,7 +49,7 @@ void whenRecordingConfirmed(QWidget *context, QStringList receivers,
                                   "scripts go to the real systems, unless you have redirected "
                                   "them.")
         : RecordingQuestionTr::tr("For this one run, the queries, requests and file reads of "
-                                  "scripts really happen.");
+                                  "scripts go to the real systems.");
     receivers.removeDuplicates();
     if (!receivers.isEmpty()) {
         text += u"\n\n"_s

@@ -27,7 +27,7 @@ KeyLocationLine::KeyLocationLine(StorageService &storage, QWidget *parent)
     link->setObjectName(u"exportKey"_s);
     connect(link, &LinkButton::clicked, this, &KeyLocationLine::chooseKeyFile);
     link->setToolTip(tr(
-        "Without a copy of the key, you can't open the channels elsewhere or restore a backup."));
+        "Without a copy of the key, you cannot open the channels elsewhere or restore a backup."));
 
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

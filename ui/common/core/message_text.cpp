@@ -173,11 +173,11 @@ QString unconfirmedReasonText(UnconfirmedReason reason)
     case UnconfirmedReason::None: return {};
     case UnconfirmedReason::UnstoredTarget:
         return MessageTextTr::tr(
-            "The path ends in a channel that stores nothing or no longer has the message");
+            "It was passed to a channel that stores nothing or no longer has the message");
     case UnconfirmedReason::FailedRouting:
         return MessageTextTr::tr("A script ignored a failed router call");
     case UnconfirmedReason::IgnoredNack:
-        return MessageTextTr::tr("A NACK was ignored because Validate Response is off");
+        return MessageTextTr::tr("A NACK was ignored because Validate response is off");
     }
     Q_UNREACHABLE();
 }
@@ -390,7 +390,7 @@ QString messageNote(const MessageSummary &message)
     }
 
     if (hasEndedAtSource(message.connectors, message.outcome()))
-        return MessageTextTr::tr("No destination was to get it");
+        return MessageTextTr::tr("It was not meant for any destination");
     if (hasSentNothing(message))
         return MessageTextTr::tr("No destination has sent anything");
 
@@ -427,10 +427,10 @@ QString nextAttemptLabel(const EarlierAttempt &attempt)
         return MessageTextTr::tr("Then processed again");
 
     using enum StoredContentConcern;
-    QStringList parts{MessageTextTr::tr("Then tried with the stored content")};
+    QStringList parts{MessageTextTr::tr("Then the stored content was sent again")};
     if (attempt.concerns.contains(EarlierUndelivered))
         parts += MessageTextTr::tr(
-            "It was made while an earlier destination had failed or was queued");
+            "The content was built while an earlier destination had failed or was queued");
     if (attempt.concerns.contains(FollowerSkipped))
         parts += MessageTextTr::tr("A later destination did not run again");
     if (attempt.concerns.contains(PostprocessorSkipped))

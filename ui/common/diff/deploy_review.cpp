@@ -87,10 +87,11 @@ public:
             column->addWidget(makeList(stopped, u"reviewStopped"_s, text));
         }
         if (!exposed.isEmpty()) {
-            column->addWidget(makeText(
-                tr("This version changes credentials, and waiting messages keep the server that a "
-                   "variable has given them. If that is the wrong server, stop the destination "
-                   "before you deploy, and then process the waiting messages again.")));
+            column->addWidget(
+                makeText(tr("This version changes credentials. Waiting messages would send them to "
+                            "the server whose address they got from a variable earlier. If that is "
+                            "the wrong server, stop the destination before you deploy, and then "
+                            "process the waiting messages again.")));
             column->addWidget(makeList(exposed, u"reviewCredentials"_s,
                                        tr("Servers that would get the credentials")));
         }
@@ -107,9 +108,9 @@ public:
         const bool sendsToNobody = review && !review->withoutDestination.isEmpty();
         if (sendsToNobody) {
             column->addWidget(makeText(
-                tr("No destination of these channels is on. They will accept messages, but no "
-                   "destination will send or queue them. To keep messages while a receiver is "
-                   "down, turn on its destination and the queue, and stop that destination.")));
+                tr("These channels have no enabled destination. They will accept messages, but "
+                   "will not send or queue them. To keep messages while a receiver is down, enable "
+                   "its destination, turn on the queue, and stop that destination.")));
             column->addWidget(makeList(review->withoutDestination, u"reviewWithoutDestination"_s,
                                        tr("Channels without a destination")));
         }
@@ -204,7 +205,7 @@ private:
         using enum ChannelAccess::Kind;
         switch (kind) {
         case RunsPrograms: return tr("Runs programs");
-        case HiddenCode: return tr("Loads other code");
+        case HiddenCode: return tr("Loads external code");
         case DeletesFiles: return tr("Deletes files");
         case MovesFiles: return tr("Moves files to");
         case WritesFiles: return tr("Writes files");

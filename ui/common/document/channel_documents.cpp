@@ -157,7 +157,7 @@ void ChannelDocuments::writeRecoveryCopies()
             written = writeFileAtomically(fileName, *copy, FileAccess::OwnerOnly);
         if (!written) {
             Q_EMIT recoveryFailed(
-                tr("Unsaved edits can't be backed up in %1: %2.")
+                tr("Unsaved edits cannot be backed up in %1: %2.")
                     .arg(QDir::toNativeSeparators(fileName), written.error().message));
             continue;
         }

@@ -508,8 +508,8 @@ Result<std::vector<PropertyTree>> stepsIn(const PropertyTree &element, StepPart 
     if (list.children.empty())
         return Error{ErrorCode::Invalid,
                      part == StepPart::Filter
-                         ? StepEditsTr::tr("Transformer steps can't be added to a filter.")
-                         : StepEditsTr::tr("Filter rules can't be added to a transformer.")};
+                         ? StepEditsTr::tr("Transformer steps cannot be added to a filter.")
+                         : StepEditsTr::tr("Filter rules cannot be added to a transformer.")};
     return std::move(list.children);
 }
 

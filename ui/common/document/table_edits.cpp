@@ -188,8 +188,8 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
         if (countStrayRows(after.rows) > countStrayRows(before.rows)) {
             return Error{
                 ErrorCode::Invalid,
-                TableEdits::tr("The row uses the item of a loop. Put it at the depth that it came "
-                               "from, and then drag it here.")};
+                TableEdits::tr("This row reads the current item of a loop. Put it into a loop that "
+                               "is nested as deeply as the original one, and then drag it here.")};
         }
         if (!mapping::hasGeneratedRows(before.rows) && !mapping::hasGeneratedRows(after.rows))
             return {};

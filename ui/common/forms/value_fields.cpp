@@ -319,8 +319,8 @@ QueueField::QueueField(PropertySpec queueEnabled, PropertySpec sendFirst, QWidge
     layout->addStretch();
     const QString parts[] = {QString(), u"onFailure"_s, u"always"_s};
     const QString texts[] = {tr("Never"), tr("On failure"), tr("Always")};
-    const QString tips[] = {tr("Messages that can't be sent are marked as errors"),
-                            tr("Messages that can't be sent immediately are queued"),
+    const QString tips[] = {tr("Messages that cannot be sent are marked as errors"),
+                            tr("Messages that cannot be sent immediately are queued"),
                             tr("All messages are queued")};
     for (int at = 0; at < 3; ++at) {
         m_switch->addSegment(texts[at], {}, tips[at]);

@@ -81,7 +81,7 @@ void addOtherForm(QMenu &copies, QObject *context, const CopiedContent &content)
             if (made)
                 copyText(QString::fromUtf8(*made));
             else
-                content.failed(ContentMenuTr::tr("The content can't be copied as %1.").arg(name),
+                content.failed(ContentMenuTr::tr("The content cannot be copied as %1.").arg(name),
                                made.error().message);
         };
         if (content.bytes.size() <= maxInlineBytes)

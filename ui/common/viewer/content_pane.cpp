@@ -283,8 +283,9 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
         m_payload = sentMessage(sent->payload + sent->sqlValues, stage.earlier);
     } else if (hasPayload) {
         m_payload.emplace();
-        m_source.emptyNotice = tr("The Content setting was not sent. The request has no body, or "
-                                  "its parameters as the body. See All settings in the menu.");
+        m_source.emptyNotice = tr(
+            "The destination's Content was not sent, because this request has no body or sends its "
+            "parameters as the body. To see them, choose All settings in the menu.");
     }
 
     QString sameness;

@@ -173,7 +173,7 @@ void ContentViews::updateView()
     if (view != View::Table && bytes().isEmpty())
         return showNoticePage(m_source.emptyNotice);
     if (view != View::Table && m_source.mask && !m_isText)
-        return showNoticePage(tr("This content can't be masked. Turn off Mask to view it."));
+        return showNoticePage(tr("This content cannot be masked. Turn off Mask to view it."));
     setPage(QWidgetList{m_text, m_tree, m_hex, m_tables}.at(int(view)));
     if (view == View::Hex && !m_hexIsFilled)
         fillHex();
@@ -303,8 +303,8 @@ void ContentViews::updateTruncationNotice()
     m_bar->setDismissable(false);
     const QString statusText = m_hitsInRemainder == 0 ? first
         : m_hitsInRemainder == 1
-        ? tr("%1, 1 more hit not shown").arg(first)
-        : tr("%1, %n more hits not shown", nullptr, int(m_hitsInRemainder)).arg(first);
+        ? tr("%1, 1 more match not shown").arg(first)
+        : tr("%1, %n more matches not shown", nullptr, int(m_hitsInRemainder)).arg(first);
     m_bar->show(MessageBar::Kind::Info, statusText, {},
                 {{tr("Show all"),
                   [this] {

@@ -403,7 +403,7 @@ void MessageDetails::fillErrors()
          m_message ? m_message->connectorMessages : std::vector<ConnectorMessage>()) {
         if (const EarlierAttempt *ended = endedFailureOf(connector))
             insertAttempt(*ended,
-                          {tr("Ended"),
+                          {tr("No longer failing"),
                            failedAttemptsText(ended->count, shortTime(ended->first),
                                               shortTime(ended->time))});
     }

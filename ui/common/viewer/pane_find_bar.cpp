@@ -37,16 +37,16 @@ PaneFindBar::PaneFindBar(QWidget *parent)
     };
 
     addStep(-1, "previousHit",
-            createCommand("messages.previousHit", tr("Pre&vious hit"), u"chevron-up"_s,
-                          Qt::SHIFT | Qt::Key_F3, tr("Go to the previous search hit"), this));
+            createCommand("messages.previousHit", tr("Pre&vious match"), u"chevron-up"_s,
+                          Qt::SHIFT | Qt::Key_F3, tr("Go to the previous match"), this));
     addStep(+1, "nextHit",
-            createCommand("messages.nextHit", tr("Ne&xt hit"), u"chevron-down"_s, Qt::Key_F3,
-                          tr("Go to the next search hit"), this));
+            createCommand("messages.nextHit", tr("Ne&xt match"), u"chevron-down"_s, Qt::Key_F3,
+                          tr("Go to the next match"), this));
     layout->addWidget(m_hits);
     connect(m_input, &QLineEdit::textChanged, this, &PaneFindBar::textChanged);
     connect(new QShortcut(Qt::Key_Escape, m_input, nullptr, nullptr, Qt::WidgetShortcut),
             &QShortcut::activated, this, &PaneFindBar::closeBar);
-    QAction *close = createCommand("", tr("Close"), u"close"_s, {}, tr("Stop finding"), this);
+    QAction *close = createCommand("", tr("Close"), u"close"_s, {}, tr("Close the search"), this);
     connect(close, &QAction::triggered, this, &PaneFindBar::closeBar);
     layout->addWidget(createIconButton(close));
     hideWhileMasked(m_input, [] { return true; });
@@ -90,13 +90,13 @@ void PaneFindBar::showHits(int found, int current, bool isMore)
         action->setEnabled(found > 0);
     const QString all = isMore ? tr("more than %1").arg(grouped(found)) : grouped(found);
     if (found <= 0)
-        m_hits->setText(isMore ? tr("No hits in these panes") : tr("No hits"));
+        m_hits->setText(isMore ? tr("No matches in these panes") : tr("No matches"));
     else if (current > 0)
-        m_hits->setText(tr("Hit %1 of %2").arg(grouped(current), all));
+        m_hits->setText(tr("Match %1 of %2").arg(grouped(current), all));
     else if (isMore)
-        m_hits->setText(tr("More than %1 hits").arg(grouped(found)));
+        m_hits->setText(tr("More than %1 matches").arg(grouped(found)));
     else
-        m_hits->setText(found == 1 ? tr("1 hit") : tr("%1 hits").arg(grouped(found)));
+        m_hits->setText(found == 1 ? tr("1 match") : tr("%1 matches").arg(grouped(found)));
 }
 
 } // namespace millrace::ui

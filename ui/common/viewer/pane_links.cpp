@@ -525,7 +525,7 @@ QString PaneLinks::originText() const
     if (names.isEmpty() || names == fieldText())
         return {};
 
-    const QString pattern = related.by == Related::By::EqualValue ? tr("Equal value in %1: %2")
+    const QString pattern = related.by == Related::By::EqualValue ? tr("Same value in %1: %2")
                                                                   : tr("In %1: %2");
     return pattern.arg(contentLabel(pane(other)->stage().type), names);
 }

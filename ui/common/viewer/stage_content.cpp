@@ -84,10 +84,10 @@ QString notStoredReason(std::optional<StorageMode> mode, StageKey key)
         : StageContentTr::tr("%1 or %2").arg(better.join(QLatin1String(", ")), last);
     if (!mode)
         return StageContentTr::tr(
-                   "Not stored: the channel had another storage mode then. %1 would keep it.")
+                   "Not stored: the channel had a different storage mode then. %1 would keep it.")
             .arg(modes);
 
-    return StageContentTr::tr("Not stored: mode %1 %2. %3 would keep it.")
+    return StageContentTr::tr("Not stored: the storage mode %1 %2. %3 would keep it.")
         .arg(label(*mode), kept, modes);
 }
 

@@ -298,7 +298,7 @@ void CodeTableEditor::importFile(const QString &fileName)
                                                         ? authoring::mapping::maxLookupFileBytes
                                                         : maxCodeFileBytes);
     if (!text)
-        showError(tr("%1 can't be read: %2").arg(fileName, text.error().message));
+        showError(tr("%1 cannot be read: %2").arg(fileName, text.error().message));
     else if (!text->isValidUtf8())
         showError(tr("%1 is not in UTF-8.").arg(fileName));
     else

@@ -39,8 +39,8 @@ void ConflictNotice::present(Kind kind, const QString &headline)
     links.push_back({tr("Reload"), m_choices.reload});
     links.push_back({tr("Overwrite"), m_choices.overwrite});
     showState(kind, headline,
-              tr("Your edits of %1 conflict with that. Reload discards your edits, and Overwrite "
-                 "saves them.")
+              tr("Your edits of %1 conflict with that change. Reload discards your edits, and "
+                 "Overwrite saves them.")
                   .arg(names),
               std::move(links));
 }

@@ -60,7 +60,7 @@ BulkStorageDialog::BulkStorageDialog(ChannelService &service, const ChannelDocum
     m_bar->setRole(MessageBar::Role::Content);
     m_bar->show(
         MessageBar::Kind::Info, {},
-        tr("A new mode applies from the next deployment. Pruned messages can't be restored."));
+        tr("A new mode applies from the next deployment. Pruned messages cannot be restored."));
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Close, this);
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName(u"bulkStorageSave"_s);
@@ -106,7 +106,7 @@ Result<ChannelConfig> BulkStorageDialog::changed(const ChannelConfig &channel) c
 {
     for (const std::shared_ptr<ChannelDocument> &document : m_documents.all()) {
         if (document->id() == channel.id && document->isModified())
-            return Error{ErrorCode::Busy, tr("It has unsaved changes.")};
+            return Error{ErrorCode::Busy, tr("It has unsaved edits.")};
     }
     PropertyTree document = channel.document;
     if (m_mode->currentIndex() > 0)

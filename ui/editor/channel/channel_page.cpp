@@ -202,7 +202,7 @@ QWidget *ChannelPage::makeScripts()
     connect(m_scripts, &ChannelScriptsView::moved, this, &Page::moved);
     connect(m_scripts, &ChannelScriptsView::statusTextChanged, this, &Page::statusTextChanged);
     connect(m_scripts, &ChannelScriptsView::editFailed, this, [this](const QString &reason) {
-        m_bar->show(MessageBar::Kind::Error, tr("The script can't be saved."), reason);
+        m_bar->show(MessageBar::Kind::Error, tr("The script cannot be saved."), reason);
     });
     if (m_previews)
         addActions(m_scripts->enablePreview(*m_previews));

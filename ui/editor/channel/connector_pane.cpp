@@ -238,7 +238,7 @@ void ConnectorPane::rebuild()
     if (!isKnown)
         m_type->addItem(icon(u"plug"_s), connector->transportName);
     m_type->setCurrentIndex(m_type->findText(connector->transportName));
-    m_unknown->setText(tr("The connector type %1 is not supported, so the channel can't be "
+    m_unknown->setText(tr("The connector type %1 is not supported, so the channel cannot be "
                           "deployed. Its settings are preserved unless you choose another type.")
                            .arg(connector->transportName));
     m_unknown->setVisible(!isKnown);

@@ -137,7 +137,7 @@ void DataTypesDialog::applyTo(const std::function<bool(const DataTypeSlot &)> &i
     if (const qsizetype more = differing.size() - maxLines; more > 1)
         differing = differing.first(maxLines) << tr("and %n more", nullptr, int(more));
     auto *question = new QMessageBox(QMessageBox::Question, tr("Apply data type"),
-                                     tr("Other entries have values of their own. Keep them?"),
+                                     tr("Other entries have different settings. Keep them?"),
                                      QMessageBox::Cancel, this);
     question->setObjectName(u"ownValuesQuestion"_s);
     question->setAttribute(Qt::WA_DeleteOnClose);
@@ -301,13 +301,12 @@ void DataTypesDialog::showTypeSlot()
     m_shown = m_typeSlots[size_t(row)];
     m_shownType = typeName(m_shown);
     const bool isIn = m_shown.isInbound();
-    PropertySpec choice{
-        .key = isIn ? "inboundDataType" : "outboundDataType",
-        .kind = PropertyKind::Choice,
-        .defaultValue = "HL7V2",
-        .label = tr("Data type"),
-        .help = tr("Later entries of the same type change with it, unless a step or a "
-                   "template decides their type.")};
+    PropertySpec choice{.key = isIn ? "inboundDataType" : "outboundDataType",
+                        .kind = PropertyKind::Choice,
+                        .defaultValue = "HL7V2",
+                        .label = tr("Data type"),
+                        .help = tr("The entries below that have the same type change too, unless a "
+                                   "step or a template determines their type.")};
     for (const DataTypeDescription &type : m_types) {
         if (type.name == m_shownType
             || mayChooseDataType(m_document.tree(), m_shown.list(), m_shown.side(), type.name))

@@ -133,7 +133,7 @@ QString whenReplyIsMissing(const ChannelConfig &channel)
 
 QString noReplyNotice(const ConnectorConfig &source)
 {
-    const QString notice = SentPreview::tr("The channel would make no reply.");
+    const QString notice = SentPreview::tr("The channel would not reply.");
     const ConnectorTypeInfo *type = findConnectorType(authoring::connectorTypes(),
                                                       source.transportName, source.mode);
     if (!type || type->noReplyHelp.isEmpty())
@@ -150,12 +150,13 @@ QString whyNoResult(const PreviewSession &session)
     if (session.obstacle() == PreviewSession::Obstacle::Failure)
         return session.failure();
     if (!session.problems().empty())
-        return SentPreview::tr("The channel can't run: %1")
+        return SentPreview::tr("The channel cannot run: %1")
             .arg(session.problems().front().sentence());
     if (session.obstacle() != PreviewSession::Obstacle::None || !session.lastRun())
         return SentPreview::tr("The preview has not run yet.");
-    return session.lastRun()->messages().empty() ? SentPreview::tr("The sample gave no message.")
-                                                 : QString();
+    return session.lastRun()->messages().empty()
+        ? SentPreview::tr("The sample produced no message.")
+        : QString();
 }
 
 } // namespace

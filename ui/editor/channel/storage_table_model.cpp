@@ -24,7 +24,7 @@ QString rowTitle(StorageRow row)
     case StorageRow::ProcessedRaw: return StorageTableModel::tr("Processed raw");
     case StorageRow::Transformed: return StorageTableModel::tr("Transformed: source, destinations");
     case StorageRow::SourceEncoded:
-        return StorageTableModel::tr("Encoded source = destination raw");
+        return StorageTableModel::tr("Source's Encoded (destinations' Raw)");
     case StorageRow::DestinationContents:
         return StorageTableModel::tr("Encoded, sent, response, reply");
     case StorageRow::ResponseContents:

@@ -47,7 +47,7 @@ std::vector<ContentChange> contentChanges(const PreparedText &before, const Prep
     const authoring::ContentAlignment alignment(was, is);
     if (alignment.isApproximate())
         changes.push_back(
-            {ContentChangesTr::tr("Too many differences to pair by content"), {}, {}, {}});
+            {ContentChangesTr::tr("Too many differences for an exact comparison"), {}, {}, {}});
 
     for (const authoring::PartChange &found : alignment.changes()) {
         ContentChange change{authoring::nameOfChange(found, was, is),

@@ -41,9 +41,10 @@ void PreviewBar::offerRecording(PreviewSession &session, const BlockedCall &call
                                 const PreviewMask &mask)
 {
     setDismissable(!session.allowed());
-    present(session, Kind::Info, blockedText(call, mask).left(160),
-            tr("Recording runs the channel once with real queries, requests and routing."),
-            {{tr("Record…"), [this, &session] { session.record(this); }}});
+    present(
+        session, Kind::Info, blockedText(call, mask).left(160),
+        tr("To record the answers, the channel runs once with real queries, requests and routing."),
+        {{tr("Record…"), [this, &session] { session.record(this); }}});
 }
 
 void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
@@ -61,8 +62,8 @@ void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
 
     if (gap.reason == BlockedCall::Reason::UncopiedObject) {
         present(session, Kind::Info, blockedText(gap, mask),
-                tr("Functions and connections are left out, so the deployed channel may have "
-                   "another result."),
+                tr("Functions and connections cannot be copied, so the deployed channel may have a "
+                   "different result."),
                 {});
         return;
     }
@@ -72,7 +73,8 @@ void PreviewBar::offerRemedy(PreviewSession &session, const BlockedCall &gap,
             Q_EMIT session.previews().navigationRequested({PageId::Endpoints});
         };
         present(session, Kind::Info, blockedText(gap, mask),
-                tr("It reads only values that the workspace has, and only in a reviewed channel."),
+                tr("The preview reads only variables that are saved on the Endpoints page. An "
+                   "imported channel must have been deployed first."),
                 {{tr("Show endpoints"), open}});
         return;
     }
@@ -189,12 +191,13 @@ void PreviewBar::refresh(PreviewSession *session, const PreviewMask &mask)
     if (call != session->blocked().end()) {
         const bool isJvm = call->kind == SideEffect::Jvm;
         setDismissable(allowed.isEmpty() && !isJvm);
-        present(*session, allowed.isEmpty() && !isJvm ? Kind::Info : Kind::Warning,
-                blockedText(*call, mask).left(160),
-                isJvm ? tr("Java code can't be kept from using files, the network and programs.")
-                    : allowed.isEmpty() ? QString()
-                                        : tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
-                std::move(links));
+        present(
+            *session, allowed.isEmpty() && !isJvm ? Kind::Info : Kind::Warning,
+            blockedText(*call, mask).left(160),
+            isJvm ? tr("Java code cannot be prevented from using files, the network and programs.")
+                : allowed.isEmpty() ? QString()
+                                    : tr("Allowed: %1.").arg(allowed.join(u"; "_s)),
+            std::move(links));
         return;
     }
 

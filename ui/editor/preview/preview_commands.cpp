@@ -36,7 +36,7 @@ PreviewCommands::PreviewCommands(QObject *owner)
                       {ScriptWorkbench::tr("Save as test…"), u"flask"_s, u"Ctrl+T"_s,
                        ScriptWorkbench::tr("Keep the sample and its results as a test")});
     record = make("preview.record",
-                  {ScriptWorkbench::tr("Record from the real peers…"),
+                  {ScriptWorkbench::tr("Record from the real systems…"),
                    {},
                    {},
                    ScriptWorkbench::tr("Run once with real queries, requests, file reads and "
@@ -51,7 +51,7 @@ PreviewCommands::PreviewCommands(QObject *owner)
                     {ScriptWorkbench::tr("Maximize the script"),
                      {},
                      u"F4"_s,
-                     ScriptWorkbench::tr("Give the script the whole page, or give it back")});
+                     ScriptWorkbench::tr("Fill the page with the script, or restore the layout")});
     reference = make(
         "preview.reference",
         {ScriptWorkbench::tr("Show the script reference"), u"book"_s, u"Ctrl+Shift+J"_s});

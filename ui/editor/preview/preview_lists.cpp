@@ -198,7 +198,8 @@ void PreviewList::showLog(const PreviewSession &session, const PreviewMask &mask
         for (const BlockedCall &call : run->result.blocked) {
             addAt(LogLevel::Warning, blockedText(call, mask), call.position);
             if (!call.nearest.isEmpty())
-                addAt(LogLevel::Info, tr("The nearest recording: %1").arg(mask.value(call.nearest)),
+                addAt(LogLevel::Info,
+                      tr("The most similar recorded call: %1").arg(mask.value(call.nearest)),
                       call.position);
         }
         for (const OieDifference &difference : run->result.oieDifferences)

@@ -132,7 +132,7 @@ PreviewPane::PreviewPane(Previews &previews, const PreviewCommands &commands, QW
     layout->addWidget(m_pages, 1);
     layout->addWidget(m_bar); // Above the output, it would move the lines.
     layout->addWidget(m_footer);
-    m_restore = linkFor(commands.maximize, tr("Restore the page"), this);
+    m_restore = linkFor(commands.maximize, tr("Restore the layout"), this);
     m_footer->layout()->addWidget(m_restore);
 
     connect(m_tabs, &QTabBar::currentChanged, this, &PreviewPane::showResult);
@@ -456,7 +456,7 @@ std::pair<QString, Token> PreviewPane::status() const
     if (!shown) {
         const auto &outputs = run->result.outputs;
         const QString error = outputs.empty() ? QString() : outputs.front().error;
-        return {error.isEmpty() ? tr("The sample gave no message.") : mask.sentence(error),
+        return {error.isEmpty() ? tr("The sample produced no message.") : mask.sentence(error),
                 Token::Error};
     }
 

@@ -219,7 +219,8 @@ void PreviewSession::loadSample(MessageId id)
             const QString reason = !message    ? message.error().message
                 : !message->damage().isEmpty() ? message->damage()
                                                : tr("Its Raw content is not stored.");
-            fail(tr("Message %1 can't be used as the sample. %2").arg(QString::number(id), reason));
+            fail(
+                tr("Message %1 cannot be used as the sample. %2").arg(QString::number(id), reason));
         }));
 }
 

@@ -18,7 +18,7 @@ QString storedSampleName(const KeptSample &kept)
                       authoring::traitText({kept.trait.kind, shownFieldName(kept.trait.part)})};
     parts.removeAll(QString());
     if (parts.isEmpty())
-        parts << SampleEntry::tr("A usual message");
+        parts << SampleEntry::tr("A typical message");
     if (kept.others > 0)
         parts << SampleEntry::tr("like %n others", nullptr, kept.others);
     return parts.join(u", "_s);
@@ -77,7 +77,7 @@ QString sampleEffectText(const SampleResult &result, const ChannelConfig &channe
 {
     constexpr qsizetype maxEffects = 3;
     if (result.expectsOther())
-        return SampleEntry::tr("The test expects another result");
+        return SampleEntry::tr("The test expects a different result");
     if (result.newFailure || result.effect.countOf(MessageEffect::Kind::Failing) > 0)
         return SampleEntry::tr("Would now fail");
     if (const SampleProblem *filter = result.newFilter())

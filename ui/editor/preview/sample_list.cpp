@@ -150,11 +150,12 @@ QLayout *SampleList::makeCommands()
     });
     add(u"sampleStored"_s, tr("Add from stored messages"),
         [this] { m_session.samples().addStoredMessages(); })
-        ->setToolTip(
-            tr("Choose about 20 of the last 1,000 messages that differ in shape or destination"));
-    add(u"sampleVariations"_s, tr("Try variations"), [this] {
-        m_session.samples().tryVariations();
-    })->setToolTip(tr("Run the shown HL7 v2 message with each change that the standard allows"));
+        ->setToolTip(tr(
+            "Choose about 20 of the last 1,000 messages that differ in structure or destination"));
+    add(u"sampleVariations"_s, tr("Try variations"),
+        [this] { m_session.samples().tryVariations(); })
+        ->setToolTip(tr("Run variations of the shown HL7 v2 message, such as with missing, empty "
+                        "or repeated fields"));
     row->addStretch();
     return row;
 }

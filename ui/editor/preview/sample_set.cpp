@@ -487,7 +487,7 @@ QString SampleSet::notice() const
     if (!m_notice.isEmpty())
         return m_notice;
     if (m_session.needsConsent())
-        return tr("The samples run once you have agreed to run this imported channel.");
+        return tr("The samples will run after you allow the scripts of this imported channel.");
     return m_loadError;
 }
 

@@ -187,7 +187,7 @@ void SampleStatus::showSamples()
     } else {
         isToldByCount = !m_count->isHidden();
         if (expectingOther > 0) {
-            text = tr("%n test(s) expect another result", nullptr, expectingOther);
+            text = tr("%n test(s) expect a different result", nullptr, expectingOther);
             color = Token::Warning;
         }
     }

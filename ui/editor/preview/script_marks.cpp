@@ -105,7 +105,8 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
     if (call.reason == BlockedCall::Reason::NoReply)
         return ScriptMarks::tr("No sample reply for %1.").arg(call.target);
     if (call.reason == BlockedCall::Reason::AfterSkippedWrite)
-        return ScriptMarks::tr("This query cannot find a row that the preview did not write: %1")
+        return ScriptMarks::tr(
+                   "The preview skips database writes, so this query may miss a row: %1")
             .arg(mask.value(call.target));
     if (call.reason == BlockedCall::Reason::Variable)
         return ScriptMarks::tr("The preview may not read the environment variable %1.")
@@ -116,7 +117,7 @@ QString blockedText(const BlockedCall &call, const PreviewMask &mask)
     if (call.reason != BlockedCall::Reason::Blocked) {
         // Parameters and bodies may have any part of a patient field.
         const QString text = call.reason == BlockedCall::Reason::Assumed
-            ? ScriptMarks::tr("Not recorded, so its answer is invented: %1")
+            ? ScriptMarks::tr("Not recorded, so its answer is simulated: %1")
             : ScriptMarks::tr("Not recorded: %1");
         return text.arg(mask.value(call.target));
     }

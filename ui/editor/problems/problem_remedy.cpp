@@ -12,7 +12,7 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     if (problem.is("ambiguous-target"_code))
         return {Kind::ChooseItem, tr("Choose the item…")};
     if (problem.is("unchecked-header/unrecorded"_code))
-        return {Kind::RecordHeader, tr("Record the header…")};
+        return {Kind::RecordHeader, tr("Set the expected header…")};
 
     // In a script, a message template or SQL, which have lines, a variable is more likely
     // misspelled than a missing key. An empty key would then only hide the mistake.
@@ -29,7 +29,7 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     if (problem.is("missing-java-class/driver-jar"_code) || problem.is("missing-jdbc-driver"_code))
         return {Kind::AddDriver, tr("Add the driver…")};
     if (problem.is("needs-consent"_code))
-        return {Kind::Deploy, tr("Consent and deploy…")};
+        return {Kind::Deploy, tr("Allow and deploy…")};
     if (problem.is("library-not-enabled"_code))
         return {Kind::ChooseLibraries, tr("Choose libraries")};
     if (problem.is("missing-template-context"_code))

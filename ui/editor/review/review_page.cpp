@@ -436,7 +436,7 @@ void ReviewPage::showCheckState()
     if (!hasSameCode(present, m_request->setup)) {
         m_check.reset();
         return m_bar->show(MessageBar::Kind::Warning,
-                           tr("The channel has changed since the last full check."), {},
+                           tr("The channel has changed since all messages were last checked."), {},
                            {{tr("Check again"), std::bind_front(checkAgain, RunPermission())}});
     }
     if (m_check.state() == State::Running) {
@@ -461,8 +461,8 @@ void ReviewPage::showCheckState()
         this, offered, {m_request->setup.allowed, m_request->setup.recorded}, checkAgain);
     if (links.empty())
         return m_bar->dismiss();
-    m_bar->show(MessageBar::Kind::Warning, tr("Scripts were kept from making some calls."),
-                tr("If you allow or record them, they really happen for every message."),
+    m_bar->show(MessageBar::Kind::Warning, tr("Some calls of scripts were blocked."),
+                tr("If you allow or record them, they go to the real systems for every message."),
                 std::move(links));
 }
 

@@ -60,14 +60,15 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
     case FolderIssue::Kind::Deleted:
         return {FilesPage::tr("Deleted"), FilesPage::tr("This was deleted in the files.")};
     case FolderIssue::Kind::SetAside:
-        return {FilesPage::tr("Set aside"),
+        return {FilesPage::tr("Files missing"),
                 FilesPage::tr("This channel is disabled and keeps its messages. When its files "
                               "return, deploy it to deliver what is queued.")};
     case FolderIssue::Kind::HasSecrets:
-        return {FilesPage::tr("Has secrets"),
-                FilesPage::tr(
-                    "The file of this channel would have its passwords in clear. Move them to the "
-                    "configuration map, or use the workspace's version to write them anyway.")};
+        return {
+            FilesPage::tr("Contains passwords"),
+            FilesPage::tr(
+                "The file of this channel would contain its passwords as plain text. Move them to "
+                "the configuration map, or use the workspace's version to write them anyway.")};
     case FolderIssue::Kind::Error: break;
     }
     return {FilesPage::tr("Error"), issue.error};
@@ -144,7 +145,8 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
             tr("Changes on either side reach the other, and nothing is deployed."),
             {},
             tr("The files hold templates and test messages, but no stored messages."),
-            tr("They lack the configuration map, and passwords except in mirthSync's format.")}
+            tr("They do not contain the configuration map. They contain passwords only in "
+               "mirthSync's format.")}
             .join(u'\n'),
         this);
     m_empty->setButton(choose);
@@ -311,7 +313,7 @@ void FilesPage::showIssue()
 void FilesPage::changeTrust()
 {
     const auto set = [this](FolderTrust trust) {
-        await(m_service.setTrust(trust), tr("The trust in the folder was not changed."));
+        await(m_service.setTrust(trust), tr("Whether the folder is trusted was not changed."));
     };
     if (m_status.trust == FolderTrust::Trusted)
         return set(FolderTrust::Untrusted);

@@ -467,7 +467,7 @@ void HistoryPage::confirmClearing()
         });
     };
     m_bar->ask(tr("Delete all revisions of %1?").arg(m_subjects->currentText()),
-               tr("This can't be undone."), {{tr("Delete"), clear}});
+               tr("This cannot be undone."), {{tr("Delete"), clear}});
 }
 
 } // namespace millrace::ui

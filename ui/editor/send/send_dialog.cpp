@@ -292,8 +292,9 @@ void SendDialog::addEditorSamples(QMenu *menu, const ChannelConfig &channel)
             [this, channel](const PreviewSample &sample) { takeSample(channel, sample); });
 
     if (const ValueMap usual = sourceMapOfConnector(); !usual.isEmpty()) {
-        menu->addAction(tr("A source map like that of the %1").arg(channel.source.transportName),
-                        this, [this, usual] { m_options->mapEditor()->setSourceMap(usual); });
+        menu->addAction(
+            tr("Source map variables as the %1 sets them").arg(channel.source.transportName), this,
+            [this, usual] { m_options->mapEditor()->setSourceMap(usual); });
     }
 }
 
@@ -310,7 +311,7 @@ void SendDialog::takeStoredMessage(MessageId id)
         const Result<ChannelConfig> channel = m_channelService.channelConfig(channelId);
         if (channelId != m_channelId || !channel)
             return;
-        const QString failure = tr("Message %1 can't be loaded.").arg(grouped(id));
+        const QString failure = tr("Message %1 cannot be loaded.").arg(grouped(id));
         if (!message)
             return m_outcome->show(MessageBar::Kind::Error, failure, message.error().message);
 
@@ -428,7 +429,7 @@ void SendDialog::openFile()
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly)) {
         m_outcome->show(MessageBar::Kind::Error,
-                        tr("%1 can't be read.").arg(QFileInfo(fileName).fileName()),
+                        tr("%1 cannot be read.").arg(QFileInfo(fileName).fileName()),
                         file.errorString());
         return;
     }
@@ -567,7 +568,7 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
                              .arg(QString::number(messageId),
                                   stored ? outcomeLabel(*stored)
                                          : messageStatusLabel(outcome.status));
-    QString text = tr("The channel makes no reply.");
+    QString text = tr("The channel does not reply.");
     if (outcome.response) {
         const bool hasLeftQueue = outcome.response->status == MessageStatus::Queued
             && result == Delivered;

@@ -36,9 +36,9 @@ std::vector<ScriptPart> partsOfChannel()
 {
     const std::array<std::pair<QString, QString>, 4> words{{
         {ChannelScriptsView::tr("Preprocessor"),
-         ChannelScriptsView::tr("Its result replaces each raw message.")},
+         ChannelScriptsView::tr("Runs first. Its return value replaces the raw message.")},
         {ChannelScriptsView::tr("Postprocessor"),
-         ChannelScriptsView::tr("Runs last. Its result can be the response.")},
+         ChannelScriptsView::tr("Runs last. Its return value can be the response.")},
         {ChannelScriptsView::tr("Deploy"),
          ChannelScriptsView::tr("Runs once, when the channel is deployed.")},
         {ChannelScriptsView::tr("Undeploy"),

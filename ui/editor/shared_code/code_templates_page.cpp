@@ -487,7 +487,7 @@ void CodeTemplatesPage::importLibraries(const QString &fileName, const QByteArra
             m_bar->show(MessageBar::Kind::Warning, tr("Imported."), outcome->warnings.join(u'\n'));
         m_libraries.followStored();
     };
-    whenSaved(tr("There are unsaved changes."), tr("Save and import"),
+    whenSaved(tr("There are unsaved edits."), tr("Save and import"),
               [this, fileName, xml, imported] {
                   importWithReview(m_channelService, fileName, xml, this, imported);
               });
@@ -561,7 +561,7 @@ void CodeTemplatesPage::exportTo(const QString &path)
         whenReady(this, m_configurationService.exportCodeTemplateLibrary(id),
                   [this, path](const Result<QByteArray> &xml) { writeExport(path, xml); });
     };
-    whenSaved(tr("There are unsaved changes."), tr("Save and export"), [this, write] {
+    whenSaved(tr("There are unsaved edits."), tr("Save and export"), [this, write] {
         if (m_folder)
             whenSameAsFiles(*m_folder, {}, this, write);
         else

@@ -637,7 +637,7 @@ void SamplePane::show(const Result<QByteArray> &serialized, SampleTree tree)
         m_commands->offerOtherDataType(*m_treeWarning);
     if (!serialized) {
         showState(
-            tr("The message can't be read: %1").arg(mask.sentence(serialized.error().message)));
+            tr("The message cannot be read: %1").arg(mask.sentence(serialized.error().message)));
         return;
     }
 

@@ -41,8 +41,8 @@ std::vector<StepField> conditionFields()
         {"items",
          Input::Choice,
          StepFieldsTr::tr("If it repeats"),
-         StepFieldsTr::tr("Which of its values must meet the condition. A message without any "
-                          "has one empty value."),
+         StepFieldsTr::tr("Which of the field's values must meet the condition. A missing field "
+                          "counts as one empty value."),
          {{"ANY", StepFieldsTr::tr("Any value")},
           {"EVERY", StepFieldsTr::tr("Every value")},
           {"POSITION", StepFieldsTr::tr("The value at this position")}},
@@ -50,7 +50,7 @@ std::vector<StepField> conditionFields()
          {"ANY", "EVERY", "POSITION"}},
         {"sameItem",
          Input::Choice,
-         StepFieldsTr::tr("The same item?"),
+         StepFieldsTr::tr("Test the same item?"),
          StepFieldsTr::tr("An earlier rule, joined by \"and\", tests the same repeating item."),
          {{"true", StepFieldsTr::tr("Yes, the one that the earlier rule accepts")},
           {"false", StepFieldsTr::tr("No, any of them")}},

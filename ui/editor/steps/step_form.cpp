@@ -335,7 +335,7 @@ void StepForm::refresh()
         if (!isTypingStoredField(*row.input, *shown))
             row.input->read(*shown, m_document.channel());
         if (row.input->field().path == "sameItem")
-            row.label->setText(tr("The same %1?").arg(shown->string("sharedItem")));
+            row.label->setText(tr("Test the same %1?").arg(shown->string("sharedItem")));
         const bool isVisible = isShown(row.input->field(), *shown);
         for (QWidget *part :
              {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
@@ -357,7 +357,7 @@ void StepForm::refresh()
     if (m_kind == StepKind::Unknown) {
         m_unknown->setPlainText(
             tr("This step type requires an unavailable plugin. The step is preserved, but the "
-               "channel can't be deployed while it is enabled.")
+               "channel cannot be deployed while it is enabled.")
             + u"\n\n"_s + QString::fromUtf8(writeProperties(*shown)));
     }
 }

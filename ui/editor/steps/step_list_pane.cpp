@@ -86,7 +86,7 @@ QString emptyListText(const ChannelConfig &channel, const StepList &list)
     if (!transformer.outboundTemplate.trimmed().isEmpty())
         return StepListPane::tr("No steps: the outbound template replaces the message.");
     if ((transformer.inbound.name == u"JSON") != (transformer.outbound.name == u"JSON"))
-        return StepListPane::tr("No steps: data types alone do not convert to or from JSON.");
+        return StepListPane::tr("No steps: a conversion to or from JSON needs steps.");
     if (transformer.inbound.name != transformer.outbound.name) {
         return StepListPane::tr("No steps, but the message is read as %1 and written as %2.")
             .arg(dataTypeLabel(transformer.inbound.name), dataTypeLabel(transformer.outbound.name));
@@ -141,7 +141,7 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
       m_view(new StepView(this)), m_target(new QLineEdit(this)), m_targetSpace(new QWidget(this)),
       m_header(new PaneHeader(tr("Steps"), this)), m_emptyText(new QLabel(m_view->viewport())),
       m_notice(new MessageBar(parent ? parent : this)), m_addMenu(new QMenu(this)),
-      m_oieMenu(new QMenu(tr("OIE step"), m_addMenu))
+      m_oieMenu(new QMenu(tr("Other step types"), m_addMenu))
 {
     makeView();
     makeTargetEdit();
@@ -609,10 +609,10 @@ bool StepListPane::setTable(const QString &text, const mapping::Table &table,
     if (!turnsValueIntoText(this->table(), table))
         return writeTable(text, table, row, further);
     m_nextCount = 1;
-    QMenu *menu = questionMenu(
-        tr("This edit turns the OIE step into a row of the table. Apply it?"),
-        {tr("Store the value as text, even if it is a number or an object")}, this,
-        [=, this](size_t) { writeTable(text, table, row, further); });
+    QMenu *menu = questionMenu(tr("This edit converts the Mapper or Message Builder step into a "
+                                  "row of the mapping table. Apply it?"),
+                               {tr("Store the value as text, even if it is a number or an object")},
+                               this, [=, this](size_t) { writeTable(text, table, row, further); });
     connect(&m_document, &ChannelDocument::changed, menu, &QMenu::close);
     menu->popup(
         m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
@@ -1027,7 +1027,7 @@ void StepListPane::offerLoop(const FieldDrag &field, const StepPath &to)
             setCurrent(mapper);
         }
     };
-    QMenu *menu = questionMenu(tr("There are several. Which do you mean?"),
+    QMenu *menu = questionMenu(tr("This element repeats. Which one do you mean?"),
                                {tr("For each %1").arg(fieldLabel(field.repeatedList)),
                                 tr("Only this one: %1").arg(positionLabel(field.path))},
                                this, accept);

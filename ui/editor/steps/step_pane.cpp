@@ -167,7 +167,7 @@ void StepPane::generate()
                 return;
             if (!script)
                 m_generatedNote->setText(
-                    tr("The script can't be generated: %1.").arg(script.error().message));
+                    tr("The script cannot be generated: %1.").arg(script.error().message));
             else
                 m_generatedNote->setText(
                     isPart ? tr("Showing the script of the enclosing Iterator.") : QString());

@@ -158,7 +158,7 @@ void TemplateCommands::fillTemplateMenu()
         });
         connect(m_menu, &SampleMenu::readFailed, this,
                 [this](const QString &fileName, const QString &reason) {
-                    m_notice.show(MessageBar::Kind::Error, tr("%1 can't be read.").arg(fileName),
+                    m_notice.show(MessageBar::Kind::Error, tr("%1 cannot be read.").arg(fileName),
                                   reason);
                 });
     }

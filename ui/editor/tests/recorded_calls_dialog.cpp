@@ -47,7 +47,7 @@ RecordedCallsDialog::RecordedCallsDialog(TestService &service, const ChannelId &
     whenReady(this, service.recordedCalls(channel), [=, this](const Result<QByteArray> &saved) {
         const Result<CallRecording> older = saved ? CallRecording::read(*saved) : saved.error();
         if (!older) {
-            m_problem->show(MessageBar::Kind::Error, tr("The saved calls can't be read."),
+            m_problem->show(MessageBar::Kind::Error, tr("The saved calls cannot be read."),
                             older.error().message);
         }
         if (!saved)

@@ -178,20 +178,21 @@ void SavedTestsView::reload(const QString &folder)
     if (ids.empty())
         showLoaded({});
     for (const ChannelId &id : ids) {
-        whenReady(this, m_service.tests(id),
-                  m_loading.current().guard([this, id, loading](
-                                                const Result<std::vector<ChannelTest>> &tests) {
-                      if (!tests) {
-                          m_bar->show(MessageBar::Kind::Error,
-                                      tr("The tests of %1 can't be read.").arg(m_channels.name(id)),
-                                      tests.error().message);
-                          m_loadError = m_bar->text();
-                      }
-                      for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
-                          loading->entries[{id, test.folder}] = {test};
-                      if (--loading->missing == 0)
-                          showLoaded(std::move(loading->entries));
-                  }));
+        whenReady(
+            this, m_service.tests(id),
+            m_loading.current().guard(
+                [this, id, loading](const Result<std::vector<ChannelTest>> &tests) {
+                    if (!tests) {
+                        m_bar->show(MessageBar::Kind::Error,
+                                    tr("The tests of %1 cannot be read.").arg(m_channels.name(id)),
+                                    tests.error().message);
+                        m_loadError = m_bar->text();
+                    }
+                    for (const ChannelTest &test : tests ? *tests : std::vector<ChannelTest>())
+                        loading->entries[{id, test.folder}] = {test};
+                    if (--loading->missing == 0)
+                        showLoaded(std::move(loading->entries));
+                }));
     }
 }
 
@@ -328,17 +329,18 @@ void SavedTestsView::showVerdict(const Entry &entry)
     } else {
         for (QAction *action : {m_ignore, m_accept})
             links.push_back({action->text(), [action] { action->trigger(); }});
-        m_verdict->show(MessageBar::Kind::Warning, tr("The test expects another result."),
+        m_verdict->show(MessageBar::Kind::Warning, tr("The test expects a different result."),
                         tr("%n difference(s).", nullptr, failureCount(outcome)), std::move(links));
     }
 }
 
 EmptyState *SavedTestsView::makeEmptyState()
 {
-    auto *empty = new EmptyState(u"flask"_s, tr("No tests yet"),
-                                 tr("A test keeps a message and what a channel makes of it. Select "
-                                    "a message in the Message Browser, and choose Save as test."),
-                                 this);
+    auto *empty = new EmptyState(
+        u"flask"_s, tr("No tests yet"),
+        tr("A test keeps a message and the results that the channel should produce. Select a "
+           "message in the Message Browser, and choose Save as test."),
+        this);
     empty->setButton(tr("Show messages"), [this] { Q_EMIT messagesRequested(m_channel); });
     empty->hideDisabledButtonsOf(m_tools);
     return empty;

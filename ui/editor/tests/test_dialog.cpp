@@ -199,7 +199,7 @@ void TestDialog::loadMessage(MessageId messageId)
               [this](const Result<TestDraft> &draft) {
                   if (!draft)
                       return m_problem->show(MessageBar::Kind::Error,
-                                             tr("The message can't be used."),
+                                             tr("The message cannot be used."),
                                              draft.error().message);
                   const TestDraft before = std::exchange(m_draft, *draft);
                   m_draft.test.replies = before.test.replies;
@@ -359,7 +359,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
     const auto links = permissionLinks(this, obstacle, permission,
                                        [this](RunPermission more) { record(more); });
     if (!obstacle.text.isEmpty()) {
-        return m_problem->show(MessageBar::Kind::Error, tr("The channel can't be run."),
+        return m_problem->show(MessageBar::Kind::Error, tr("The channel cannot be run."),
                                obstacleText(obstacle, m_shown), links);
     }
 
@@ -370,7 +370,7 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
         m_problem->show(MessageBar::Kind::Warning, tr("A deploy script was restricted."), {},
                         links);
     else if (!recording->assumptions.isEmpty())
-        m_problem->show(MessageBar::Kind::Info, tr("The expected results rest on this:"),
+        m_problem->show(MessageBar::Kind::Info, tr("The expected results are affected by this:"),
                         assumptionsText(recording->assumptions));
     else
         m_problem->dismiss();

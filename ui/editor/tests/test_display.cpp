@@ -89,7 +89,7 @@ std::vector<MessageBar::Link> permissionLinks(QWidget *asker, const TestObstacle
     std::vector<MessageBar::Link> links;
     if (obstacle.unrecorded & ~had.recorded) {
         links.push_back(
-            {TestDisplayTr::tr("Record from the real peers…"),
+            {TestDisplayTr::tr("Record from the real systems…"),
              runWith({had.allowed, had.recorded | effectsToRecord(obstacle.unrecorded)})});
     }
 

@@ -124,7 +124,7 @@ QString TestsPage::title() const
 QString TestsPage::statusText() const
 {
     const std::shared_ptr<ChannelDocument> document = openDocument(m_documents, m_channel);
-    return document && document->isModified() ? tr("Tests use the unsaved changes") : QString();
+    return document && document->isModified() ? tr("Tests include the unsaved edits") : QString();
 }
 
 } // namespace millrace::ui

@@ -97,8 +97,8 @@ void CopyQuestions::showSkipped(const ReprocessPlan &plan)
             m_withSkipped.push_back(id);
     }
 
-    m_skipped.text->setText(tr("The copy skips %1, which has left variables or a response for the "
-                               "original. Later steps can read them.")
+    m_skipped.text->setText(tr("The copy skips %1. For the original, that destination set "
+                               "variables or a response, which later steps can read.")
                                 .arg(names.join(u", "_s)));
     m_skipped.widget->setHidden(names.isEmpty());
 }
@@ -111,7 +111,7 @@ void CopyQuestions::showRecords(const ReprocessPlan &plan)
 
     QStringList sentences{tr("The edit adds records, but a copy is never split.")};
     if (plan.addedRecords->messages > 0) {
-        sentences += tr("Messages that a new batch would make of it: %1.")
+        sentences += tr("Messages that it would be split into as a new batch: %1.")
                          .arg(grouped(plan.addedRecords->messages));
     }
     if (plan.addedRecords->skipsHeader)

@@ -90,7 +90,8 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
     connect(m_groups, &ReprocessGroups::resolveRequested, this, &ReprocessForm::resolveRequested);
     connect(m_groups, &ReprocessGroups::filterRequested, this, [this](const QString &filter) {
         if (!m_scope.filter.isEmpty()) {
-            m_extent->setLabel(JobScope::Extent::Matching, tr("All of the original search"));
+            m_extent->setLabel(JobScope::Extent::Matching,
+                               tr("All results of the original search"));
         }
         Q_EMIT filterRequested(filter);
     });
@@ -541,7 +542,7 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
         m_summary->setFocus(Qt::OtherFocusReason);
     m_start->setEnabled(false);
     m_startFirst->setEnabled(false);
-    m_summary->setText(tr("Finding out what would go where…"));
+    m_summary->setText(tr("Working out what would be sent…"));
     m_overwrites->setEnabled(m_groups->includesCopies() && !isEditing());
     if (isEditing() && !m_editor)
         return loadOriginal();
@@ -558,9 +559,9 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
             const ChannelVersions before = versionsOf(std::exchange(m_plans, *plans));
             for (const auto &[id, version] : versionsOf(m_plans)) {
                 if (before.contains(id) && before.at(id) != version) {
-                    m_changeNotice =
-                        tr("“%1” or a value that it can use has changed, so this is a new plan.")
-                            .arg(m_scope.channel(id).config.name);
+                    m_changeNotice = tr("“%1” or a value that it can use has changed, so this form "
+                                        "has been updated.")
+                                         .arg(m_scope.channel(id).config.name);
                 }
             }
             addPreviewsToPlans();
@@ -647,7 +648,7 @@ QString ReprocessForm::missingStep() const
         return {};
     if (const Timestamp earliest = earliestStartOf(m_plans); earliest > 0) {
         return tr("These messages cannot be repaired or overwritten until %1, because they were "
-                  "processed while the clock was ahead.")
+                  "processed while the computer's clock was set too far ahead.")
             .arg(dateAndTime(earliest));
     }
     if (m_ways->lacksConfirmation())
@@ -706,7 +707,7 @@ QStringList ReprocessForm::otherDestinationNotes() const
         if (!each.isRepair && !isEditing())
             continue;
         for (const auto &[id, count] : each.leftUnreached) {
-            notes += tr("“%1” was not reached either, and stays open (%2).")
+            notes += tr("“%1” did not get the message either, and stays unresolved (%2).")
                          .arg(m_scope.destinationName(each.channelId, id), grouped(count));
         }
 
@@ -738,9 +739,8 @@ QStringList ReprocessForm::laterChannelNotes() const
                 return chosen.query.channelId == each.channelId;
             });
         if (isLater && each.messages > 0) {
-            notes += tr("“%1” reprocesses what it has received. To apply a change that was made "
-                        "before that channel, mark the failures as resolved, and then send "
-                        "copies.")
+            notes += tr("“%1” reprocesses the messages as it received them. To apply a change in "
+                        "an earlier channel, mark the failures as resolved, and then send copies.")
                          .arg(m_scope.channel(each.channelId).config.name);
         }
         if (each.skippedBehindRoute > 0) {
@@ -767,7 +767,7 @@ QString ReprocessForm::startText() const
 
     // A message with several destinations can count as both.
     if (failures > 0 && copies > 0)
-        return tr("Reprocess %1 + %2").arg(grouped(failures), grouped(copies));
+        return tr("Repair %1 and resend %2").arg(grouped(failures), grouped(copies));
     return failures + copies == 1 ? tr("Reprocess 1 message")
                                   : tr("Reprocess %1 messages").arg(grouped(failures + copies));
 }
@@ -803,7 +803,8 @@ void ReprocessForm::ifStillAsSubmitted(const std::function<void()> &proceed)
         if (isEditing() && !m_questions->missingStep().isEmpty())
             return; // The form now asks a question.
 
-        m_changeNotice = tr("Nothing was sent, because the plan has changed. Check it again.");
+        m_changeNotice = tr("Nothing was sent, because something has changed since this form was "
+                            "filled in. Check it again.");
         showWarning();
     });
 }

@@ -132,11 +132,11 @@ ReprocessGroups::ReprocessGroups(const JobScope &scope, QWidget *parent)
     addGroup(m_waiting, u"waiting"_s, tr("Waiting in a queue"),
              tr("A message that is processed again keeps its place in the queue."));
     addGroup(m_takenOut, u"taken-out"_s, tr("Taken out of a queue"),
-             tr("A user has ended their attempts on purpose."));
+             tr("A user has stopped the attempts to send them."));
     addReplacedGroup();
     addGroup(m_copies, u"delivered"_s, tr("Already delivered, as a copy"),
-             tr("Sends linked copies to the destinations where a message has no open failure and "
-                "is not queued."));
+             tr("Sends a copy to each destination where the message is neither queued nor an "
+                "unresolved failure. The copy links to its original."));
     createRemarks();
     setPlans({});
 }
@@ -173,8 +173,8 @@ void ReprocessGroups::addGroup(Group &group, const QString &name, const QString 
 
 void ReprocessGroups::addReplacedGroup()
 {
-    addGroup(m_replaced, u"possibly-replaced"_s, tr("Possibly replaced"),
-             tr("A later message may have taken their place."));
+    addGroup(m_replaced, u"possibly-replaced"_s, tr("Possibly outdated"),
+             tr("A newer message may have replaced them."));
     m_allReplacements = new LinkButton({});
     connect(m_allReplacements, &QAbstractButton::clicked, this, [this] {
         m_showsAllReplacements = true;
@@ -183,7 +183,7 @@ void ReprocessGroups::addReplacedGroup()
 
     m_resolveReplaced = new LinkButton(tr("Mark as resolved"));
     m_resolveReplaced->setObjectName(u"resolvePossiblyReplaced"_s);
-    m_resolveReplaced->setToolTip(tr("Close these failures without sending anything"));
+    m_resolveReplaced->setToolTip(tr("Resolve these failures without sending anything"));
     connect(m_resolveReplaced, &QAbstractButton::clicked, this,
             [this] { Q_EMIT resolveRequested(m_resolutions); });
     m_replaced.details->addWidget(m_allReplacements, 0, Qt::AlignLeft);
@@ -315,7 +315,8 @@ void ReprocessGroups::setPlans(const std::vector<ReprocessPlan> &plans)
 
 void ReprocessGroups::showCopies(const std::vector<ReprocessPlan> &plans)
 {
-    QStringList note{tr("Also filtered, unconfirmed, resolved or passed on.")};
+    QStringList note{
+        tr("This includes messages that were filtered, unconfirmed, resolved or passed on.")};
     if (includesCopies()) {
         std::vector<ReprocessPlan> copies = plans;
         std::erase_if(copies, [](const ReprocessPlan &plan) { return plan.isRepair; });
@@ -361,7 +362,7 @@ void ReprocessGroups::showRemarks(const std::vector<ReprocessPlan> &plans)
     }
     m_outdated.toggle->setChecked(m_leavesOutOutdated);
     m_corrected.show(plans, &ReprocessPlan::corrected,
-                     tr("Sent without the correction that an edited copy has made since: %1."));
+                     tr("Would be sent without the corrections of a later edited copy: %1."));
     m_resent.show(plans, &ReprocessPlan::alreadyResent,
                   m_leavesOutResent
                       ? tr("Left out because an unfinished job has sent them: %1.")

@@ -45,11 +45,11 @@ QString obstacleText(StoredContentObstacle obstacle)
         return ReprocessPlanTr::tr("no Sent content is available");
     case StoredContentObstacle::Script: return ReprocessPlanTr::tr("the destination is a script");
     case StoredContentObstacle::MapsNotStored:
-        return ReprocessPlanTr::tr("the send needs values that were not stored");
+        return ReprocessPlanTr::tr("sending needs values that were not stored");
     case StoredContentObstacle::Address:
         return ReprocessPlanTr::tr("the edited address needs values that were not stored");
     case StoredContentObstacle::Imported:
-        return ReprocessPlanTr::tr("another engine made the content");
+        return ReprocessPlanTr::tr("the content was built by another engine");
     case StoredContentObstacle::Waiting:
         return ReprocessPlanTr::tr("the content is in the queue already");
     }
@@ -67,17 +67,17 @@ QString concernText(StoredContentConcern concern)
         return ReprocessPlanTr::tr("The configuration map has been edited since.");
     case LookupTableEdited: return ReprocessPlanTr::tr("A lookup table has been edited since.");
     case EditsUnknown:
-        return ReprocessPlanTr::tr("It is not known whether it was made before an edit.");
+        return ReprocessPlanTr::tr("It is not known whether the content was built before an edit.");
     case EarlierUndelivered:
         return ReprocessPlanTr::tr(
-            "It was made while an earlier destination had failed or was queued.");
+            "The content was built while an earlier destination had failed or was queued.");
     case FollowerSkipped:
         return ReprocessPlanTr::tr(
             "A later destination that was filtered or not reached will not run.");
     case PostprocessorSkipped: return ReprocessPlanTr::tr("The postprocessor will not run.");
     case EarlierRun:
         return ReprocessPlanTr::tr(
-            "The last run has made no content, so that of an earlier run is sent.");
+            "The last run built no content, so the content of an earlier run is sent.");
     case ChannelWriter:
         return ReprocessPlanTr::tr(
             "Another channel runs its scripts on it. Files and global values "
@@ -102,14 +102,14 @@ QString replacementText(MessageId id, const Replacement &replacement)
     QString text;
     switch (replacement.reason) {
     case ReplacementReason::RoutedAgain:
-        return ReprocessPlanTr::tr(
-                   "The sender of message %1 has run again, and has routed other messages.")
+        return ReprocessPlanTr::tr("The channel that routed message %1 here has run again, and has "
+                                   "routed different messages.")
             .arg(id);
     case ReplacementReason::EarlierTry:
         text = replacement.wasSent
-            ? ReprocessPlanTr::tr("Message %1 came again as %2, which was sent.")
-            : ReprocessPlanTr::tr(
-                  "Message %1 came again as %2, which has not been sent successfully.");
+            ? ReprocessPlanTr::tr("Message %1 was received again as message %2, which was sent.")
+            : ReprocessPlanTr::tr("Message %1 was received again as message %2, which has not been "
+                                  "sent successfully.");
         break;
     case ReplacementReason::Corrected:
         text = replacement.wasSent
@@ -314,7 +314,8 @@ QStringList previewFindings(const std::vector<ReprocessPlan> &plans, qint64 cove
         add(ReprocessPlanTr::tr("nothing to send, because of a filter or an error"),
             preview.withoutContent);
         add(ReprocessPlanTr::tr("the same content"), preview.same);
-        add(ReprocessPlanTr::tr("unknown, because a script needs more than a preview has"),
+        add(ReprocessPlanTr::tr(
+                "unknown, because a script makes a call that a preview cannot make"),
             preview.unknown);
     }
 
@@ -363,7 +364,7 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, ReprocessWay 
     const QStringList refiltered = destinationsIn(plans, &ReprocessPlan::filteredBefore, scope);
     const QStringList leftOut = plannedOmissions(plans);
     QString text = sends.isEmpty()
-        ? ReprocessPlanTr::tr("Sends nothing.")
+        ? ReprocessPlanTr::tr("Nothing will be sent.")
         : ReprocessPlanTr::tr("Sends %1, oldest first.").arg(sends.join(u", "_s));
     const bool hasOthers = std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
         return plan.alreadyResent.count + plan.possiblyReplaced.count + plan.takenOut.count
@@ -373,15 +374,18 @@ QString reprocessPlanText(const std::vector<ReprocessPlan> &plans, ReprocessWay 
     });
 
     if (!refiltered.isEmpty()) {
-        const QString sentence = ReprocessPlanTr::tr(
-                                     "The filters of %1 decide again on what they have filtered.")
-                                     .arg(refiltered.join(u", "_s));
+        const QString sentence =
+            ReprocessPlanTr::tr(
+                "The filters of %1 run again on the messages that they filtered before.")
+                .arg(refiltered.join(u", "_s));
         text = sends.isEmpty() ? sentence : text + u' ' + sentence;
     } else if (sends.isEmpty() && sumOverPlans(plans, &ReprocessPlan::messages) > 0)
-        text += u' '
-            + ReprocessPlanTr::tr("Only the source runs, as no destination is to get them.");
+        text +=
+            u' '
+            + ReprocessPlanTr::tr(
+                "Only the source runs, because the messages are not meant for any destination.");
     else if (sends.isEmpty() && leftOut.isEmpty() && !hasOthers)
-        text += u' ' + ReprocessPlanTr::tr("No stored message is in the chosen scope.");
+        text += u' ' + ReprocessPlanTr::tr("None of the chosen messages is stored.");
     if (!leftOut.isEmpty())
         text += u' ' + ReprocessPlanTr::tr("Left out: %1.").arg(leftOut.join(u", "_s));
     return text;

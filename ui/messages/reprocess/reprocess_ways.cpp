@@ -179,8 +179,8 @@ void ReprocessWays::showServers(const std::vector<ReprocessPlan> &plans)
         m_confirms->setChecked(false);
 
     m_serverWarning->setText(
-        tr("The credentials have changed, but it still goes to %1, which a "
-           "variable had supplied. If the server has changed too, process again.")
+        tr("The credentials have changed, but the stored message still goes to %1, an address that "
+           "it got from a variable. If the server has changed too, choose Process again.")
             .arg(servers.join(u", "_s)));
     m_serverWarning->setHidden(servers.isEmpty());
     m_confirms->setVisible(!servers.isEmpty() && way() == ReprocessWay::StoredContent);
@@ -226,8 +226,8 @@ void ReprocessWays::showFollowers(const std::vector<ReprocessPlan> &plans)
             if (!box) {
                 box = new QCheckBox(this);
                 box->setObjectName(u"follower%1"_s.arg(id));
-                box->setToolTip(tr("This destination comes after a failure, and was filtered or "
-                                   "not reached. Its filter decides again."));
+                box->setToolTip(tr("This destination comes after one that failed, and was filtered "
+                                   "or did not get the message. Its filter runs again."));
                 connect(box, &QCheckBox::toggled, this,
                         [this, follower = std::pair(plan.channelId, id)](bool runs) {
                             m_followerChoices[follower] = runs;

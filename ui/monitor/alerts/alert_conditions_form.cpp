@@ -15,7 +15,7 @@ namespace millrace::ui {
 
 AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     : QWidget(parent), m_quietFrom(new QTimeEdit(this)), m_quietUntil(new QTimeEdit(this)),
-      m_quietWeekends(new QCheckBox(tr("And weekends"), this))
+      m_quietWeekends(new QCheckBox(tr("Also on weekends"), this))
 {
     auto *layout = new QGridLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -49,8 +49,8 @@ AlertConditionsForm::AlertConditionsForm(QWidget *parent)
     for (QTimeEdit *time : {m_quietFrom, m_quietUntil}) {
         time->setDisplayFormat(u"HH:mm"_s);
         time->setMinimumWidth(scaled(80, this));
-        time->setToolTip(
-            tr("In the engine's time zone. If both times are equal, no hour is quiet."));
+        time->setToolTip(tr("No limit fires the alert during these hours, which are in the "
+                            "engine's time zone. Equal times mean no quiet hours."));
         connect(time, &QTimeEdit::timeChanged, this, [this, time] { report(time); });
     }
     connect(m_quietWeekends, &QCheckBox::toggled, this, [this] { report(m_quietWeekends); });

@@ -127,8 +127,8 @@ void AlertsPage::makeList()
     m_list->setAccessibleName(tr("Alerts"));
     m_list->setHeaderLabels({tr("Alert"), tr("Fired")});
     m_list->headerItem()->setToolTip(AlertCount,
-                                     tr("How often it fired since the engine started, including "
-                                        "conditions that lasted until then"));
+                                     tr("How often the alert has fired since the engine started, "
+                                        "including for conditions that began earlier"));
     m_list->headerItem()->setTextAlignment(AlertCount, Qt::AlignRight | Qt::AlignVCenter);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(AlertName, QHeaderView::Stretch);

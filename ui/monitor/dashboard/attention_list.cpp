@@ -301,15 +301,15 @@ QString AttentionList::linkText(const Row &row) const
     if (row.item.kind == ItemKind::PausedJob)
         return tr("Cancel");
     if (row.heldUp.empty())
-        return row.item.firstWaiting > 0 ? tr("Show the first") : QString();
+        return row.item.firstWaiting > 0 ? tr("Show the first message") : QString();
     QSet<ChannelId> channels;
     for (const AttentionItem &item : row.heldUp)
         channels << item.channelId;
     channels.remove(row.item.channelId);
     if (channels.isEmpty())
-        return tr("Holds up its queues");
-    return channels.size() == 1 ? tr("Holds up 1 channel")
-                                : tr("Holds up %1 channels").arg(grouped(channels.size()));
+        return tr("Blocks its queues");
+    return channels.size() == 1 ? tr("Blocks 1 channel")
+                                : tr("Blocks %1 channels").arg(grouped(channels.size()));
 }
 
 AttentionList::Remedy AttentionList::remedyFor(const Row &row)

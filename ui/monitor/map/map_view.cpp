@@ -137,7 +137,7 @@ QWidget *MapView::makeButtons()
     save->menu()->addActions(
         {addSaveCommand(u"dashboard.saveHtml"_s, tr("Save as HTML…"), site::RuleValues::Omitted),
          addSaveCommand(u"dashboard.saveHtmlWithValues"_s,
-                        tr("Save as HTML with the values of rules and rows…"),
+                        tr("Save as HTML, with the values in rules and mappings…"),
                         site::RuleValues::Included)});
     layout->addWidget(save);
     return row;

@@ -34,7 +34,7 @@ BadFrameDialog::BadFrameDialog(const QString &reason, const ByteExcerpt &bytes, 
     addPart(u"%1\n%2"_s.arg(reason, byteCount(bytes.size)),
             omitted > 0 ? bytes.head : bytes.head + bytes.tail);
     if (omitted > 0)
-        addPart(tr("The end, after %1 that were not kept:").arg(byteCount(omitted)), bytes.tail);
+        addPart(tr("%1 were not kept here. The last bytes:").arg(byteCount(omitted)), bytes.tail);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     layout->addWidget(buttons);

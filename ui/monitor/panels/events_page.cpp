@@ -120,8 +120,9 @@ QWidget *EventsPage::makeFilterRow()
     layout->addWidget(m_text, 1);
     for (QWidget *field : std::initializer_list<QWidget *>{m_level, m_outcome, m_from, m_to})
         layout->addWidget(field);
-    m_ownViews = addToolCommand(row, u"events.ownViews"_s, tr("My views"), u"watch"_s);
-    m_ownViews->setToolTip(tr("Also list your own views and searches. An export always has them."));
+    m_ownViews = addToolCommand(row, u"events.ownViews"_s, tr("My activity"), u"watch"_s);
+    m_ownViews->setToolTip(tr("Also list the messages that you have viewed and your searches. An "
+                              "export always includes them."));
     m_ownViews->setCheckable(true);
     connect(m_ownViews, &QAction::toggled, this, &EventsPage::search);
     QAction *refresh = addToolCommand(row, u"events.refresh"_s, tr("Refresh"), u"refresh"_s);

@@ -47,8 +47,8 @@ QString queueOutlook(const QueueState &queue)
     QStringList sentences;
     if (queue.isHeld) {
         sentences << QueuesPanel::tr(
-            "The fault may be the receiver's. The queue keeps retrying, but "
-            "gives up no more until a message is accepted or you choose Continue.");
+            "The receiver may be at fault. The queue keeps retrying, and lets no more messages "
+            "fail until one is accepted or you choose Continue.");
     } else if (queue.refusalsLeft > 0 && queue.oldest > 0) {
         const QString message = QString::number(queue.oldest);
         sentences
@@ -59,7 +59,7 @@ QString queueOutlook(const QueueState &queue)
                     : QueuesPanel::tr(
                           "Message %1 fails after %2 more refusals, and can then be reprocessed.")
                           .arg(message, grouped(queue.refusalsLeft)));
-        sentences << QueuesPanel::tr("An outage does not count.");
+        sentences << QueuesPanel::tr("Attempts during an outage do not count.");
     }
 
     if (queue.longestIntervalMillis > 0) {
@@ -99,7 +99,7 @@ QueuesPanel::QueuesPanel(const EngineServices &services, const ChannelList &chan
       m_remove(addCommand(u"queue.remove"_s, tr("Remove messages…"), u"trash"_s,
                           &QueuesPanel::confirmRemoval))
 {
-    m_continue->setToolTip(tr("Lets the queue give up refused messages again"));
+    m_continue->setToolTip(tr("Let refused messages fail again, so that the queue moves on"));
     m_takeOut->setToolTip(tr("Stop retrying the oldest message, so that those behind it are sent"));
     m_outlook->setObjectName(u"queueOutlook"_s);
     m_outlook->setRole(MessageBar::Role::Content);
@@ -308,8 +308,9 @@ void QueuesPanel::showOutlook(const QueueState *queue)
     if (text.isEmpty())
         return m_outlook->dismiss();
 
-    const QString lead = queue->isHeld ? tr("Held: three messages in a row were given up.")
-                                       : tr("Next:");
+    const QString lead = queue->isHeld
+        ? tr("Held: three messages in a row failed because the receiver kept refusing them.")
+        : tr("Next:");
     // A screen reader would repeat the text at each refresh.
     if (!m_outlook->hasMessage() || m_outlook->text() != lead + u' ' + text)
         m_outlook->show(queue->isHeld ? MessageBar::Kind::Warning : MessageBar::Kind::Info, lead,
@@ -353,7 +354,7 @@ void QueuesPanel::confirmTakeOut(const QueueState &queue)
                         connectorLabel(queue.metaDataId, connectorOf(queue)->name),
                         m_channels.name(queue.channelId)),
                tr("It becomes a failure, which you can reprocess or resolve later. The messages "
-                  "behind it will overtake it."),
+                  "behind it will be sent before it."),
                {{tr("Take out"), [this, request] { takeOut(request); }}});
     m_bar->focusCloseButton();
 }

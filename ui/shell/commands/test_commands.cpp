@@ -101,11 +101,11 @@ void addTestCommands(const PageContext &context, PageArea *pages, MessageBar *no
     };
     add(u"channel.tests"_s,
         {TestsPage::tr("Run tests"), u"flask"_s, u"Ctrl+Shift+T"_s,
-         TestsPage::tr("Run the saved tests of the channel, with its unsaved changes")},
+         TestsPage::tr("Run the saved tests of the channel, with its unsaved edits")},
         PageId::Tests, ItemPlace());
     add(u"channel.checkHistory"_s,
-        {TestsPage::tr("Check against history"), u"difference"_s, u"Ctrl+Shift+Y"_s,
-         TestsPage::tr("Run the channel over its stored messages and show what changes")},
+        {TestsPage::tr("Review stored messages"), u"difference"_s, u"Ctrl+Shift+Y"_s,
+         TestsPage::tr("Run the channel on its stored messages, and show what would change")},
         PageId::Review, HistoryCheckPlace());
 
     QObject::connect(&context.previews, &Previews::testRequested, pages,

@@ -278,7 +278,7 @@ void ChannelDialogs::askRemove(const ChannelId &id)
     const qint64 messages = channel->statistics.lifetime.received;
     QString lost = messages == 0
         ? tr("The channel will be deleted from this workspace.")
-        : tr("The channel and its messages (%1 received) will be deleted; this can't be undone.")
+        : tr("The channel and its messages (%1 received) will be deleted; this cannot be undone.")
               .arg(grouped(messages));
     const auto hasEdits = [&id](const auto &document) {
         return document->id() == id && document->isModified();
@@ -381,7 +381,7 @@ void ChannelDialogs::confirmRemoveMessages(const std::vector<ChannelId> &ids, QS
         m_commands.removeMessages(ids, alsoStatistics);
     };
     lines.prepend(tr("%1 received so far. Queued messages are also removed, and a running channel "
-                     "is restarted. This can't be undone.")
+                     "is restarted. This cannot be undone.")
                       .arg(grouped(received)));
     m_question->ask(tr("Remove all messages of %1?").arg(namesOf(ids)), lines.join(u'\n'),
                     {{tr("Remove messages"), [remove] { remove(false); }},

@@ -76,7 +76,7 @@ void ImportDialogs::openFiles(const QStringList &fileNames)
         QFile file(fileName);
         if (!file.open(QIODevice::ReadOnly)) {
             m_notice->show(MessageBar::Kind::Error,
-                           tr("%1 can't be read.").arg(QFileInfo(fileName).fileName()),
+                           tr("%1 cannot be read.").arg(QFileInfo(fileName).fileName()),
                            file.errorString());
             continue;
         }

@@ -118,8 +118,8 @@ void RemedyDialogs::askMeantItem(const ChannelId &id, const ChannelProblem &prob
     std::vector<MessageBar::Link> links{{tr("Each matching item"), answer(MeantItem::Matching)}};
     if (problem.is("ambiguous-target/first"_code))
         links.push_back({tr("The first item"), answer(MeantItem::First)});
-    m_question->ask(tr("Which item should this row change?"), problem.diagnostic.arguments.value(0),
-                    std::move(links));
+    m_question->ask(tr("Which segment or item should this row change?"),
+                    problem.diagnostic.arguments.value(0), std::move(links));
     m_question->setFocus(Qt::OtherFocusReason);
 }
 
@@ -174,18 +174,19 @@ void RemedyDialogs::copyJarFiles(const QString &folder)
 void RemedyDialogs::askCsvHeader(const ChannelId &id)
 {
     const QString row = QInputDialog::getMultiLineText(
-        m_window, tr("Record the header"),
+        m_window, tr("Set the expected header"),
         tr("Paste the header row of a file that the channel reads correctly:"));
     const std::shared_ptr<ChannelDocument> document = m_documents.open(id);
     if (row.isEmpty() || !document)
         return;
 
     Result<void> recorded;
-    const Result<void> done = document->edit(tr("Record the header"), [&](PropertyTree &tree) {
-        recorded = recordCsvHeader(tree, row.section(u'\n', 0, 0).toUtf8());
-    });
+    const Result<void> done = document->edit(
+        tr("Set the expected header"), [&](PropertyTree &tree) {
+            recorded = recordCsvHeader(tree, row.section(u'\n', 0, 0).toUtf8());
+        });
     if (!recorded || !done)
-        m_notice->show(MessageBar::Kind::Error, tr("The header was not recorded."),
+        m_notice->show(MessageBar::Kind::Error, tr("The header was not saved."),
                        (recorded ? done : recorded).error().message);
 }
 

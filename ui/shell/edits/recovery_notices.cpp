@@ -23,7 +23,7 @@ RecoveryNotices::RecoveryNotices(PageArea &pages, PageRecovery &copies, QWidget 
 
     const PageContext &context = pages.context();
     connect(&copies, &PageRecovery::unreadable, this, [this](const QString &reason) {
-        m_failure->announce(MessageBar::Kind::Error, tr("The edits can't be recovered."), reason);
+        m_failure->announce(MessageBar::Kind::Error, tr("The edits cannot be recovered."), reason);
     });
     connect(&context.documents, &ChannelDocuments::deletedEditsChanged, this,
             &RecoveryNotices::askAboutDeletedChannel);

@@ -172,7 +172,7 @@ Locator::Locator(LocatorIndex *index, QWidget *parent)
     m_popup->setAutoFillBackground(true);
     m_popup->hide();
     m_list->setObjectName(u"locatorList"_s);
-    m_list->setAccessibleName(tr("Locator results"));
+    m_list->setAccessibleName(tr("Results of Go to"));
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setModel(m_model);
     m_list->setItemDelegate(new LocatorDelegate(m_model, m_list));

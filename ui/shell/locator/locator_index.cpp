@@ -73,7 +73,7 @@ std::vector<LocatorItem> administratorItems(const QString &typed, const CommandR
                                     : typed.compare(name, Qt::CaseInsensitive) == 0;
     };
     const auto detailOf = [](const QString &name) {
-        return LocatorIndex::tr("%1 in the Administrator").arg(name);
+        return LocatorIndex::tr("%1 in OIE's Administrator").arg(name);
     };
 
     std::vector<LocatorItem> items;

@@ -299,7 +299,7 @@ QBoxLayout *StartPage::makeFacts(StorageService &storage)
     facts->setVerticalSpacing(scaled(5, this));
     facts->setColumnMinimumWidth(0, scaled(96, this));
     facts->addWidget(heading(tr("This workspace")), 0, 0, 1, 2);
-    facts->addWidget(secondary(tr("Directory"), parent), 1, 0);
+    facts->addWidget(secondary(tr("Folder"), parent), 1, 0);
     auto *folderRow = new QHBoxLayout;
     folderRow->setSpacing(scaled(8, this));
     auto *folder = new QLabel(

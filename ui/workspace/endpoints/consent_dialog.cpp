@@ -49,12 +49,12 @@ QTreeWidget *makeConsentList(const std::vector<UnisolatedCode> &code, QWidget *p
 void openConsentDialog(EndpointService &service, const std::vector<UnisolatedCode> &code,
                        QWidget *parent, const std::function<void()> &saved)
 {
-    auto *dialog = new FormDialog(ConsentDialogTr::tr("Code that can't be isolated"), parent);
+    auto *dialog = new FormDialog(ConsentDialogTr::tr("Code that cannot be isolated"), parent);
     dialog->setObjectName(u"consentDialog"_s);
     auto *text = new QLabel(
         ConsentDialogTr::tr(
-            "Direct Java calls and other programs can reach the site's real systems. Without your "
-            "consent, code that needs the JVM is not deployed, and scripts can't start programs."),
+            "Direct Java calls and other programs can reach the real systems. Unless you allow it, "
+            "code that needs the JVM is not deployed, and scripts cannot start programs."),
         dialog);
     text->setWordWrap(true);
     dialog->addRow({}, text);

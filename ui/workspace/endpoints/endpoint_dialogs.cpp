@@ -84,7 +84,7 @@ void EndpointDialogs::editTarget(const EndpointRow &row, const EndpointLabels &l
 
     // Also without queued messages, since some can arrive while the form is open.
     if (endpoint.role == Endpoint::Role::Destination && endpoint.kind != Endpoint::Kind::Folder) {
-        const QStringList choices{tr("Do not redirect if there are any"),
+        const QStringList choices{tr("Redirect only if none are queued"),
                                   tr("Send them to the new target"),
                                   tr("Take them out of their queues")};
         const QString label = tr("Queued messages (%1)").arg(grouped(row.waiting));

@@ -98,7 +98,7 @@ EndpointLabels::Detail EndpointLabels::detail() const
     if (m_row.handling == EndpointHandling::Simulated || m_row.handling == EndpointHandling::Idle)
         return simulationDetail();
     if (m_row.handling == EndpointHandling::Unmapped) {
-        return {isIsolated() ? tr("The path leads out of the local folders")
+        return {isIsolated() ? tr("The path is outside the workspace's local folders")
                              : tr("A Windows path needs a local folder"),
                 Token::Error};
     }

@@ -449,7 +449,8 @@ void EndpointsPage::pollSource(const ChannelId &id)
                                isMaskOn() ? QString() : polled.error().message);
         }
         const auto view = [this, id] { Q_EMIT navigationRequested({PageId::Messages, id}); };
-        m_bar->show(MessageBar::Kind::Good, tr("%1 has polled.").arg(m_channels.name(id)), {},
+        m_bar->show(MessageBar::Kind::Good,
+                    tr("%1 has polled for messages.").arg(m_channels.name(id)), {},
                     {{tr("View messages"), view}});
     });
 }
@@ -466,7 +467,7 @@ void EndpointsPage::openFolder(const Endpoint &folder)
         if (path && !host.isEmpty())
             m_bar->show(MessageBar::Kind::Info, tr("The folder is on %1.").arg(host), shown);
         else
-            m_bar->show(MessageBar::Kind::Error, tr("The folder can't be opened."), shown);
+            m_bar->show(MessageBar::Kind::Error, tr("The folder cannot be opened."), shown);
     });
 }
 

@@ -568,7 +568,7 @@ void LookupTablesPage::reload(const std::function<void()> &then)
 
         const std::function<void()> next = std::exchange(m_afterReading, {});
         if (!stored) {
-            return m_bar->show(MessageBar::Kind::Error, tr("The lookup tables can't be read."),
+            return m_bar->show(MessageBar::Kind::Error, tr("The lookup tables cannot be read."),
                                stored.error().message);
         }
         if (std::exchange(m_stored, *stored) != *stored) {

@@ -66,7 +66,7 @@ QString failureText(const ServerFailure &failure)
     QStringList parts{QString::number(failure.serverId), shortTime(failure.receivedDate),
                       connectorLabel(failure.connector, failure.connectorName)};
     if (failure.id == 0)
-        parts += ServerDialogs::tr("Pull it to see its error");
+        parts += ServerDialogs::tr("Pull this message to see its error");
     else if (isMaskOn())
         parts += errorCategory(failure.error);
     else
@@ -230,7 +230,7 @@ void openPushDialog(const QString &channel, const QString &server, const PushRev
             bar->show(kind, lead, lines.join(u'\n'));
     };
     addBar(MessageBar::Kind::Error, ServerDialogs::tr("Why it cannot be pushed"), review.refusals);
-    addBar(MessageBar::Kind::Error, ServerDialogs::tr("What needs your consent"), review.harm);
+    addBar(MessageBar::Kind::Error, ServerDialogs::tr("What you need to confirm"), review.harm);
     addBar(MessageBar::Kind::Warning, ServerDialogs::tr("Warnings"), review.warnings);
 
     // What was not checked decides how much the list below is worth.
@@ -310,10 +310,10 @@ void openReprocessDialog(const QString &server, const std::vector<ServerFailure>
 
     QPushButton *button = openConfirmation(
         ServerDialogs::tr("Reprocess on %1").arg(server),
-        ServerDialogs::tr("The server sends each ticked message to the destinations at which it "
-                          "has failed, or to all if it has failed at the source. After a timeout, "
-                          "or if the server has pruned a copy that someone else has sent, a "
-                          "receiver may have it already."),
+        ServerDialogs::tr(
+            "The server sends each checked message to the destinations at which it has failed, or "
+            "to all if it has failed at the source. A receiver may already have the message after "
+            "a timeout, or if someone has resent it and that copy was pruned."),
         body, ServerDialogs::tr("Reprocess"), parent, [ticked, chosen] { chosen(ticked()); });
     button->setEnabled(false);
     QObject::connect(list, &QListWidget::itemChanged, button, [button, all, list, ticked] {

@@ -125,7 +125,7 @@ CompactRow *ServersPage::makeChannelRow()
 {
     CompactRow *row = makeToolRow(this);
     QAction *pullAction = addToolCommand(row, u"servers.pull"_s, tr("Pull…"), u"import"_s);
-    QAction *proveAction = addToolCommand(row, u"servers.prove"_s, tr("Prove"), u"flask"_s);
+    QAction *proveAction = addToolCommand(row, u"servers.prove"_s, tr("Review"), u"flask"_s);
     m_messages = addToolCommand(row, u"servers.messages"_s, tr("Messages"), u"search"_s);
     m_debug = addToolCommand(row, u"servers.debug"_s, tr("Debug failure"), u"debug"_s);
     const auto addChange = [&](const QString &id, const QString &text, const QString &symbol,
@@ -199,7 +199,7 @@ void ServersPage::loadProfiles(const QString &current, Then then)
               m_latest.start().guard(
                   [this, current, then](const Result<std::vector<ServerProfile>> &profiles) {
                       if (!profiles)
-                          return m_bar->show(BarKind::Error, tr("The servers can't be listed."),
+                          return m_bar->show(BarKind::Error, tr("The servers cannot be listed."),
                                              profiles.error().message);
                       m_profiles = *profiles;
                       m_empty->setEmpty(m_profiles.empty());
@@ -266,7 +266,7 @@ void ServersPage::refresh()
             showChannels();
             // The error of a job says more than that of the refresh after it.
             if (!overview && !(m_bar->hasMessage() && m_bar->kind() == BarKind::Error)) {
-                m_bar->showState(BarKind::Error, tr("The server can't be read."),
+                m_bar->showState(BarKind::Error, tr("The server cannot be read."),
                                  overview.error().message,
                                  {{tr("Edit the server"), [this] { editProfile(*profile()); }}});
             }
@@ -319,7 +319,8 @@ void ServersPage::checkCertificate(const ServerProfile &saved)
                   const CertificateInfo &info = presented->info;
                   m_bar->ask(
                       saved.certificate.isEmpty()
-                          ? tr("No authority vouches for the certificate of %1.").arg(saved.name)
+                          ? tr("The certificate of %1 was not issued by a trusted authority.")
+                                .arg(saved.name)
                           : tr("The certificate of %1 has changed.").arg(saved.name),
                       tr("Compare it with the server's before your password is sent.")
                           + u"\n%1\nSHA-256 %2"_s.arg(info.subject,
@@ -363,7 +364,7 @@ void ServersPage::runJob(const QString &activity, const QFuture<Result<T>> &job,
         else if (const Result<T> result = watcher->result())
             done(*result);
         else
-            m_bar->show(BarKind::Error, tr("That did not finish."),
+            m_bar->show(BarKind::Error, tr("The operation did not finish."),
                         m_lastError = result.error().message);
         loadProfiles(m_current);
     });
@@ -412,11 +413,11 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
     std::vector<MessageBar::Link> links;
     QStringList notes;
     if (!outcome.problems.isEmpty() || !outcome.kept.isEmpty())
-        notes += tr("Some things were not pulled; see below.");
+        notes += tr("Some items were not pulled; see below.");
     if (!outcome.held.empty()) {
-        notes += tr(
-            "Shared code or settings were held back, because they can affect other channels.");
-        links.push_back({tr("Review"), [this, request, held = outcome.held] {
+        notes += tr("Changes to shared code or settings were not applied, because they can affect "
+                    "other channels.");
+        links.push_back({tr("Show the changes"), [this, request, held = outcome.held] {
                              auto *dialog = new ImportReviewDialog(request.server, held, this);
                              dialog->setAttribute(Qt::WA_DeleteOnClose);
                              connect(dialog, &QDialog::accepted, this,
@@ -443,7 +444,7 @@ void ServersPage::showPulled(const PullRequest &request, const PullOutcome &outc
 
     if (!failing.empty())
         links.push_back({tr("Debug a failed message"), [this, failing] { debugFailure(failing); }});
-    links.push_back({tr("Prove"), [this] { prove(); }});
+    links.push_back({tr("Review"), [this] { prove(); }});
     m_bar->show(notes.isEmpty() ? BarKind::Good : BarKind::Warning,
                 tr("New or changed channels: %1. New messages: %2.")
                     .arg(grouped(outcome.channels), grouped(outcome.messages)),
@@ -537,19 +538,20 @@ void ServersPage::runProof(const ProofRequest &request, const QStringList &confi
                 const auto record = [this, recording, receivers] {
                     runProof(recording, receivers);
                 };
-                links.push_back({tr("Read from the real peers…"), [this, receivers, record] {
+                links.push_back({tr("Read from the real systems…"), [this, receivers, record] {
                                      whenRecordingConfirmed(this, receivers, record);
                                  }});
             }
-            m_bar->show(different > 0                  ? BarKind::Error
-                            : others > 0 || hasUnsaved ? BarKind::Warning
-                                                       : BarKind::Good,
-                        tr("Equal channels: %1. Would pass: %2. Different: %3. Others: %4.")
-                            .arg(count(Equal))
-                            .arg(count(Repaired))
-                            .arg(different)
-                            .arg(others),
-                        hasUnsaved ? tr("Unsaved changes were not included.") : QString(), links);
+            m_bar->show(
+                different > 0                  ? BarKind::Error
+                    : others > 0 || hasUnsaved ? BarKind::Warning
+                                               : BarKind::Good,
+                tr("Channels with equal results: %1. Would pass: %2. Different: %3. Others: %4.")
+                    .arg(count(Equal))
+                    .arg(count(Repaired))
+                    .arg(different)
+                    .arg(others),
+                hasUnsaved ? tr("Unsaved edits were not included.") : QString(), links);
         });
 }
 
@@ -571,7 +573,7 @@ void ServersPage::debugFailure(std::vector<ChannelId> candidates)
     whenReady(this, m_service.pulledFailures(m_current, id),
               [this, id, candidates](const Result<std::vector<ServerFailure>> &failures) {
                   if (!failures)
-                      return m_bar->show(BarKind::Error, tr("The messages can't be read."),
+                      return m_bar->show(BarKind::Error, tr("The messages cannot be read."),
                                          failures.error().message);
                   if (failures->empty())
                       return debugFailure(candidates);
@@ -585,7 +587,7 @@ void ServersPage::reviewPush(const ServerChannel &channel)
 {
     if (m_hasUnsavedEdits(channel.id))
         return m_bar->show(BarKind::Error,
-                           tr("%1 or its shared code has unsaved changes.").arg(channel.name),
+                           tr("%1 or its shared code has unsaved edits.").arg(channel.name),
                            tr("Save them first."));
     runJob<PushReview>(tr("Checking…"), m_service.reviewPush(m_current, channel.id),
                        [this, channel](const PushReview &review) {

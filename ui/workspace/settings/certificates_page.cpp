@@ -210,7 +210,7 @@ void CertificatesPage::showSelection()
     if (!certificate)
         return m_details->clear();
     if (isDamaged(*certificate)) {
-        m_details->setText(tr("The stored entry can't be read. Import it again, or remove it."));
+        m_details->setText(tr("The stored entry cannot be read. Import it again, or remove it."));
         return;
     }
     if (isBareKey(*certificate)) {

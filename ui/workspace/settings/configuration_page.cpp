@@ -354,7 +354,7 @@ QString ConfigurationPage::importFile(const QString &fileName)
 {
     QFile file(fileName);
     if (!file.open(QIODevice::ReadOnly))
-        return tr("%1 can't be read: %2").arg(fileName, file.errorString());
+        return tr("%1 cannot be read: %2").arg(fileName, file.errorString());
     const Result<ConfigurationMap> read = readConfigurationFile(file.readAll());
     if (!read)
         return read.error().message;

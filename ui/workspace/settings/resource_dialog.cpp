@@ -52,8 +52,8 @@ ResourceDialog::ResourceDialog(ConfigurationService &service, const LibraryResou
                              resource.isIncludedWithGlobalScripts);
     m_parentFirst = addBox(u"resourceParentFirst"_s, tr("Load parent-first"),
                            resource.loadsParentFirst);
-    m_parentFirst->setToolTip(tr("Prefers the classes of installed libraries to those of the "
-                                 "channel's resources."));
+    m_parentFirst->setToolTip(tr("If a Java class is both in this resource and in an installed "
+                                 "library, the installed one is used."));
     m_error = new ErrorLine(this);
     m_error->setWordWrap(true);
     m_error->hide();

@@ -470,7 +470,8 @@ QLineEdit *SettingsPage::addLine(QFormLayout *form, const QString &name, const Q
 void SettingsPage::makeEnvironmentSection(QVBoxLayout *page)
 {
     QVBoxLayout *layout = addSection(
-        page, tr("A name and color at the top of the window tell this workspace from others."));
+        page,
+        tr("A name and color at the top of the window distinguish this workspace from others."));
     QFormLayout *form = addForm(layout);
     QLineEdit *name = addLine(form, u"environmentName"_s, tr("Environment name"));
     name->setPlaceholderText(tr("Such as Test or Production"));
@@ -673,9 +674,9 @@ void SettingsPage::makeBackupSection(QVBoxLayout *page, StorageService &storageS
     layout->addWidget(new StoragePanel(storageService, this));
     layout = addSection(
         page,
-        tr("Exports what OIE's server configuration has to one file, for another workspace "
-           "or OIE. It is no backup: it lacks messages, certificates, tests, and the "
-           "broker's and AS4's configuration."));
+        tr("Exports channels, code and settings to one file, like OIE's server configuration, for "
+           "another workspace or OIE. It is not a backup: it lacks messages, certificates, tests, "
+           "and the configuration of the broker and AS4."));
     auto *row = new QHBoxLayout;
     auto *button = new QPushButton(tr("Export workspace…"), this);
     button->setObjectName(u"exportWorkspace"_s);
@@ -795,7 +796,7 @@ void SettingsPage::reload(const std::function<void()> &then)
                       m_storedPruner = *pruner;
                   else
                       m_bar->show(MessageBar::Kind::Error,
-                                  tr("The Data Pruner's settings can't be read."),
+                                  tr("The Data Pruner's settings cannot be read."),
                                   pruner.error().message);
                   if (then || !postponeWhileCellIsEdited(this, [this] { reload(); }))
                       follow(OnConflict::Ask);

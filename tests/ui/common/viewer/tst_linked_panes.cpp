@@ -235,11 +235,11 @@ private Q_SLOTS:
     {
         m_panes->setMessage(sent(
             raw, R"({"name":[{"family":"Testfamily"}],"at":"2026-03-02T10:14:58Z","id":"MSG42"})"));
-        QVERIFY(changes().contains(u"at:Equal to MSH-7"_s));
+        QVERIFY(changes().contains(u"at:Same value as MSH-7"_s));
         click(4, u"family"_s);
         QCOMPARE(marked(1), u"TESTFAMILY"_s);
         QVERIFY(
-            m_panes->statusText().startsWith(u"$.name[0].family · Equal value in Raw: PID-5.1"_s));
+            m_panes->statusText().startsWith(u"$.name[0].family · Same value in Raw: PID-5.1"_s));
 
         toggleMask();
         QVERIFY(!changes().contains(u"MSH-10"_s)); // It is visible, and "id" is not.
@@ -395,7 +395,7 @@ private Q_SLOTS:
         m_panes->setMessage(delivered);
         toggleMask();
         const QString shown = m_panes->details()->errors()->toPlainText();
-        QVERIFY2(shown.contains(u"EHR · Ended · 212 attempts failed from "_s)
+        QVERIFY2(shown.contains(u"EHR · No longer failing · 212 attempts failed from "_s)
                      && shown.endsWith(u"to •••: Connection refused"_s)
                      && !shown.contains(u"No errors"_s),
                  qPrintable(shown));

@@ -569,16 +569,17 @@ void tst_MessageContent::stageMissing_data()
               sent = int(ContentType::Sent);
     const int response = int(ContentType::Response), processed = int(ContentType::ProcessedRaw);
     const int respTransformed = int(ContentType::ResponseTransformed);
-    QTest::newRow("mode raw, sent")
-        << raw << s << "" << 2 << sent
-        << "Not stored: mode Raw keeps only Raw. Production or Development would keep it.";
+    QTest::newRow("mode raw, sent") << raw << s << "" << 2 << sent
+                                    << "Not stored: the storage mode Raw keeps only Raw. "
+                                       "Production or Development would keep it.";
     QTest::newRow("mode production, transformed")
         << int(StorageMode::Production) << t << "" << 0 << transformed
-        << "Not stored: mode Production keeps Raw, Encoded, Sent and Response. Development would "
+        << "Not stored: the storage mode Production keeps Raw, Encoded, Sent and Response. "
+           "Development would "
            "keep it.";
     QTest::newRow("mode metadata, raw")
         << int(StorageMode::Metadata) << t << "" << 0 << int(ContentType::Raw)
-        << "Not stored: mode Metadata keeps statuses and columns, no content. Raw, "
+        << "Not stored: the storage mode Metadata keeps statuses and columns, no content. Raw, "
            "Production or Development would keep it.";
     QTest::newRow("filtered") << dev << f << "" << 2 << encoded
                               << "Not available: the filter of D2 Lab rejected the message.";

@@ -212,9 +212,10 @@ void tst_MessagePanes::explainsMissingStages()
     }
     m_panes->setMessage(bare);
     QCOMPARE(m_panes->pane(2)->notice(),
-             u"Not stored: mode Raw keeps only Raw. Development would keep it."_s);
-    QCOMPARE(m_panes->pane(4)->notice(),
-             u"Not stored: mode Raw keeps only Raw. Production or Development would keep it."_s);
+             u"Not stored: the storage mode Raw keeps only Raw. Development would keep it."_s);
+    QCOMPARE(
+        m_panes->pane(4)->notice(),
+        u"Not stored: the storage mode Raw keeps only Raw. Production or Development would keep it."_s);
     QVERIFY(m_panes->pane(1)->notice().isEmpty());
     // A message that has more than Raw was stored in another mode, and under another name.
     bare.connectorMessages.front().encoded = bare.connectorMessages.front().raw;
@@ -380,7 +381,7 @@ void tst_MessagePanes::findsText()
     QTest::keyClicks(input, u"labsys"_s);
     QTest::keyClick(input, Qt::Key_Return);
     QCOMPARE(m_panes->pane(3)->text()->textCursor().selectedText(), u"LABSYS"_s);
-    QCOMPARE(m_panes->findChild<QLabel *>(u"hits"_s)->text(), u"Hit 1 of 2"_s);
+    QCOMPARE(m_panes->findChild<QLabel *>(u"hits"_s)->text(), u"Match 1 of 2"_s);
     QTest::keyClick(input, Qt::Key_Return);
     QCOMPARE(m_panes->activePane(), 4);
     QTest::keyClick(input, Qt::Key_Escape);

@@ -216,7 +216,7 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
     const QImage before = m_panes->pane(1)->grab().toImage();
     m_panes->setSearch(searchFor(u"testfamily"_s));
     QVERIFY(m_panes->pane(1)->grab().toImage() != before);
-    QCOMPARE(label->text(), u"4 hits"_s); // the answer has none
+    QCOMPARE(label->text(), u"4 matches"_s); // the answer has none
     QVERIFY(!label->isVisible());
     m_panes->findBar()->show();
     QVERIFY(label->isVisible());
@@ -229,7 +229,7 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
         QTest::mouseClick(next, Qt::LeftButton);
         QCOMPARE(m_panes->activePane(), pane);
         QCOMPARE(selected(pane), u"TESTFAMILY"_s);
-        QCOMPARE(label->text(), u"Hit %1 of 4"_s.arg(pane));
+        QCOMPARE(label->text(), u"Match %1 of 4"_s.arg(pane));
         QVERIFY(m_panes->pane(pane)->isAncestorOf(
             QApplication::focusWidget())); // it was within the panes
     }
@@ -238,19 +238,19 @@ void tst_PaneContents::hitsAreMarkedAndWalked()
     QCOMPARE(m_panes->activePane(), 1);
     QTest::mouseClick(previous, Qt::LeftButton);
     QCOMPARE(m_panes->activePane(), 4);
-    QCOMPARE(label->text(), u"Hit 4 of 4"_s);
+    QCOMPARE(label->text(), u"Match 4 of 4"_s);
     // Several in one pane, from the caret on.
     m_panes->setSearch(searchFor(u"hosp"_s, {ContentType::Raw}));
-    QCOMPARE(label->text(), u"2 hits"_s);
+    QCOMPARE(label->text(), u"2 matches"_s);
     QTest::mouseClick(next, Qt::LeftButton);
     QCOMPARE(m_panes->activePane(), 1); // the only one that is looked into
     m_panes->pane(1)->text()->showRange(0, 0);
     QTest::mouseClick(next, Qt::LeftButton);
-    QCOMPARE(label->text(), u"Hit 1 of 2"_s);
+    QCOMPARE(label->text(), u"Match 1 of 2"_s);
     QTest::mouseClick(next, Qt::LeftButton);
-    QCOMPARE(label->text(), u"Hit 2 of 2"_s);
+    QCOMPARE(label->text(), u"Match 2 of 2"_s);
     QTest::mouseClick(previous, Qt::LeftButton);
-    QCOMPARE(label->text(), u"Hit 1 of 2"_s);
+    QCOMPARE(label->text(), u"Match 1 of 2"_s);
     m_panes->setSearch({});
     QVERIFY(!label->isVisible());
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
@@ -260,15 +260,15 @@ void tst_PaneContents::matchesFollowDisplayedContent()
 {
     auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
     m_panes->setSearch(searchFor(u"testfamily"_s));
-    QCOMPARE(label->text(), u"4 hits"_s);
+    QCOMPARE(label->text(), u"4 matches"_s);
     for (const ContentType missing : {ContentType::ProcessedRaw, ContentType::Transformed})
         m_panes->showStage({missing == ContentType::Transformed ? 2 : 0, missing});
-    QCOMPARE(label->text(), u"2 hits"_s);
+    QCOMPARE(label->text(), u"2 matches"_s);
     toggleMask(); // what is hidden is not found
-    QCOMPARE(label->text(), u"No hits"_s);
+    QCOMPARE(label->text(), u"No matches"_s);
     QVERIFY(!m_panes->findBar()->hitActions().first()->isEnabled());
     toggleMask();
-    QCOMPARE(label->text(), u"2 hits"_s);
+    QCOMPARE(label->text(), u"2 matches"_s);
     m_panes->clear(u"No message is selected."_s);
     m_panes->showStage({0, ContentType::Raw});
     QVERIFY(!label->isVisible());
@@ -279,7 +279,7 @@ void tst_PaneContents::matchesFollowDisplayedContent()
     m_panes->setSearch(searchFor(u"NEEDLE"_s));
     m_panes->setMessage(large);
     QVERIFY(waitForIdle());
-    QCOMPARE(label->text(), u"1 hit"_s);
+    QCOMPARE(label->text(), u"1 match"_s);
     ContentText *text = m_panes->pane(1)->text();
     QVERIFY(waitForIdle());
     QVERIFY(text->isComplete());
@@ -306,11 +306,11 @@ void tst_PaneContents::reportsMatchesInRemainder()
     m_panes->setMessage(large);
     auto *bar = m_panes->pane(1)->findChild<MessageBar *>();
     QVERIFY(waitForIdle());
-    QVERIFY2(bar->text().contains(u"First 1.0 MB of 2.0 MB shown, 2 more hits not shown"_s),
+    QVERIFY2(bar->text().contains(u"First 1.0 MB of 2.0 MB shown, 2 more matches not shown"_s),
              qPrintable(bar->text()));
     QVERIFY(m_panes->pane(1)->text()->hits().empty());
     auto *label = m_panes->findChild<QLabel *>(u"hits"_s);
-    QCOMPARE(label->text(), u"No hits in these panes"_s);
+    QCOMPARE(label->text(), u"No matches in these panes"_s);
     ui::test::keepScreen(*m_panes, u"panes-hits-behind"_s);
     const QList<LinkButton *> links = bar->findChildren<LinkButton *>();
     QVERIFY(!links.isEmpty());
@@ -318,7 +318,7 @@ void tst_PaneContents::reportsMatchesInRemainder()
     QVERIFY(waitForIdle());
     QCOMPARE(m_panes->pane(1)->text()->hits().size(), 2u);
     QVERIFY(!bar->isVisible());
-    QCOMPARE(label->text(), u"2 hits"_s);
+    QCOMPARE(label->text(), u"2 matches"_s);
 }
 
 void tst_PaneContents::loadsLargeTextInSlices()

@@ -889,7 +889,7 @@ private Q_SLOTS:
                            })
                     .ok());
         QVERIFY(waitForIdle());
-        QVERIFY2(find<QLabel>("sampleState")->text().contains(u"can't be read"_s),
+        QVERIFY2(find<QLabel>("sampleState")->text().contains(u"cannot be read"_s),
                  qPrintable(find<QLabel>("sampleState")->text()));
     }
 

@@ -104,7 +104,7 @@ private Q_SLOTS:
             init();
             m_editor->start(transformer, input);
             m_editor->typeRow(segment, u"Remove"_s);
-            return takeMenu().contains(u"with its notes");
+            return takeMenu().contains(u"with its NTE segments");
         };
         QVERIFY(asks(u"OBX"_s, sample) && asks(u"PID"_s, sample));
         QVERIFY(asks(u"PV1"_s, header + "PV1|1|I\rNTE|1||x\r"));

@@ -843,7 +843,7 @@ void tst_Dashboard::aCauseIsListedOnce()
     m_page->showAttention({{}, down});
     auto *list = m_page->findChild<QTreeWidget *>(u"dashboardAttention"_s);
     QCOMPARE(list->topLevelItemCount(), 1);
-    QCOMPARE(list->topLevelItem(0)->text(AttentionList::FirstMessage), u"Holds up 4 channels"_s);
+    QCOMPARE(list->topLevelItem(0)->text(AttentionList::FirstMessage), u"Blocks 4 channels"_s);
     QCOMPARE(list->topLevelItem(0)->text(AttentionList::Why), u"\"…\": no global script"_s);
     Q_EMIT list->clicked(list->model()->index(0, AttentionList::FirstMessage));
     QCOMPARE(list->topLevelItemCount(), 5);

@@ -295,8 +295,8 @@ void ChangesPage::fill()
         notice = tr("No field has changed between %1 and %2.")
                      .arg(contentLabel(ContentType::Raw), contentLabel(m_changes.lastStage));
     if (m_changes.isApproximate)
-        notice = tr("Too much differs to pair everything by content, so more changes may be listed "
-                    "than were made.")
+        notice = tr("The messages differ too much for an exact comparison, so more changes may be "
+                    "listed than were made.")
             + u' ' + notice;
     m_notice->setText(notice);
     m_notice->setVisible(row == 0 || !notice.isEmpty());

@@ -242,9 +242,9 @@ private:
         // A visible value would give away a masked one that equals it.
         std::erase_if(equal,
                       [&](int each) { return m_raw.isMasked(each) != m_last.isMasked(part); });
-        return equal.empty()
-            ? QString()
-            : MessageChangesTr::tr("Equal to %1").arg(shownPartNames(m_raw.fields, equal, m_mask));
+        return equal.empty() ? QString()
+                             : MessageChangesTr::tr("Same value as %1")
+                                   .arg(shownPartNames(m_raw.fields, equal, m_mask));
     }
 
     const ChangeHistory &m_history;

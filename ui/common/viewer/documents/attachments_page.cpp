@@ -291,7 +291,7 @@ void AttachmentsPage::showChosen()
     const bool isDicom = m_shown->type == dicomMimeType || authoring::hasDicomPreamble(bytes);
     const bool isPicture = (!isText || m_shown->type.startsWith(u"image/")) && isImage(bytes);
     if (m_mask && (isDocument || isDicom || isPicture)) {
-        showNotice(tr("This content can't be masked. Turn off Mask to view it."));
+        showNotice(tr("This content cannot be masked. Turn off Mask to view it."));
     } else if (isDocument) {
         m_pdf->setContent(bytes);
         m_view->setCurrentWidget(m_pdf);

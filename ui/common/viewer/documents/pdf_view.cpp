@@ -177,9 +177,9 @@ void PdfView::take(LatestRequest::Ticket ticket, int page, const Result<DecodedP
     } else if (drawn->problem == DecodedPicture::Problem::NeedsPassword) {
         showNotice(tr("The PDF requires a password. Save it to open it elsewhere."));
     } else if (drawn->problem == DecodedPicture::Problem::Damaged) {
-        showNotice(tr("The PDF is damaged and can't be shown. Save it to open it elsewhere."));
+        showNotice(tr("The PDF is damaged and cannot be shown. Save it to open it elsewhere."));
     } else if (drawn->image.isNull()) {
-        showNotice(tr("Page %1 is damaged and can't be shown.").arg(page));
+        showNotice(tr("Page %1 is damaged and cannot be shown.").arg(page));
     } else {
         if (wantedWidth() != m_drawnWidth) // The view was resized during the first page.
             draw();

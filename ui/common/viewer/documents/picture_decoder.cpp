@@ -29,7 +29,7 @@ Result<DecodedPicture> decodePicture(const QByteArrayList &arguments, const QByt
                                                   stop);
     if (!output && output.error().code == ErrorCode::Exhausted) {
         return Error{ErrorCode::Exhausted,
-                     PictureDecoderTr::tr("Drawing this takes too much time or memory")};
+                     PictureDecoderTr::tr("Showing this takes too much time or memory")};
     }
     RETURN_IF_ERROR(output);
     return DecodedPicture::deserialize(*output);

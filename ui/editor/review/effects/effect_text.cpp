@@ -87,7 +87,7 @@ QString objectionTo(const EffectGroup &group, const EditReview &review)
         return EffectTr::tr("%1 would get %n message(s) that it does not get now.", nullptr, count)
             .arg(connector);
     case TestDiffers:
-        return EffectTr::tr("%n saved test(s) expect another value of %1.", nullptr, count)
+        return EffectTr::tr("%n saved test(s) expect a different value of %1.", nullptr, count)
             .arg(fieldLabelIn(group.effect.part, group.effect.field, review.edited.channel));
     default: return {};
     }
@@ -279,9 +279,9 @@ QString reviewCountText(const EditReview &review, ReviewOf subject)
     if (!review.problem.isEmpty())
         parts << EffectTr::tr("The edit has a problem");
     if (review.changesSourceType())
-        parts << EffectTr::tr("Another type of source");
+        parts << EffectTr::tr("The source type would change");
     if (review.changesSourceAddress())
-        parts << EffectTr::tr("The source has another address");
+        parts << EffectTr::tr("The source's address would change");
 
     const EditEffect counted = countedEffect(review.effect, subject);
     const QStringList settings = changedSettingsOf(review, counted);
@@ -296,7 +296,7 @@ QString reviewCountText(const EditReview &review, ReviewOf subject)
                      EffectTr::tr("%1 would change").arg(listOfNames(settings)));
     }
     if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
-        parts << EffectTr::tr("%n test(s) expect another result", nullptr, int(tests));
+        parts << EffectTr::tr("%n test(s) expect a different result", nullptr, int(tests));
 
     // "No change" alone would promise more than the messages can show.
     if (parts.size() == 1 && counted.different() == 0 && review.unreachedEdits > 0)

@@ -240,7 +240,7 @@ void askForDate(const ConversionSubject &subject, const Conversion *present, QWi
     QComboBox *to = addFormat(ConversionTexts::tr("Outbound format"), u"dateTo"_s,
                               present ? present->to : usual(subject.target));
     dialog->form->addRow(new QLabel(
-        ConversionTexts::tr("A pattern drops the time zone without shifting the time.")));
+        ConversionTexts::tr("A custom pattern drops the time zone without shifting the time.")));
     auto *error = new ErrorLine(dialog);
     error->setText(
         ConversionTexts::tr("A format is HL7, ISO, ISO date, or a pattern of yyyy, MM, M, "
@@ -396,8 +396,8 @@ QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
         mapping::Assignment toggled = subject.assignment;
         toggled.copy = toggled.copy == Copy::Whole ? Copy::Text : Copy::Whole;
         menu->addSeparator();
-        addEntry(ConversionTexts::tr("Whole field, with its parts"), toggled.copy == Copy::Text,
-                 [=] { accept(toggled); });
+        addEntry(ConversionTexts::tr("Whole field, with its components"),
+                 toggled.copy == Copy::Text, [=] { accept(toggled); });
     }
     return menu;
 }

@@ -46,7 +46,7 @@ std::vector<std::pair<QString, mapping::Source>> namedSources()
     return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
             {u"#"_s, {SourceKind::Counter}},
             {RowText::tr("Remove"), {SourceKind::Removal}},
-            {RowText::tr("Remove with notes"), {SourceKind::RemovalWithNotes}},
+            {RowText::tr("Remove with NTE segments"), {SourceKind::RemovalWithNotes}},
             {u"Remove"_s, {SourceKind::Removal}},
             {RowText::tr("Current time"), currentTimeSource()},
             {RowText::tr("Message ID"), messageIdSource()}};
@@ -956,8 +956,8 @@ Result<mapping::Qualifier> readQualifier(const QString &text, const Path &field,
                      parseSelections(text, conditionSyntaxFor(lookup)));
     if (selections.size() > 1) {
         return Error{ErrorCode::Invalid,
-                     RowText::tr("A source has one comparison after \"where\". For more, put the "
-                                 "row into a loop, and give that the condition.")};
+                     RowText::tr("Only one comparison can follow \"where\". For more, put the row "
+                                 "into a loop, and give the loop the condition.")};
     }
     ASSIGN_OR_RETURN(const mapping::Qualifier qualifier,
                      qualifierFrom(selections.front(), field, lookup));

@@ -599,8 +599,8 @@ Result<TableEditor::Choices> TableEditor::planBranches(const FieldDrag &source,
         return planLoop(table, source.field, target.field);
     return Error{ErrorCode::Invalid,
                  m_trees.inbound()->wholeTextIn(source)
-                     ? tr("The outbound field has parts. Choose one of them.")
-                     : tr("The inbound field has parts. Choose one of them.")};
+                     ? tr("The outbound field has components. Choose one of them.")
+                     : tr("The inbound field has components. Choose one of them.")};
 }
 
 void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
@@ -610,7 +610,7 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     const std::optional<FieldDrag> text = m_trees.inbound()->wholeTextIn(field);
     if (!text)
         return report(
-            Error{ErrorCode::Invalid, tr("The inbound field has parts. Choose one of them.")});
+            Error{ErrorCode::Invalid, tr("The inbound field has components. Choose one of them.")});
 
     const auto *present = row.empty() ? nullptr
                                       : std::get_if<Assignment>(&rowAt(table, row)->content);
@@ -676,8 +676,8 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
     if (read.sources == std::vector<mapping::Source>{{Removal}}
         && mayHaveNotes(target, targetLookup({}))) {
         const QString segment = target.back().name;
-        return choose(tr("Remove the notes of %1 too?").arg(segment),
-                      {tr("%1 with its notes").arg(segment), tr("Only %1").arg(segment)},
+        return choose(tr("Also remove the NTE segments that follow %1?").arg(segment),
+                      {tr("%1 with its NTE segments").arg(segment), tr("Only %1").arg(segment)},
                       {sourcesText({{}, {{RemovalWithNotes}}}, {}), source});
     }
 
@@ -855,7 +855,8 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
         ? targets().wholeTextIn(target)
         : targets().textIn(target);
     if (!leaf)
-        return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
+        return Error{ErrorCode::Invalid,
+                     tr("The outbound field has components. Choose one of them.")};
 
     adaptToFields(assignment);
     if (assignment.copy == Assignment::Copy::Text) {
@@ -1159,7 +1160,7 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
     if (choices->front().overwrites)
         question = tr("The target is already mapped. Overwrite it?");
     else if (choices->size() > 1)
-        question = tr("There can be several. Which do you mean?");
+        question = tr("This can repeat. Which one do you mean?");
     QMenu *menu = ask(question, texts, origin, apply);
 
     // A drop may have missed its field, so Enter must not lose another mapping.

@@ -85,7 +85,8 @@ void askForQualifier(const mapping::Source &source, FieldLookup lookup, QWidget 
         value->setText(values.join(u", "_s));
     }
     value->setObjectName(u"qualifierValue"_s);
-    auto *warns = new QCheckBox(ValueChoices::tr("Warn if there are only other values"), dialog);
+    auto *warns = new QCheckBox(ValueChoices::tr("Warn if the field has values, but none matches"),
+                                dialog);
     warns->setChecked(source.pick != ValuePick::MatchOrNone);
     auto *error = new ErrorLine(dialog);
     error->setWordWrap(true);

@@ -115,8 +115,8 @@ QString traceGapText(const TraceGap &gap)
                                                      : gap.otherChannel;
     switch (gap.kind) {
     case TraceGap::Kind::SenderNotStored:
-        return TraceView::tr("Sent by %1, whose storage mode is Disabled or whose script had no "
-                             "message.")
+        return TraceView::tr("Sent by %1, either from a script that ran without a message, or with "
+                             "the storage mode Disabled.")
             .arg(other);
     case TraceGap::Kind::SenderRemoved:
         return TraceView::tr("Sent by a message of %1 that has been pruned or removed.").arg(other);
