@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Retakes the user guide's screenshots in docs/images by running the UI tests that show those pages:
+# Retakes the screenshots and README's animation in docs/images, by running the UI tests that show those pages:
 #
 #   packaging/screenshots.sh [FOLDER]    FOLDER has the test programs; the default is build/release/tests
 #
-# Build them first, with packaging/test.sh. No display is needed.
+# Build them first, with packaging/test.sh. No display is needed. The animation needs ImageMagick.
 set -euo pipefail
 programs=$(realpath "${1:-$(dirname "${BASH_SOURCE[0]}")/../build/release/tests}")
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -32,3 +32,19 @@ take message_browser browser-1440 ui_tests tst_message_workflows showsRowsAndSta
 take preview_error preview-1-error stories_tests tst_fix_in_preview fixesFailedMessage
 take review review-changed stories_tests tst_try_all_samples theEffectIsShownBeforeAndAfterDeploying
 take test_failure tests-4-failed stories_tests tst_test_a_channel savesAMessageAsATestAndRunsIt
+
+# The animation has a frame for each screen of the story, below a caption.
+MILLRACE_WINDOW_WIDTH=1280 MILLRACE_WINDOW_HEIGHT=720 "$programs/stories_tests" tst_readme_tour -silent
+frames=()
+for screen in "$MILLRACE_SCREENSHOTS"/tour-*.png; do
+    case $screen in
+    *-edit-*) delay=150 caption='1. Edit a transformer step' ;;
+    *-typing-*) delay=25 ;;
+    *-preview-*) delay=350 caption='1. The output below the script follows as you type' ;;
+    *-review-*) delay=500 caption='2. Review shows what the edit would do to the stored messages' ;;
+    *-stages-*) delay=550 caption='3. After the deployment, follow a message through its five stages' ;;
+    esac
+    frames+=(-delay "$delay" \( "$screen" -gravity north -background '#0b6784' -splice 0x48
+        -font "$(fc-match -f '%{file}' sans:bold)" -pointsize 22 -fill white -annotate +0+11 "$caption" \))
+done
+convert "${frames[@]}" +dither -loop 0 -layers optimize docs/images/tour.gif

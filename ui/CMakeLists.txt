@@ -12,7 +12,7 @@ qt_add_resources(millrace_resources translations
     PREFIX /translations BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${compiled_translations})
 # The Help page shows the documentation.
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS
-    "${PROJECT_SOURCE_DIR}/docs/*.md" "${PROJECT_SOURCE_DIR}/docs/images/*")
+    "${PROJECT_SOURCE_DIR}/docs/*.md" "${PROJECT_SOURCE_DIR}/docs/images/*.png")
 qt_add_resources(millrace_resources documentation
     PREFIX /docs BASE "${PROJECT_SOURCE_DIR}/docs" FILES ${documents})
 
