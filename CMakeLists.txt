@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.22)
-project(millrace VERSION 1.5.0 LANGUAGES C CXX
+project(millrace VERSION 1.6.0 LANGUAGES C CXX
     DESCRIPTION "A workbench that builds, runs and debugs healthcare message channels")
 # "dev" until this version is released, and empty in the commit of the release.
 set(MILLRACE_PRERELEASE "")
