@@ -13,6 +13,7 @@ import sqlite3
 import subprocess
 import sys
 import time
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -20,7 +21,7 @@ import postgres_server
 from amqp_peer import Client
 from as4_partner import FRAGMENT, SPLIT, Partner, connect
 from driver import adt, reserve_port, until
-from harness import QUEUED, check, expect, option_parser, run_checks
+from harness import QUEUED, TESTS, check, expect, option_parser, run_checks
 from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [adt(b"%d" % n, "Müller ".encode() * 40**n).decode() for n in range(4)]
@@ -34,13 +35,10 @@ def use(box, program):
     box.options = argparse.Namespace(**vars(box.options) | {"millrace": program})
 
 
-def is_before_1_2(box):
-    version = subprocess.check_output([box.binary, "--version"])
-    return version.startswith((b"Millrace 1.0.", b"Millrace 1.1."))
-
-
-def is_1_4(box):
-    return subprocess.check_output([box.binary, "--version"]).startswith(b"Millrace 1.4.")
+def release_of(box):
+    """Returns the first two numbers of the program's version, such as (1, 5)."""
+    version = subprocess.check_output([box.binary, "--version"]).split()[1]
+    return tuple(int(number) for number in version.split(b".")[:2])
 
 
 def wait_for_sent(box, channel, count):
@@ -91,7 +89,7 @@ def upgrade(box, end):
     """`end` ends the engine of the earlier version. The AS4 partner stays on that version."""
     new = box.binary
     use(box, box.options.old)
-    is_from_1_0 = subprocess.check_output([box.binary, "--version"]).startswith(b"Millrace 1.0.")
+    is_from_1_0 = release_of(box) == (1, 0)
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push")
     port = reserve_port()
@@ -148,7 +146,7 @@ def upgrade_repairs(box, interrupt=lambda: None):
     """Upgrades open failures, repaired messages, copies and a paused job."""
     new = box.binary
     use(box, box.options.old)
-    if is_before_1_2(box):
+    if release_of(box) < (1, 2):
         print("not run: that version has no repairs in place")
         return
 
@@ -162,7 +160,8 @@ def upgrade_repairs(box, interrupt=lambda: None):
         groups = reprocess("--all", "--dry-run")["groups"]
         return outcomes, len(failures(box)), {name: n for name, n in groups.items() if n}, jobs
 
-    way = ["--process-again"] if is_1_4(box) else []  # Earlier versions have no such choice.
+    # Earlier versions have no such choice.
+    way = ["--process-again"] if release_of(box) >= (1, 4) else []
     peer = Peer(box, Http)
     box.serve(box.channel("direct", destination=http_sender(peer)))
     for text, peer.answer in zip("abcdefgh", [b""] + [reply(500)] * 7):
@@ -194,7 +193,7 @@ def upgrade_warnings_and_paths(box):
     """Upgrades messages with warnings, and the mapping of a Windows path."""
     new = box.binary
     use(box, box.options.old)
-    if is_before_1_2(box):
+    if release_of(box) < (1, 2):
         print("not run: that version has no path mappings")
         return
 
@@ -236,7 +235,7 @@ def upgrade_warning_levels(box):
     """Upgrades the levels of a channel and of the workspace, which 1.4 kept in one setting."""
     new = box.binary
     use(box, box.options.old)
-    if not is_1_4(box):
+    if release_of(box) != (1, 4):
         print("not run: only 1.4 has that form of warning levels")
         return
 
@@ -266,7 +265,7 @@ def upgrade_sample_replies(box):
     """Upgrades the sample reply of a host, which now belongs to each of its destinations."""
     new = box.binary
     use(box, box.options.old)
-    if not is_1_4(box):
+    if release_of(box) != (1, 4):
         print("not run: only 1.4 has sample replies for hosts")
         return
 
@@ -288,14 +287,54 @@ def upgrade_sample_replies(box):
         expect(count_replies(), count)
 
 
+def upgrade_rules_and_rows(box):
+    """Upgrades channels with the rules and mapping rows that the editor of 1.5.0 has written."""
+    new = box.binary
+    use(box, box.options.old)
+    if release_of(box) < (1, 5):
+        print("not run: these channels need version 1.5")
+        return
+
+    def send_all():
+        for folder in folders:
+            for message in sorted((folder / "messages").iterdir()):
+                box.run("send", "--channel", folder.name, message)
+
+    folders = sorted((TESTS / "ui/editor/steps/data/conditions_1_5").iterdir())
+    channels = [ET.parse(folder / "channel.xml") for folder in folders]
+    files = [box.folder / f"{folder.name}.xml" for folder in folders]
+    for channel, file in zip(channels, files):
+        channel.find("id").text = channel.find("name").text = file.stem
+        channel.write(file)
+    box.serve(*files)
+    send_all()
+    box.kill()
+
+    use(box, new)
+    box.serve()
+    send_all()
+    for folder in folders:
+        sources = [each["connectorMessages"][0] for each in box.engine.messages(folder.name)]
+        sent = [
+            b"" if each["status"] == "FILTERED" else each["content"]["encoded"]["text"].encode()
+            for each in sources
+        ]
+        expect(sent, 2 * [file.read_bytes() for file in sorted((folder / "encoded").iterdir())])
+
+
 def kill_upgrades(box):
     """Kills the starting engine a little later each time, until an upgrade has been committed."""
 
-    def version():
-        with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database:
+    def version(workspace=box.data):
+        with contextlib.closing(sqlite3.connect(workspace / "millrace.db")) as database:
             return database.execute("SELECT version FROM schema_version").fetchone()
 
+    fresh = box.folder / "fresh"
+    subprocess.run([box.binary, "import", box.channel("any"), "--data-dir", fresh], check=True)
     old = version()
+    if old == version(fresh):
+        print("nothing to interrupt: both versions have the same schema")
+        return
     for milliseconds in range(2000):
         engine = box.spawn("serve")
         time.sleep(milliseconds / 1000)
@@ -353,6 +392,17 @@ def with_warnings_and_paths(box):
 def with_warnings_and_paths_on_postgresql(box):
     use_postgresql(box)
     upgrade_warnings_and_paths(box)
+
+
+@check
+def with_rules_and_rows(box):
+    upgrade_rules_and_rows(box)
+
+
+@check
+def with_rules_and_rows_on_postgresql(box):
+    use_postgresql(box)
+    upgrade_rules_and_rows(box)
 
 
 @check
