@@ -134,9 +134,10 @@ Page *makeMessages(const NavigationTarget &location, const PageContext &context,
                                   context.services.messages, context.services.configuration,
                                   context.documents, context.channels, location.subject, parent);
     page->browser()->setSearchKey(context.services.recoveryKey);
-    page->browser()->messageActions()->setUnsavedEditsCheck([page](const ChannelId &id) {
+    const auto *area = qobject_cast<PageArea *>(parent);
+    page->browser()->messageActions()->setUnsavedEditsCheck([area](const ChannelId &id) {
         QStringList titles;
-        for (const Page *editor : page->window()->findChild<PageArea *>()->modifiedPages()) {
+        for (const Page *editor : area->modifiedPages()) {
             if (editor->location().subject == id || editor->hasEditsUsedBy(id))
                 titles << editor->title();
         }

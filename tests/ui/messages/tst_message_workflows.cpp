@@ -19,13 +19,16 @@
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/send/send_dialog.h"
 #include "ui/messages/compare_page.h"
+#include "ui/messages/message_actions.h"
 #include "ui/messages/message_browser.h"
 #include "ui/messages/message_table_model.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/messages/reprocess/reprocess_form.h"
 #include "ui/monitor/panels/tail_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_area.h"
+#include "ui/shell/page_panes.h"
 
 #include <QComboBox>
 #include <QHeaderView>
@@ -69,6 +72,7 @@ private Q_SLOTS:
     void namesAMoveUnderMaskAndInLatin1();
     void sendsWithOptionsAndExplainsFailure();
     void showsBadFrames();
+    void reprocessesInASeparateWindow();
 
 private:
     template<typename T>
@@ -262,6 +266,18 @@ void tst_MessageWorkflows::showsTheExampleInTheEditor()
         {PageId::Steps, id, StepPlace{sourceMetaDataId, StepPart::Transformer, u"0"_s}});
     QVERIFY(waitForIdle());
     keepScreen(*m_window, u"example-transformer"_s);
+}
+
+void tst_MessageWorkflows::reprocessesInASeparateWindow()
+{
+    m_window->pages()->panes()->moveToWindow(m_window->pages()->current());
+    QVERIFY(waitForIdle());
+    QVERIFY(m_browser->window() != m_window.get());
+
+    m_browser->messageActions()->action(MessageActions::Command::Reprocess)->trigger();
+    QVERIFY(waitForIdle());
+    const auto *form = m_browser->findChild<ReprocessForm *>();
+    QVERIFY(form && form->isVisible());
 }
 
 void tst_MessageWorkflows::pathLeadsThroughChannels()
