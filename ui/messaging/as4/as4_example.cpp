@@ -46,6 +46,11 @@ void As4Example::proceed()
 void As4Example::fail(const QString &reason)
 {
     m_steps.clear();
+    showFailure(reason);
+}
+
+void As4Example::showFailure(const QString &reason)
+{
     m_bar.show(MessageBar::Kind::Error, tr("The AS4 example could not be started."), reason);
 }
 
@@ -137,10 +142,11 @@ void As4Example::deploy(const std::function<void()> &next)
             whenReady(this,
                       m_services.deployment.applyToSet(ChannelAction::Deploy, ids, acceptedQueues),
                       [this, next](const std::vector<ChannelFailure> &failures) {
+                          // Any steps that are left now belong to a later call of open().
                           if (failures.empty())
                               next();
                           else
-                              fail(failures.front().error.message);
+                              showFailure(failures.front().error.message);
                       });
         });
 }

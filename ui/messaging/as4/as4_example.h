@@ -44,6 +44,7 @@ private:
     void proceedAfter(const QFuture<Result<T>> &step);
     void proceed();
     void fail(const QString &reason);
+    void showFailure(const QString &reason);
     void addListener(const ChannelId &id, const std::function<QByteArray(int)> &xml);
     void addConfiguration(const as4::Configuration &existing);
     void deploy(const std::function<void()> &next);

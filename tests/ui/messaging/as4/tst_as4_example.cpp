@@ -6,6 +6,7 @@
 #include "ui/messaging/as4/as4_example.h"
 
 #include <QAbstractButton>
+#include <QTimer>
 
 namespace tst_as4_example {
 
@@ -67,6 +68,32 @@ private Q_SLOTS:
         };
         QTRY_COMPARE_WITH_TIMEOUT(complete(), 2, pollTimeoutMs);
         QVERIFY(QDir(example.folder() + u"/outbox"_s).isEmpty());
+    }
+
+    void canBeOpenedAgainWhileItsDeploymentFails()
+    {
+        Workspace workspace;
+        const EngineServices &services = workspace.engine().services();
+        ChannelScripts scripts;
+        scripts.preprocessing = u"var = 1;"_s; // No channel can be deployed with this.
+        QVERIFY(await(services.configuration.saveGlobalScripts(scripts, Unconditional())));
+        MessageBar bar;
+        bar.setRole(MessageBar::Role::Content);
+        As4Example example(services, bar);
+
+        // The example is opened in each turn of the event loop, so its steps are under way when
+        // an earlier deployment fails.
+        int failures = 0;
+        QTimer impatientUser;
+        connect(&impatientUser, &QTimer::timeout, &example, [&] {
+            failures += bar.kind() == MessageBar::Kind::Error ? 1 : 0;
+            example.open();
+        });
+        impatientUser.start(0);
+        QTRY_VERIFY_WITH_TIMEOUT(failures >= 5, pollTimeoutMs);
+        impatientUser.stop();
+        QVERIFY(waitForIdle());
+        QVERIFY2(bar.kind() == MessageBar::Kind::Error, qPrintable(bar.text()));
     }
 };
 
