@@ -64,6 +64,38 @@
         <source>New channel</source>
         <translation>Neuer Kanal</translation>
     </message>
+    <message>
+        <source>Channel → Queue</source>
+        <translation>Kanal → Warteschlange</translation>
+    </message>
+    <message>
+        <source>Reader to Queue</source>
+        <translation>Reader in Warteschlange</translation>
+    </message>
+    <message>
+        <source>Queue → File</source>
+        <translation>Warteschlange → Datei</translation>
+    </message>
+    <message>
+        <source>Queue to File</source>
+        <translation>Warteschlange in Datei</translation>
+    </message>
+    <message>
+        <source>File → AS4</source>
+        <translation>Datei → AS4</translation>
+    </message>
+    <message>
+        <source>File to AS4</source>
+        <translation>Datei an AS4</translation>
+    </message>
+    <message>
+        <source>AS4 → File</source>
+        <translation>AS4 → Datei</translation>
+    </message>
+    <message>
+        <source>AS4 to File</source>
+        <translation>AS4 in Datei</translation>
+    </message>
 </context>
 <context>
     <name>ConnectorText</name>
@@ -141,14 +173,6 @@
         <translation>Globale Skripte</translation>
     </message>
     <message>
-        <source>Code that can&apos;t be isolated</source>
-        <translation>Code, der sich nicht isolieren lässt</translation>
-    </message>
-    <message>
-        <source>Direct Java calls and other programs can reach the site&apos;s real systems. Without your consent, code that needs the JVM is not deployed, and scripts can&apos;t start programs.</source>
-        <translation>Direkte Java-Aufrufe und andere Programme können die echten Systeme erreichen. Ohne Zustimmung wird Code, der die JVM braucht, nicht bereitgestellt, und Skripte können keine Programme starten.</translation>
-    </message>
-    <message>
         <source>Allow checked and deploy</source>
         <translation>Auswahl erlauben und bereitstellen</translation>
     </message>
@@ -156,13 +180,17 @@
         <source>None was found, but some cannot be detected</source>
         <translation>Keine gefunden, aber nicht alle sind erkennbar</translation>
     </message>
+    <message>
+        <source>Code that cannot be isolated</source>
+        <translation>Code, der sich nicht isolieren lässt</translation>
+    </message>
+    <message>
+        <source>Direct Java calls and other programs can reach the real systems. Unless you allow it, code that needs the JVM is not deployed, and scripts cannot start programs.</source>
+        <translation>Direkte Java-Aufrufe und andere Programme können die echten Systeme erreichen. Ohne Erlaubnis wird Code, der die JVM braucht, nicht bereitgestellt, und Skripte können keine Programme starten.</translation>
+    </message>
 </context>
 <context>
     <name>ContentChanges</name>
-    <message>
-        <source>Too many differences to pair by content</source>
-        <translation>Zu viele Unterschiede für eine Zuordnung nach Inhalt</translation>
-    </message>
     <message>
         <source>added</source>
         <translation>hinzugefügt</translation>
@@ -178,6 +206,10 @@
     <message>
         <source>renumbered</source>
         <translation>neu nummeriert</translation>
+    </message>
+    <message>
+        <source>Too many differences for an exact comparison</source>
+        <translation>Zu viele Unterschiede für einen genauen Vergleich</translation>
     </message>
 </context>
 <context>
@@ -227,8 +259,8 @@
         <translation>Nachrichten mit „%1“ in %2 ausschließen</translation>
     </message>
     <message>
-        <source>The content can&apos;t be copied as %1.</source>
-        <translation>Das lässt sich nicht als %1 kopieren.</translation>
+        <source>The content cannot be copied as %1.</source>
+        <translation>Der Inhalt lässt sich nicht als %1 kopieren.</translation>
     </message>
 </context>
 <context>
@@ -316,10 +348,6 @@
         <translation>ein Skript braucht eine Antwort, die nicht gespeichert ist</translation>
     </message>
     <message>
-        <source>a query followed a write that was skipped</source>
-        <translation>eine Abfrage folgte auf einen übersprungenen Schreibzugriff</translation>
-    </message>
-    <message>
         <source>too large</source>
         <translation>zu groß</translation>
     </message>
@@ -328,24 +356,8 @@
         <translation>es würde zu lange dauern</translation>
     </message>
     <message>
-        <source>not reproduced</source>
-        <translation>nicht reproduziert</translation>
-    </message>
-    <message>
         <source>not checked</source>
         <translation>nicht geprüft</translation>
-    </message>
-    <message>
-        <source>A test expects another %2</source>
-        <translation>Ein Test erwartet in %2 etwas anderes</translation>
-    </message>
-    <message>
-        <source>A test expects another result</source>
-        <translation>Ein Test erwartet ein anderes Ergebnis</translation>
-    </message>
-    <message>
-        <source>Not reproduced: %2</source>
-        <translation>Nicht reproduziert: %2</translation>
     </message>
     <message>
         <source>would go to a new destination</source>
@@ -404,10 +416,6 @@
         <translation>Würde für %1 nicht mehr gefiltert</translation>
     </message>
     <message>
-        <source>Would no longer be sent to %1, which is off or removed</source>
-        <translation>Würde nicht mehr an %1 gesendet, das ausgeschaltet oder entfernt ist</translation>
-    </message>
-    <message>
         <source>Would now pass at %1</source>
         <translation>Würde jetzt bei %1 durchlaufen</translation>
     </message>
@@ -439,6 +447,30 @@
         <source>Would not change</source>
         <translation>Bliebe gleich</translation>
     </message>
+    <message>
+        <source>a query depends on a database write that the check skips</source>
+        <translation>eine Abfrage hängt von einem Schreibzugriff auf die Datenbank ab, den die Prüfung überspringt</translation>
+    </message>
+    <message>
+        <source>would differ from the stored result</source>
+        <translation>würde vom gespeicherten Ergebnis abweichen</translation>
+    </message>
+    <message>
+        <source>A test expects a different %2</source>
+        <translation>Ein Test erwartet in %2 etwas anderes</translation>
+    </message>
+    <message>
+        <source>A test expects a different result</source>
+        <translation>Ein Test erwartet ein anderes Ergebnis</translation>
+    </message>
+    <message>
+        <source>Would no longer be sent to %1, which is disabled or deleted</source>
+        <translation>Würde nicht mehr an %1 gesendet, das deaktiviert oder gelöscht ist</translation>
+    </message>
+    <message>
+        <source>Would differ from the stored result: %2</source>
+        <translation>Würde vom gespeicherten Ergebnis abweichen: %2</translation>
+    </message>
 </context>
 <context>
     <name>EnginePath</name>
@@ -458,8 +490,8 @@
         <translation>Die Stationsliste erhält keine Änderungen</translation>
     </message>
     <message>
-        <source>The archive fails</source>
-        <translation>Das Archiv schlägt fehl</translation>
+        <source>The ward list needs no archive</source>
+        <translation>Die Stationsliste braucht kein Archiv</translation>
     </message>
 </context>
 <context>
@@ -817,12 +849,12 @@
         <translation>Aus %1</translation>
     </message>
     <message>
-        <source>Equal to %1</source>
-        <translation>Gleich %1</translation>
-    </message>
-    <message>
         <source>From %1, as changed earlier</source>
         <translation>Aus %1, wie zuvor geändert</translation>
+    </message>
+    <message>
+        <source>Same value as %1</source>
+        <translation>Gleicher Wert wie %1</translation>
     </message>
 </context>
 <context>
@@ -891,10 +923,6 @@
         <translation>yes oder no</translation>
     </message>
     <message>
-        <source>in any content; text~ takes a pattern</source>
-        <translation>in jedem Inhalt; text~ erwartet ein Muster</translation>
-    </message>
-    <message>
         <source>in raw content</source>
         <translation>im Empfangenen</translation>
     </message>
@@ -949,14 +977,6 @@
     <message>
         <source>“-” negates status:, has:, processed:, columns and text, but not %1:</source>
         <translation>„-“ kehrt status:, has:, processed:, Spalten und Texte um, nicht %1:</translation>
-    </message>
-    <message>
-        <source>%1 takes a colon, or ~ before a regular expression</source>
-        <translation>%1 verlangt einen Doppelpunkt oder ~ vor einem regulären Ausdruck</translation>
-    </message>
-    <message>
-        <source>%1 takes a colon, as in %1:</source>
-        <translation>%1 verlangt einen Doppelpunkt, also %1:</translation>
     </message>
     <message>
         <source>%1: expects a time: %2</source>
@@ -1047,10 +1067,6 @@
         <translation>in den Warnungen</translation>
     </message>
     <message>
-        <source>what has become of the message</source>
-        <translation>was aus der Nachricht geworden ist</translation>
-    </message>
-    <message>
         <source>search only this channel</source>
         <translation>nur diesen Kanal durchsuchen</translation>
     </message>
@@ -1077,10 +1093,6 @@
     <message>
         <source>id: takes one list of numbers, as in id:5,8,13</source>
         <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
-    </message>
-    <message>
-        <source>sent at least this late: 5m</source>
-        <translation>mindestens so spät gesendet: 5m</translation>
     </message>
     <message>
         <source>one of several values: a,b,c</source>
@@ -1123,10 +1135,6 @@
         <translation>Die Felder vor und nach „where“ müssen im selben Segment oder Element stehen</translation>
     </message>
     <message>
-        <source>A stage with a connector takes a field, as in sent[Lab]:PID-8=F; use connector: to search for text there</source>
-        <translation>Eine Stufe mit Konnektor erwartet ein Feld, etwa sent[Lab]:PID-8=F; mit connector: wird dort nach Text gesucht</translation>
-    </message>
-    <message>
         <source>Write a field as $.name[0].family, /Patient/name[1]/family, //row[1]/column1 or NM1[2]-3; use quotes to search the content</source>
         <translation>Ein Feld wird als $.name[0].family, /Patient/name[1]/family, //row[1]/column1 oder NM1[2]-3 geschrieben; mit Anführungszeichen wird der Inhalt durchsucht</translation>
     </message>
@@ -1161,6 +1169,62 @@
     <message>
         <source>Put all words about the patient in quotes, as in patient:&quot;Ann Lee&quot;. Words after the quotes are searched as text</source>
         <translation>Alle Wörter zum Patienten in Anführungszeichen setzen, etwa patient:&quot;Ann Lee&quot;. Wörter danach werden als Text gesucht</translation>
+    </message>
+    <message>
+        <source>delivered, failed, waiting and others</source>
+        <translation>delivered, failed, waiting und weitere</translation>
+    </message>
+    <message>
+        <source>time from receipt to sending, such as 5m</source>
+        <translation>Zeit vom Empfang bis zum Senden, etwa 5m</translation>
+    </message>
+    <message>
+        <source>in any content; text~ takes a regular expression</source>
+        <translation>in jedem Inhalt; text~ erwartet einen regulären Ausdruck</translation>
+    </message>
+    <message>
+        <source>%1 must be followed by a colon, or by ~ and a regular expression</source>
+        <translation>Auf %1 muss ein Doppelpunkt folgen oder ~ und ein regulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>%1 must be followed by a colon, as in %1:</source>
+        <translation>Auf %1 muss ein Doppelpunkt folgen, wie in %1:</translation>
+    </message>
+    <message>
+        <source>patient: no longer takes a key that begins with #p. Search for the identifier alone</source>
+        <translation>patient: nimmt keinen Schlüssel mehr an, der mit #p beginnt. Nur nach der Kennung suchen</translation>
+    </message>
+    <message>
+        <source>Negate a condition in words, as in PID-8 is not &quot;F&quot;</source>
+        <translation>Eine Bedingung in Worten verneinen, wie in PID-8 is not &quot;F&quot;</translation>
+    </message>
+    <message>
+        <source>After “where”, write a condition such as OBX-3 is &quot;K&quot;</source>
+        <translation>Nach „where“ eine Bedingung schreiben, etwa OBX-3 is &quot;K&quot;</translation>
+    </message>
+    <message>
+        <source>After a stage and a connector, name a field, as in sent[Lab]:PID-8=F. To search that connector for text, use connector:</source>
+        <translation>Nach Stufe und Konnektor ein Feld nennen, wie in sent[Lab]:PID-8=F. Nach Text in diesem Konnektor sucht connector:</translation>
+    </message>
+    <message>
+        <source>The part of this rule&apos;s condition in parentheses cannot be searched for. If you leave it out, the search may find messages that the rule does not accept</source>
+        <translation>Nach dem eingeklammerten Teil der Bedingung dieser Regel lässt sich nicht suchen. Ohne ihn kann die Suche Nachrichten finden, die die Regel nicht annimmt</translation>
+    </message>
+    <message>
+        <source>Name a column by its path, as in //row/column3 is &quot;a&quot;; quote “%1” to search for the words</source>
+        <translation>Eine Spalte mit ihrem Pfad nennen, wie in //row/column3 is &quot;a&quot;; in Anführungszeichen wird nach den Wörtern „%1“ gesucht</translation>
+    </message>
+    <message>
+        <source>A search tests fields such as PID-5.1 or $.id, and runs no script; quote “%1” to search for the words</source>
+        <translation>Eine Suche prüft Felder wie PID-5.1 oder $.id und führt kein Skript aus; in Anführungszeichen wird nach den Wörtern „%1“ gesucht</translation>
+    </message>
+    <message>
+        <source>To search for the words, write %1</source>
+        <translation>Für die Suche nach den Wörtern %1 schreiben</translation>
+    </message>
+    <message>
+        <source>“%1” can be read in two ways. For the condition, write %2. %3</source>
+        <translation>„%1“ lässt sich auf zwei Arten lesen. Für die Bedingung %2 schreiben. %3</translation>
     </message>
 </context>
 <context>
@@ -1362,16 +1426,8 @@
         <translation>Unbestätigt</translation>
     </message>
     <message>
-        <source>A NACK was ignored because Validate Response is off</source>
-        <translation>Ein NACK wurde ignoriert, weil „Antwort validieren“ ausgeschaltet ist</translation>
-    </message>
-    <message>
         <source>A script ignored a failed router call</source>
         <translation>Ein Skript hat einen fehlgeschlagenen router-Aufruf ignoriert</translation>
-    </message>
-    <message>
-        <source>The path ends in a channel that stores nothing or no longer has the message</source>
-        <translation>Der Pfad endet in einem Kanal, der nichts speichert oder die Nachricht nicht mehr hat</translation>
     </message>
     <message>
         <source>Failed, and was then pruned</source>
@@ -1414,10 +1470,6 @@
         <translation>Erneut verarbeiten</translation>
     </message>
     <message>
-        <source>Then tried with the stored content</source>
-        <translation>Danach mit dem gespeicherten Inhalt versucht</translation>
-    </message>
-    <message>
         <source>Then processed again</source>
         <translation>Danach erneut verarbeitet</translation>
     </message>
@@ -1434,10 +1486,6 @@
         <translation>Kein Ziel hat etwas gesendet</translation>
     </message>
     <message>
-        <source>It was made while an earlier destination had failed or was queued</source>
-        <translation>Er entstand, während ein früheres Ziel fehlgeschlagen war oder wartete</translation>
-    </message>
-    <message>
         <source>A later destination did not run again</source>
         <translation>Ein späteres Ziel lief nicht erneut</translation>
     </message>
@@ -1452,6 +1500,26 @@
     <message>
         <source>%1 attempts failed from %2 to %3, the last with this error</source>
         <translation>%1 Versuche sind von %2 bis %3 fehlgeschlagen, der letzte mit diesem Fehler</translation>
+    </message>
+    <message>
+        <source>It was passed to a channel that stores nothing or no longer has the message</source>
+        <translation>Sie wurde an einen Kanal weitergegeben, der nichts speichert oder die Nachricht nicht mehr hat</translation>
+    </message>
+    <message>
+        <source>A NACK was ignored because Validate response is off</source>
+        <translation>Ein NACK wurde ignoriert, weil „Antwort validieren“ ausgeschaltet ist</translation>
+    </message>
+    <message>
+        <source>It was not meant for any destination</source>
+        <translation>Sie war für kein Ziel bestimmt</translation>
+    </message>
+    <message>
+        <source>Then the stored content was sent again</source>
+        <translation>Danach wurde der gespeicherte Inhalt erneut gesendet</translation>
+    </message>
+    <message>
+        <source>The content was built while an earlier destination had failed or was queued</source>
+        <translation>Der Inhalt entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war</translation>
     </message>
 </context>
 <context>
@@ -1485,12 +1553,12 @@
         <translation>Gelöscht</translation>
     </message>
     <message>
-        <source>Parked</source>
-        <translation>Geparkt</translation>
-    </message>
-    <message>
         <source>Resubmitted</source>
         <translation>Erneut eingereicht</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -1507,12 +1575,12 @@
 <context>
     <name>PictureDecoder</name>
     <message>
-        <source>Drawing this takes too much time or memory</source>
-        <translation>Die Darstellung braucht zu viel Zeit oder Speicher</translation>
-    </message>
-    <message>
         <source>The image is damaged or too large</source>
         <translation>Das Bild ist beschädigt oder zu groß</translation>
+    </message>
+    <message>
+        <source>Showing this takes too much time or memory</source>
+        <translation>Die Darstellung braucht zu viel Zeit oder Speicher</translation>
     </message>
 </context>
 <context>
@@ -1524,14 +1592,6 @@
     <message>
         <source>Monthly</source>
         <translation>Monatlich</translation>
-    </message>
-    <message>
-        <source>Leave empty to keep the original name. A fixed or original name replaces an existing file, and any other gets a number if it is taken.</source>
-        <translation>Leer: der bisherige Name. Ein fester oder der bisherige Name ersetzt eine vorhandene Datei, jeder andere erhält eine Nummer, wenn er vergeben ist.</translation>
-    </message>
-    <message>
-        <source>Leave empty to keep the original name. A name that is taken gets a number.</source>
-        <translation>Leer: der bisherige Name. Ein Name, der vergeben ist, erhält eine Nummer.</translation>
     </message>
     <message>
         <source>Skips recently modified files, which may still be incomplete, until a later poll.</source>
@@ -2224,10 +2284,6 @@
     <message>
         <source>None</source>
         <translation>Keine</translation>
-    </message>
-    <message>
-        <source>Not supported. A channel that requires this setting can&apos;t be deployed.</source>
-        <translation>Nicht unterstützt: Ein Kanal, der es braucht, wird beim Bereitstellen abgelehnt.</translation>
     </message>
     <message>
         <source>Numbered rows</source>
@@ -2966,10 +3022,6 @@
         <translation>SQL zur Nachbearbeitung</translation>
     </message>
     <message>
-        <source>Marks rows as read, even if their message was filtered or failed. SQL can use ${column}, and a script resultMap.</source>
-        <translation>Markiert Zeilen als gelesen, auch wenn ihre Nachricht gefiltert wurde oder fehlschlug. SQL kann ${column} verwenden, ein Skript resultMap.</translation>
-    </message>
-    <message>
         <source>Aggregate results</source>
         <translation>Ergebnisse bündeln</translation>
     </message>
@@ -3110,10 +3162,6 @@
         <translation>Application Entity</translation>
     </message>
     <message>
-        <source>If set, associations that call another title are rejected.</source>
-        <translation>Falls gesetzt, werden Verbindungen an einen anderen Titel abgelehnt.</translation>
-    </message>
-    <message>
         <source>Socket close delay after A-ABORT (ms)</source>
         <translation>Schließverzögerung nach A-ABORT (ms)</translation>
     </message>
@@ -3222,10 +3270,6 @@
         <translation>Entfernte Application Entity</translation>
     </message>
     <message>
-        <source>The called title. The default is DCMRCV.</source>
-        <translation>Der gerufene Titel. Standard ist DCMRCV.</translation>
-    </message>
-    <message>
         <source>Local host</source>
         <translation>Lokaler Host</translation>
     </message>
@@ -3240,10 +3284,6 @@
     <message>
         <source>Local application entity</source>
         <translation>Lokale Application Entity</translation>
-    </message>
-    <message>
-        <source>The calling title. The default is DCMSND.</source>
-        <translation>Der rufende Titel. Standard ist DCMSND.</translation>
     </message>
     <message>
         <source>A DICOM file as Base64.</source>
@@ -3332,10 +3372,6 @@
     <message>
         <source>Key password</source>
         <translation>Schlüsselpasswort</translation>
-    </message>
-    <message>
-        <source>Needed if the key has another password than the keystore.</source>
-        <translation>Nötig, wenn der Schlüssel ein anderes Passwort hat als der Keystore.</translation>
     </message>
     <message>
         <source>Keystore</source>
@@ -3436,10 +3472,6 @@
     <message>
         <source>Output</source>
         <translation>Ausgabe</translation>
-    </message>
-    <message>
-        <source>For an attachment, the response is its token.</source>
-        <translation>Bei einem Anhang ist die Antwort sein Token.</translation>
     </message>
     <message>
         <source>Attachment</source>
@@ -3712,10 +3744,6 @@
     <message>
         <source>Response status code</source>
         <translation>Statuscode der Antwort</translation>
-    </message>
-    <message>
-        <source>If this gives no number, the status is 200, or 500 for an error response.</source>
-        <translation>Ergibt dies keine Zahl, ist der Status 200, bei einer Fehlerantwort 500.</translation>
     </message>
     <message>
         <source>Response headers</source>
@@ -4622,10 +4650,6 @@
         <translation>Benennt den ersten Nutzdatenteil. Wird im AS4-Header gesendet, den nur TLS verschlüsselt.</translation>
     </message>
     <message>
-        <source>Each streamed attachment, and each text between them, becomes one payload.</source>
-        <translation>Jeder gestreamte Anhang und jeder Text dazwischen wird ein Nutzdatenteil.</translation>
-    </message>
-    <message>
         <source>Stream as attachment</source>
         <translation>Als Anhang streamen</translation>
     </message>
@@ -4656,10 +4680,6 @@
     <message>
         <source>The type attribute of the message or part property with this name.</source>
         <translation>Das Attribut „type“ der gleichnamigen Eigenschaft der Nachricht oder eines Nutzdatenteils.</translation>
-    </message>
-    <message>
-        <source>At this limit, a new connection replaces one that has never sent a message and makes no progress, or else is closed.</source>
-        <translation>An dieser Grenze ersetzt eine neue Verbindung eine, die noch keine Nachricht gesendet hat und nicht vorankommt, oder wird geschlossen.</translation>
     </message>
     <message>
         <source>With Default, Use authentication decides, as in OIE. The other choices always log in, as in BridgeLink.</source>
@@ -4854,10 +4874,6 @@
         <translation>Weitere Parameter für die Token-Anfrage, etwa audience oder resource.</translation>
     </message>
     <message>
-        <source>Asks for an access token, and discards it.</source>
-        <translation>Fordert ein Zugriffstoken an und verwirft es.</translation>
-    </message>
-    <message>
         <source>The address of the broker, such as amqp://host:5672. For a cluster, write failover:(amqp://a,amqp://b).</source>
         <translation>Die Adresse des Brokers, etwa amqp://host:5672. Schreiben Sie für einen Cluster failover:(amqp://a,amqp://b).</translation>
     </message>
@@ -4870,10 +4886,6 @@
         <translation>Aufgeben nach Ablehnungen</translation>
     </message>
     <message>
-        <source>A message that the receiver has refused this often fails, and later ones pass it. An outage never counts. 0 means never.</source>
-        <translation>Eine Nachricht, die der Empfänger so oft abgelehnt hat, schlägt fehl, und spätere überholen sie. Ein Ausfall zählt nie. 0 bedeutet nie.</translation>
-    </message>
-    <message>
         <source>Statuses that are refusals</source>
         <translation>Statuscodes für Ablehnungen</translation>
     </message>
@@ -4884,10 +4896,6 @@
     <message>
         <source>Longest retry interval</source>
         <translation>Längste Wartezeit</translation>
-    </message>
-    <message>
-        <source>The retry interval doubles up to this many milliseconds, and Retry-After is honored within them. 0 turns this off.</source>
-        <translation>Die Zeit zwischen Versuchen verdoppelt sich bis zu so vielen Millisekunden, und Retry-After wird bis dahin beachtet. 0 schaltet das aus.</translation>
     </message>
     <message>
         <source>The character set of binary columns.</source>
@@ -5016,6 +5024,222 @@
     <message>
         <source>The sender still gets an HTTP status, which is a success by default, even if the message fails.</source>
         <translation>Der Absender erhält trotzdem einen HTTP-Status, der standardmäßig Erfolg meldet, auch wenn die Nachricht fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>The content to send. Each streamed attachment in it, and each text between them, becomes one payload.</source>
+        <translation>Der zu sendende Inhalt. Jeder gestreamte Anhang darin und jeder Text dazwischen wird ein Nutzdatenteil.</translation>
+    </message>
+    <message>
+        <source>Marks rows as read, even if their message was filtered or failed. SQL reads the row&apos;s values as ${column}, and a script reads them from resultMap.</source>
+        <translation>Markiert Zeilen als gelesen, auch wenn ihre Nachricht gefiltert wurde oder fehlschlug. SQL liest die Werte der Zeile als ${column}, ein Skript aus resultMap.</translation>
+    </message>
+    <message>
+        <source>The AE title of this listener. If it is set, associations that call another AE title are rejected.</source>
+        <translation>Der AE-Titel dieses Listeners. Falls gesetzt, werden Verbindungen an einen anderen AE-Titel abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The called AE title. The default is DCMRCV.</source>
+        <translation>Der gerufene AE-Titel. Standard ist DCMRCV.</translation>
+    </message>
+    <message>
+        <source>The calling AE title. The default is DCMSND.</source>
+        <translation>Der rufende AE-Titel. Standard ist DCMSND.</translation>
+    </message>
+    <message>
+        <source>Needed if the key&apos;s password differs from the keystore&apos;s.</source>
+        <translation>Nötig, wenn der Schlüssel ein anderes Passwort hat als der Keystore.</translation>
+    </message>
+    <message>
+        <source>Where the document goes. For an attachment, the response is the attachment&apos;s token.</source>
+        <translation>Wohin das Dokument geht. Bei einem Anhang ist die Antwort sein Token.</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep the original name. With a fixed or the original name, an existing file is replaced. With other variables in the name, a number is added instead.</source>
+        <translation>Leer: der bisherige Name. Bei einem festen oder dem bisherigen Namen wird eine vorhandene Datei ersetzt. Enthält der Name andere Variablen, wird stattdessen eine Nummer angehängt.</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep the original name. If a file has that name already, a number is added.</source>
+        <translation>Leer: der bisherige Name. Heißt schon eine Datei so, wird eine Nummer angehängt.</translation>
+    </message>
+    <message>
+        <source>The HTTP status of the response. If this is empty or not a number, it is 200, or 500 for an error response.</source>
+        <translation>Der HTTP-Status der Antwort. Ist dies leer oder keine Zahl, ist er 200, bei einer Fehlerantwort 500.</translation>
+    </message>
+    <message>
+        <source>Tests these settings by requesting an access token, which is then discarded.</source>
+        <translation>Testet diese Einstellungen, indem ein Zugriffstoken angefordert und dann verworfen wird.</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>One or more brokers of the cluster, such as a:9092, b:9092. The others are discovered through them.</source>
+        <translation>Ein oder mehrere Broker des Clusters, etwa a:9092, b:9092. Die übrigen werden über sie gefunden.</translation>
+    </message>
+    <message>
+        <source>SASL mechanism</source>
+        <translation>SASL-Mechanismus</translation>
+    </message>
+    <message>
+        <source>How to log in. PLAIN sends the password as it is, so use it with TLS.</source>
+        <translation>Die Art der Anmeldung. PLAIN sendet das Passwort im Klartext und sollte daher mit TLS verwendet werden.</translation>
+    </message>
+    <message>
+        <source>PLAIN</source>
+        <translation>PLAIN</translation>
+    </message>
+    <message>
+        <source>SCRAM-SHA-256</source>
+        <translation>SCRAM-SHA-256</translation>
+    </message>
+    <message>
+        <source>SCRAM-SHA-512</source>
+        <translation>SCRAM-SHA-512</translation>
+    </message>
+    <message>
+        <source>Tuning</source>
+        <translation>Feineinstellungen</translation>
+    </message>
+    <message>
+        <source>Further properties of the Kafka client, such as compression.type. The help lists those that are allowed.</source>
+        <translation>Weitere Eigenschaften des Kafka-Clients, etwa compression.type. Die Hilfe nennt die erlaubten.</translation>
+    </message>
+    <message>
+        <source>Binary</source>
+        <translation>Binär</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topics</translation>
+    </message>
+    <message>
+        <source>The topics to read, separated by commas. They must exist.</source>
+        <translation>Die zu lesenden Topics, durch Kommas getrennt. Sie müssen existieren.</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Listeners of the same group share the records. Each group gets all of them.</source>
+        <translation>Listener derselben Gruppe teilen sich die Datensätze. Jede Gruppe erhält alle.</translation>
+    </message>
+    <message>
+        <source>A new group starts at</source>
+        <translation>Neue Gruppe beginnt bei</translation>
+    </message>
+    <message>
+        <source>A group that has read the topic before continues where it was.</source>
+        <translation>Eine Gruppe, die das Topic schon gelesen hat, fährt an ihrer letzten Stelle fort.</translation>
+    </message>
+    <message>
+        <source>The oldest record</source>
+        <translation>Ältester Datensatz</translation>
+    </message>
+    <message>
+        <source>The next new record</source>
+        <translation>Nächster neuer Datensatz</translation>
+    </message>
+    <message>
+        <source>Wait for delivery</source>
+        <translation>Auf Zustellung warten</translation>
+    </message>
+    <message>
+        <source>Commits a record, and takes the next, only when nothing waits in this channel&apos;s queues. Another engine can then take over in order.</source>
+        <translation>Bestätigt einen Datensatz und nimmt den nächsten erst, wenn in den Warteschlangen dieses Kanals nichts wartet. Eine andere Engine kann dann in der richtigen Reihenfolge übernehmen.</translation>
+    </message>
+    <message>
+        <source>Stores the value of each record as Base64.</source>
+        <translation>Speichert den Wert jedes Datensatzes als Base64.</translation>
+    </message>
+    <message>
+        <source>The topic to write to. It must exist.</source>
+        <translation>Das Topic, in das geschrieben wird. Es muss existieren.</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Records with the same key, such as a patient&apos;s ID, stay in order. Without a key, they are spread over the partitions.</source>
+        <translation>Datensätze mit demselben Schlüssel, etwa einer Patienten-ID, behalten ihre Reihenfolge. Ohne Schlüssel werden sie auf die Partitionen verteilt.</translation>
+    </message>
+    <message>
+        <source>The headers of the record.</source>
+        <translation>Die Header des Datensatzes.</translation>
+    </message>
+    <message>
+        <source>How long to wait until Kafka has the record, in milliseconds.</source>
+        <translation>Wie lange gewartet wird, bis Kafka den Datensatz hat, in Millisekunden.</translation>
+    </message>
+    <message>
+        <source>The value of the record.</source>
+        <translation>Der Wert des Datensatzes.</translation>
+    </message>
+    <message>
+        <source>The template is Base64, and its bytes are sent.</source>
+        <translation>Die Vorlage ist Base64, und ihre Bytes werden gesendet.</translation>
+    </message>
+    <message>
+        <source>A queued message fails after the receiver has refused it this many times, and the queue continues with the next one. Attempts during an outage do not count. 0 means never.</source>
+        <translation>Eine eingereihte Nachricht schlägt fehl, wenn der Empfänger sie so oft abgelehnt hat, und die Warteschlange fährt mit der nächsten fort. Versuche während eines Ausfalls zählen nicht. 0 bedeutet nie.</translation>
+    </message>
+    <message>
+        <source>The retry interval doubles after each attempt, up to this many milliseconds. A receiver&apos;s Retry-After header is followed up to the same limit. 0 turns this off.</source>
+        <translation>Das Wiederholungsintervall verdoppelt sich nach jedem Versuch bis zu so vielen Millisekunden. Der Header Retry-After eines Empfängers wird bis zur selben Grenze beachtet. 0 schaltet das aus.</translation>
+    </message>
+    <message>
+        <source>The maximum number of open connections. At the limit, a new connection replaces an idle one that has never sent a message. If there is none, the new one is closed.</source>
+        <translation>Die Höchstzahl offener Verbindungen. An dieser Grenze ersetzt eine neue Verbindung eine untätige, die noch nie eine Nachricht gesendet hat. Gibt es keine, wird die neue geschlossen.</translation>
+    </message>
+    <message>
+        <source>Not supported. A channel that requires this setting cannot be deployed.</source>
+        <translation>Nicht unterstützt. Ein Kanal, der diese Einstellung braucht, lässt sich nicht bereitstellen.</translation>
+    </message>
+    <message>
+        <source>Row</source>
+        <translation>Zeile</translation>
+    </message>
+    <message>
+        <source>Condition</source>
+        <translation>Bedingung</translation>
+    </message>
+    <message>
+        <source>%1 with TLS</source>
+        <translation>%1 mit TLS</translation>
+    </message>
+    <message>
+        <source>Unknown sender</source>
+        <translation>Unbekannter Absender</translation>
+    </message>
+    <message>
+        <source>Unknown address</source>
+        <translation>Unbekannte Adresse</translation>
+    </message>
+    <message>
+        <source>Port %1</source>
+        <translation>Port %1</translation>
+    </message>
+    <message>
+        <source>Unknown channel</source>
+        <translation>Unbekannter Kanal</translation>
+    </message>
+    <message>
+        <source>chosen by a script</source>
+        <translation>von einem Skript gewählt</translation>
+    </message>
+    <message>
+        <source>chosen by a variable</source>
+        <translation>von einer Variablen gewählt</translation>
+    </message>
+    <message>
+        <source>not in this workspace</source>
+        <translation>nicht in diesem Arbeitsbereich</translation>
+    </message>
+    <message>
+        <source>used by a script</source>
+        <translation>von einem Skript verwendet</translation>
     </message>
 </context>
 <context>
@@ -5163,10 +5387,6 @@
 <context>
     <name>RecordingQuestion</name>
     <message>
-        <source>Reach the site from this isolated workspace?</source>
-        <translation>Aus diesem isolierten Arbeitsbereich auf die echten Systeme zugreifen?</translation>
-    </message>
-    <message>
         <source>For this one run, the queries, requests and file reads of scripts go to the real systems, unless you have redirected them.</source>
         <translation>Für diesen einen Lauf gehen die Abfragen, Anfragen und lesenden Dateizugriffe der Skripte an die echten Systeme, sofern sie nicht umgeleitet sind.</translation>
     </message>
@@ -5175,16 +5395,20 @@
         <translation>Aufzeichnen</translation>
     </message>
     <message>
-        <source>Reach the real systems?</source>
+        <source>These receivers can get the sample&apos;s data, and so can any that scripts call afterwards:</source>
+        <translation>Diese Empfänger können die Daten des Beispiels erhalten, ebenso alle, die Skripte danach aufrufen:</translation>
+    </message>
+    <message>
+        <source>Connect to the real systems from this isolated workspace?</source>
+        <translation>Aus diesem isolierten Arbeitsbereich auf die echten Systeme zugreifen?</translation>
+    </message>
+    <message>
+        <source>Connect to the real systems?</source>
         <translation>Auf die echten Systeme zugreifen?</translation>
     </message>
     <message>
-        <source>For this one run, the queries, requests and file reads of scripts really happen.</source>
-        <translation>Für diesen einen Lauf finden die Abfragen, Anfragen und Lesezugriffe der Skripte wirklich statt.</translation>
-    </message>
-    <message>
-        <source>These receivers can get the sample&apos;s data, and so can any that scripts call afterwards:</source>
-        <translation>Diese Empfänger können die Daten des Beispiels erhalten, ebenso alle, die Skripte danach aufrufen:</translation>
+        <source>For this one run, the queries, requests and file reads of scripts go to the real systems.</source>
+        <translation>Für diesen einen Lauf gehen die Abfragen, Anfragen und Dateilesezugriffe der Skripte an die echten Systeme.</translation>
     </message>
 </context>
 <context>
@@ -5206,10 +5430,6 @@
         <translation>%1 ohne lesbare Rohdaten</translation>
     </message>
     <message>
-        <source>Sends nothing.</source>
-        <translation>Sendet nichts.</translation>
-    </message>
-    <message>
         <source>Left out: %1.</source>
         <translation>Ausgelassen: %1.</translation>
     </message>
@@ -5224,14 +5444,6 @@
     <message>
         <source>%1 copies of selected messages</source>
         <translation>%1 Kopien ausgewählter Nachrichten</translation>
-    </message>
-    <message>
-        <source>Only the source runs, as no destination is to get them.</source>
-        <translation>Nur die Quelle läuft, da kein Ziel sie erhalten soll.</translation>
-    </message>
-    <message>
-        <source>No stored message is in the chosen scope.</source>
-        <translation>Im gewählten Umfang ist keine Nachricht gespeichert.</translation>
     </message>
     <message>
         <source>%1 passed on to another channel, AS4 or the publisher</source>
@@ -5258,28 +5470,12 @@
         <translation>das Ziel ist ein Skript</translation>
     </message>
     <message>
-        <source>the send needs values that were not stored</source>
-        <translation>das Senden braucht Werte, die nicht gespeichert wurden</translation>
-    </message>
-    <message>
         <source>the edited address needs values that were not stored</source>
         <translation>die geänderte Adresse braucht Werte, die nicht gespeichert wurden</translation>
     </message>
     <message>
-        <source>another engine made the content</source>
-        <translation>eine andere Engine hat den Inhalt erzeugt</translation>
-    </message>
-    <message>
         <source>the content is in the queue already</source>
         <translation>der Inhalt ist bereits in der Warteschlange</translation>
-    </message>
-    <message>
-        <source>It is not known whether it was made before an edit.</source>
-        <translation>Ob er vor einer Änderung entstand, ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>It was made while an earlier destination had failed or was queued.</source>
-        <translation>Er entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war.</translation>
     </message>
     <message>
         <source>A later destination that was filtered or not reached will not run.</source>
@@ -5288,18 +5484,6 @@
     <message>
         <source>The postprocessor will not run.</source>
         <translation>Der Postprocessor läuft nicht.</translation>
-    </message>
-    <message>
-        <source>The sender of message %1 has run again, and has routed other messages.</source>
-        <translation>Der Absender von Nachricht %1 lief erneut und hat andere Nachrichten weitergeleitet.</translation>
-    </message>
-    <message>
-        <source>Message %1 came again as %2, which was sent.</source>
-        <translation>Nachricht %1 kam erneut als %2. Diese wurde gesendet.</translation>
-    </message>
-    <message>
-        <source>Message %1 came again as %2, which has not been sent successfully.</source>
-        <translation>Nachricht %1 kam erneut als %2. Diese wurde nicht erfolgreich gesendet.</translation>
     </message>
     <message>
         <source>Message %1 has the copy %2, which was sent.</source>
@@ -5336,10 +5520,6 @@
     <message>
         <source>A lookup table has been edited since.</source>
         <translation>Eine Nachschlagetabelle wurde seitdem bearbeitet.</translation>
-    </message>
-    <message>
-        <source>The last run has made no content, so that of an earlier run is sent.</source>
-        <translation>Der letzte Lauf hat keinen Inhalt erzeugt, daher wird der eines früheren Laufs gesendet.</translation>
     </message>
     <message>
         <source>Another channel runs its scripts on it. Files and global values may now be those of another message.</source>
@@ -5390,10 +5570,6 @@
         <translation>derselbe Inhalt</translation>
     </message>
     <message>
-        <source>unknown, because a script needs more than a preview has</source>
-        <translation>unbekannt, weil ein Skript mehr braucht, als eine Vorschau hat</translation>
-    </message>
-    <message>
         <source>A preview would take too long.</source>
         <translation>Eine Vorschau würde zu lange dauern.</translation>
     </message>
@@ -5418,10 +5594,6 @@
         <translation>Sendet %1, die älteste zuerst.</translation>
     </message>
     <message>
-        <source>The filters of %1 decide again on what they have filtered.</source>
-        <translation>Die Filter von %1 entscheiden erneut über das, was sie gefiltert haben.</translation>
-    </message>
-    <message>
         <source>Skips %1. If a later destination reads a file or a global value from there, it may get that of another message.</source>
         <translation>Überspringt %1. Liest ein späteres Ziel von dort eine Datei oder einen globalen Wert, kann es den einer anderen Nachricht erhalten.</translation>
     </message>
@@ -5440,6 +5612,58 @@
     <message>
         <source>The stored content cannot be sent: %1.</source>
         <translation>Der gespeicherte Inhalt kann nicht gesendet werden: %1.</translation>
+    </message>
+    <message>
+        <source>sending needs values that were not stored</source>
+        <translation>das Senden braucht Werte, die nicht gespeichert wurden</translation>
+    </message>
+    <message>
+        <source>the content was built by another engine</source>
+        <translation>der Inhalt wurde von einer anderen Engine erzeugt</translation>
+    </message>
+    <message>
+        <source>It is not known whether the content was built before an edit.</source>
+        <translation>Ob der Inhalt vor einer Änderung entstand, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>The content was built while an earlier destination had failed or was queued.</source>
+        <translation>Der Inhalt entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war.</translation>
+    </message>
+    <message>
+        <source>The last run built no content, so the content of an earlier run is sent.</source>
+        <translation>Der letzte Lauf hat keinen Inhalt erzeugt, daher wird der eines früheren Laufs gesendet.</translation>
+    </message>
+    <message>
+        <source>The channel that routed message %1 here has run again, and has routed different messages.</source>
+        <translation>Der Kanal, der Nachricht %1 hierher geleitet hat, lief erneut und hat andere Nachrichten weitergeleitet.</translation>
+    </message>
+    <message>
+        <source>Message %1 was received again as message %2, which was sent.</source>
+        <translation>Nachricht %1 kam erneut als Nachricht %2. Diese wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Message %1 was received again as message %2, which has not been sent successfully.</source>
+        <translation>Nachricht %1 kam erneut als Nachricht %2. Diese wurde nicht erfolgreich gesendet.</translation>
+    </message>
+    <message>
+        <source>unknown, because a script makes a call that a preview cannot make</source>
+        <translation>unbekannt, weil ein Skript einen Aufruf macht, der in einer Vorschau nicht möglich ist</translation>
+    </message>
+    <message>
+        <source>Nothing will be sent.</source>
+        <translation>Es wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The filters of %1 run again on the messages that they filtered before.</source>
+        <translation>Die Filter von %1 laufen erneut für die Nachrichten, die sie zuvor gefiltert haben.</translation>
+    </message>
+    <message>
+        <source>Only the source runs, because the messages are not meant for any destination.</source>
+        <translation>Nur die Quelle läuft, da die Nachrichten für kein Ziel bestimmt sind.</translation>
+    </message>
+    <message>
+        <source>None of the chosen messages is stored.</source>
+        <translation>Keine der gewählten Nachrichten ist gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -5502,10 +5726,6 @@
     <message>
         <source>%1 or %2</source>
         <translation>%1 oder %2</translation>
-    </message>
-    <message>
-        <source>Not stored: mode %1 %2. %3 would keep it.</source>
-        <translation>Nicht gespeichert: Der Modus %1 %2. Erst %3 würde es speichern.</translation>
     </message>
     <message>
         <source>Not available because of an earlier error. %1</source>
@@ -5588,16 +5808,20 @@
         <translation>Der Kanal hat keine Ziele.</translation>
     </message>
     <message>
-        <source>Not stored: the channel had another storage mode then. %1 would keep it.</source>
-        <translation>Nicht gespeichert: Der Kanal hatte damals einen anderen Speichermodus. %1 würde es behalten.</translation>
-    </message>
-    <message>
         <source>Not stored. The message is from another revision of the channel, whose storage mode may have been different.</source>
         <translation>Nicht gespeichert. Die Nachricht stammt aus einer anderen Revision des Kanals, deren Speichermodus ein anderer gewesen sein kann.</translation>
     </message>
     <message>
         <source>Not available yet: the message is waiting or being processed.</source>
         <translation>Noch nicht verfügbar: Die Nachricht wartet oder wird gerade verarbeitet.</translation>
+    </message>
+    <message>
+        <source>Not stored: the channel had a different storage mode then. %1 would keep it.</source>
+        <translation>Nicht gespeichert: Der Kanal hatte damals einen anderen Speichermodus. %1 würde es speichern.</translation>
+    </message>
+    <message>
+        <source>Not stored: the storage mode %1 %2. %3 would keep it.</source>
+        <translation>Nicht gespeichert: Der Speichermodus %1 %2. %3 würde es speichern.</translation>
     </message>
 </context>
 <context>
@@ -5710,12 +5934,12 @@
         <translation>Es enthält weder Schritte noch Regeln.</translation>
     </message>
     <message>
-        <source>Transformer steps can&apos;t be added to a filter.</source>
-        <translation>Das sind Schritte eines Transformers; ein Filter nimmt Regeln.</translation>
+        <source>Transformer steps cannot be added to a filter.</source>
+        <translation>Transformer-Schritte lassen sich keinem Filter hinzufügen.</translation>
     </message>
     <message>
-        <source>Filter rules can&apos;t be added to a transformer.</source>
-        <translation>Das sind Regeln eines Filters; ein Transformer nimmt Schritte.</translation>
+        <source>Filter rules cannot be added to a transformer.</source>
+        <translation>Filterregeln lassen sich keinem Transformer hinzufügen.</translation>
     </message>
 </context>
 <context>
@@ -6001,24 +6225,12 @@
         <translation>Das ist kein Variablenname: zulässig sind Buchstaben, Ziffern, _ und $, keine Ziffer am Anfang.</translation>
     </message>
     <message>
-        <source>Exists and Does not exist test the length of a string, so end an expression with .toString().</source>
-        <translation>„Existiert“ und „Existiert nicht“ prüfen die Länge einer Zeichenkette; beenden Sie einen Ausdruck daher mit .toString().</translation>
-    </message>
-    <message>
         <source>Texts such as A01, A04, a ${variable}, or = and a JavaScript expression. Any one must match, or none for a negated condition.</source>
         <translation>Texte wie A01, A04, eine ${variable} oder = und ein JavaScript-Ausdruck. Einer muss passen, bei einer verneinten Bedingung keiner.</translation>
     </message>
     <message>
-        <source>A field such as OBX-8 or OBX-5 where OBX-3.1 is K, or a JavaScript expression. You can drag a field here from the sample.</source>
-        <translation>Ein Feld wie OBX-8 oder OBX-5 where OBX-3.1 is K, oder ein JavaScript-Ausdruck. Sie können ein Feld aus dem Beispiel hierher ziehen.</translation>
-    </message>
-    <message>
         <source>If it repeats</source>
         <translation>Bei Wiederholung</translation>
-    </message>
-    <message>
-        <source>Which of its values must meet the condition. A message without any has one empty value.</source>
-        <translation>Welche der Werte die Bedingung erfüllen müssen. Eine Nachricht ohne Werte hat einen leeren Wert.</translation>
     </message>
     <message>
         <source>Any value</source>
@@ -6033,10 +6245,6 @@
         <translation>Der Wert an dieser Position</translation>
     </message>
     <message>
-        <source>The same item?</source>
-        <translation>Dasselbe Element?</translation>
-    </message>
-    <message>
         <source>An earlier rule, joined by &quot;and&quot;, tests the same repeating item.</source>
         <translation>Eine frühere, mit „und“ verknüpfte Regel prüft dasselbe wiederholte Element.</translation>
     </message>
@@ -6049,8 +6257,24 @@
         <translation>Nein, ein beliebiges</translation>
     </message>
     <message>
-        <source>After &quot;where&quot;, name a field of the same segment or item, as in OBX-5 where OBX-3.1 is K.</source>
-        <translation>Nennen Sie nach „where“ ein Feld desselben Segments oder Elements, wie in OBX-5 where OBX-3.1 is K.</translation>
+        <source>A field such as OBX-8, a whole condition such as PID-8 is empty, or a JavaScript expression. To select segments, add where OBX-3 is K. You can drag a field here from the sample.</source>
+        <translation>Ein Feld wie OBX-8, eine ganze Bedingung wie PID-8 is empty oder ein JavaScript-Ausdruck. Zur Auswahl von Segmenten where OBX-3 is K anfügen. Ein Feld lässt sich aus dem Beispiel hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>Which of the field&apos;s values must meet the condition. A missing field counts as one empty value.</source>
+        <translation>Welche Werte des Felds die Bedingung erfüllen müssen. Ein fehlendes Feld zählt als ein leerer Wert.</translation>
+    </message>
+    <message>
+        <source>Test the same item?</source>
+        <translation>Dasselbe Element prüfen?</translation>
+    </message>
+    <message>
+        <source>Does not exist means that the field is empty. For JavaScript, it tests the length of a string, so end the expression with .toString().</source>
+        <translation>„Existiert nicht“ bedeutet, dass das Feld leer ist. Bei JavaScript wird die Länge einer Zeichenkette geprüft; der Ausdruck endet daher mit .toString().</translation>
+    </message>
+    <message>
+        <source>Every field contains the empty text. To find an empty field, use Does not exist.</source>
+        <translation>Jedes Feld enthält den leeren Text. Ein leeres Feld findet „Existiert nicht“.</translation>
     </message>
 </context>
 <context>
@@ -6095,30 +6319,6 @@
 <context>
     <name>StepText</name>
     <message>
-        <source> or </source>
-        <translation> oder </translation>
-    </message>
-    <message>
-        <source>no field yet</source>
-        <translation>noch kein Feld</translation>
-    </message>
-    <message>
-        <source>%1 exists</source>
-        <translation>%1 existiert</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 existiert nicht</translation>
-    </message>
-    <message>
-        <source>%1 contains %2</source>
-        <translation>%1 enthält %2</translation>
-    </message>
-    <message>
-        <source>%1 does not contain %2</source>
-        <translation>%1 enthält nicht %2</translation>
-    </message>
-    <message>
         <source>no destination</source>
         <translation>kein Ziel</translation>
     </message>
@@ -6162,18 +6362,6 @@
         <translation>Iterator</translation>
     </message>
     <message>
-        <source>the variable %1</source>
-        <translation>die Variable %1</translation>
-    </message>
-    <message>
-        <source>%1 is %2</source>
-        <translation>%1 ist %2</translation>
-    </message>
-    <message>
-        <source>%1 is not %2</source>
-        <translation>%1 ist nicht %2</translation>
-    </message>
-    <message>
         <source>Remove all if %1</source>
         <translation>Alle entfernen, wenn %1</translation>
     </message>
@@ -6196,39 +6384,6 @@
     <message>
         <source>For each %1</source>
         <translation>Für jedes %1</translation>
-    </message>
-    <message>
-        <source>%1: each value needs its own row</source>
-        <translation>%1: Jeder Wert braucht eine eigene Zeile</translation>
-    </message>
-    <message>
-        <source>any %1</source>
-        <translation>mindestens ein %1</translation>
-    </message>
-    <message>
-        <source>every %1</source>
-        <translation>jedes %1</translation>
-    </message>
-    <message>
-        <source>no %1</source>
-        <comment>none of the values of a field</comment>
-        <translation>kein %1</translation>
-    </message>
-    <message>
-        <source>%1, where %2</source>
-        <translation>%1, wobei %2</translation>
-    </message>
-    <message>
-        <source> and </source>
-        <translation> und </translation>
-    </message>
-    <message>
-        <source>%1, unless it repeats</source>
-        <translation>%1, außer bei Wiederholung</translation>
-    </message>
-    <message>
-        <source>%1, or it repeats</source>
-        <translation>%1, oder es wiederholt sich</translation>
     </message>
 </context>
 <context>
@@ -6360,8 +6515,8 @@
         <translation>Einmal mit Zugriff auf %1 ausführen</translation>
     </message>
     <message>
-        <source>Record from the real peers…</source>
-        <translation>Von den echten Gegenstellen aufzeichnen…</translation>
+        <source>Record from the real systems…</source>
+        <translation>Von den echten Systemen aufzeichnen…</translation>
     </message>
 </context>
 <context>
@@ -6490,16 +6645,16 @@
         <translation>unbekannt, weil dieses Ziel ein Skript ist</translation>
     </message>
     <message>
-        <source>left out, because it cannot be told from the connector&apos;s settings</source>
-        <translation>ausgelassen, weil sie sich nicht von den Einstellungen des Konnektors trennen lässt</translation>
-    </message>
-    <message>
         <source>Earlier attempts</source>
         <translation>Frühere Versuche</translation>
     </message>
     <message>
-        <source>Ended failure</source>
-        <translation>Beendete Störung</translation>
+        <source>Earlier failure</source>
+        <translation>Früherer Fehlschlag</translation>
+    </message>
+    <message>
+        <source>left out, because it cannot be separated from the connector&apos;s settings</source>
+        <translation>ausgelassen, weil sie sich nicht von den Einstellungen des Konnektors trennen lässt</translation>
     </message>
 </context>
 <context>
@@ -6512,20 +6667,12 @@
 <context>
     <name>millrace::Application</name>
     <message>
-        <source>The workspace %1 can&apos;t be opened.</source>
-        <translation>Der Arbeitsbereich %1 lässt sich nicht öffnen.</translation>
-    </message>
-    <message>
         <source>Choose another folder…</source>
         <translation>Anderen Ordner wählen…</translation>
     </message>
     <message>
         <source>Open a workspace</source>
         <translation>Arbeitsbereich öffnen</translation>
-    </message>
-    <message>
-        <source>The engine on %1 can&apos;t be reached.</source>
-        <translation>Die Engine auf %1 ist nicht erreichbar.</translation>
     </message>
     <message>
         <source>Attaching was canceled.</source>
@@ -6564,20 +6711,12 @@
         <translation>Sie können den Arbeitsbereich ohne sie öffnen. Dann wird kein Kanal bereitgestellt, sodass Sie sie zuerst aus dem Verlauf oder einem verknüpften Ordner wiederherstellen oder neu eingeben können. Nachrichten bleiben erhalten.</translation>
     </message>
     <message>
-        <source>Set aside and open</source>
-        <translation>Beiseitelegen und öffnen</translation>
-    </message>
-    <message>
         <source>This folder is linked to the isolated workspace %1. Open that instead. To run its channels against the real systems, first delete .millrace-isolated in this folder.</source>
         <translation>Dieser Ordner ist mit dem isolierten Arbeitsbereich %1 verknüpft. Öffnen Sie stattdessen diesen. Um seine Kanäle mit den echten Systemen zu betreiben, löschen Sie zuerst .millrace-isolated in diesem Ordner.</translation>
     </message>
     <message>
         <source>The key of the workspace %1 was not found.</source>
         <translation>Der Schlüssel des Arbeitsbereichs %1 wurde nicht gefunden.</translation>
-    </message>
-    <message>
-        <source>Its channels and settings are encrypted with that key. Where the workspace still opens, choose Export key under Settings &gt; Backup. Millrace keeps a copy of the key that you choose in the desktop&apos;s keyring or, without one, in the workspace folder.</source>
-        <translation>Seine Kanäle und Einstellungen sind mit diesem Schlüssel verschlüsselt. Wo sich der Arbeitsbereich noch öffnen lässt, liefert ihn „Schlüssel exportieren“ unter Einstellungen &gt; Sicherung. Millrace legt eine Kopie des gewählten Schlüssels im Schlüsselbund des Desktops ab oder, wenn es keinen gibt, im Ordner des Arbeitsbereichs.</translation>
     </message>
     <message>
         <source>Choose the key file…</source>
@@ -6608,12 +6747,28 @@
         <translation>Es wurde kein Arbeitsbereich angelegt.</translation>
     </message>
     <message>
-        <source>Another window has left its own edits of a recovered item.</source>
-        <translation>Ein anderes Fenster hat eigene Änderungen an einem wiederhergestellten Element hinterlassen.</translation>
-    </message>
-    <message>
         <source>To get them back, save or discard the recovered edits, and restart Millrace.</source>
         <translation>Um sie zurückzuholen, speichern oder verwerfen Sie die wiederhergestellten Änderungen und starten Sie Millrace neu.</translation>
+    </message>
+    <message>
+        <source>The workspace %1 cannot be opened.</source>
+        <translation>Der Arbeitsbereich %1 lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Open without them</source>
+        <translation>Ohne diese öffnen</translation>
+    </message>
+    <message>
+        <source>Its channels and settings are encrypted with that key. To get it, choose Export key under Settings &gt; Backup on a computer where the workspace still opens. Millrace keeps a copy of the key in the desktop&apos;s keyring or, without one, in the workspace folder.</source>
+        <translation>Seine Kanäle und Einstellungen sind mit diesem Schlüssel verschlüsselt. Auf einem Rechner, auf dem sich der Arbeitsbereich noch öffnen lässt, liefert ihn „Schlüssel exportieren“ unter Einstellungen &gt; Sicherung. Millrace legt eine Kopie des Schlüssels im Schlüsselbund des Desktops ab oder, wenn es keinen gibt, im Ordner des Arbeitsbereichs.</translation>
+    </message>
+    <message>
+        <source>The engine on %1 cannot be reached.</source>
+        <translation>Die Engine auf %1 ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>Another window also had unsaved edits of an item that was just recovered.</source>
+        <translation>Auch ein anderes Fenster hatte ungespeicherte Änderungen an einem soeben wiederhergestellten Element.</translation>
     </message>
 </context>
 <context>
@@ -6635,12 +6790,12 @@
         <translation>mit %1</translation>
     </message>
     <message>
-        <source>%1 has an escape</source>
-        <translation>%1 hat eine Escape-Sequenz</translation>
-    </message>
-    <message>
         <source>another kind of %1</source>
         <translation>andere Art von %1</translation>
+    </message>
+    <message>
+        <source>%1 has an escape sequence</source>
+        <translation>%1 hat eine Escape-Sequenz</translation>
     </message>
 </context>
 <context>
@@ -6662,16 +6817,16 @@
         <translation>%1 von %2 liefen ohne neues Problem</translation>
     </message>
     <message>
-        <source>%1 ended at the source&apos;s filter, a blocked call or the sample&apos;s own error</source>
-        <translation>%1 endeten am Filter der Quelle, an einem blockierten Aufruf oder am Fehler des Beispiels selbst</translation>
-    </message>
-    <message>
         <source>a destination filters the sample, so try its steps with another</source>
         <translation>ein Ziel filtert das Beispiel aus; prüfen Sie seine Schritte mit einem anderen</translation>
     </message>
     <message>
         <source>The result is not as expected</source>
         <translation>Das Ergebnis ist nicht wie erwartet</translation>
+    </message>
+    <message>
+        <source>%1 stopped early: at the source&apos;s filter, at a blocked call or at an error that the sample had before</source>
+        <translation>%1 vorzeitig beendet: am Filter der Quelle, an einem blockierten Aufruf oder an einem Fehler, den das Beispiel schon hatte</translation>
     </message>
 </context>
 <context>
@@ -6697,10 +6852,6 @@
         <translation>Setzen Sie den Cursor auf eine Variable oder Funktion, die dieses Skript deklariert.</translation>
     </message>
     <message>
-        <source>Names can&apos;t be followed in a script that uses &quot;%1&quot;.</source>
-        <translation>In einem Skript mit „%1“ lassen sich Namen nicht verfolgen.</translation>
-    </message>
-    <message>
         <source>In an XML filter, %1 may also be the name of an element.</source>
         <translation>In einem XML-Filter kann %1 auch der Name eines Elements sein.</translation>
     </message>
@@ -6716,12 +6867,23 @@
         <source>This script already uses %1.</source>
         <translation>Dieses Skript verwendet %1 bereits.</translation>
     </message>
+    <message>
+        <source>Variables cannot be renamed safely in a script that uses &quot;%1&quot;.</source>
+        <translation>In einem Skript, das „%1“ verwendet, lassen sich Variablen nicht sicher umbenennen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ActionQuestionDialog</name>
     <message>
         <source>Filter</source>
         <translation>Filter</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AdminTab</name>
+    <message>
+        <source>Open the example</source>
+        <translation>Beispiel öffnen</translation>
     </message>
 </context>
 <context>
@@ -6777,10 +6939,6 @@
         <translation>Handlungsbedarf seit</translation>
     </message>
     <message>
-        <source>And weekends</source>
-        <translation>Und am Wochenende</translation>
-    </message>
-    <message>
         <source> min</source>
         <translation> min</translation>
     </message>
@@ -6813,12 +6971,16 @@
         <translation>Ruhezeit</translation>
     </message>
     <message>
-        <source>In the engine&apos;s time zone. If both times are equal, no hour is quiet.</source>
-        <translation>In der Zeitzone der Engine. Sind beide Zeiten gleich, gibt es keine Ruhezeit.</translation>
+        <source>Also on weekends</source>
+        <translation>Auch am Wochenende</translation>
     </message>
     <message>
-        <source>No limit</source>
-        <translation>Keine Grenze</translation>
+        <source>No limit fires the alert during these hours, which are in the engine&apos;s time zone. Equal times mean no quiet hours.</source>
+        <translation>In diesen Stunden löst keine Grenze den Alarm aus. Es gilt die Zeitzone der Engine. Gleiche Zeiten bedeuten keine Ruhezeit.</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
     </message>
 </context>
 <context>
@@ -7058,14 +7220,6 @@
         <translation>Deaktiviert</translation>
     </message>
     <message>
-        <source>There are no alerts. An alert sends an email, or a message to a channel, when an error occurs or a limit is exceeded.</source>
-        <translation>Es gibt keine Alarme. Ein Alarm sendet eine E-Mail oder eine Nachricht an einen Kanal, wenn ein Fehler auftritt oder eine Grenze überschritten wird.</translation>
-    </message>
-    <message>
-        <source>How often it fired since the engine started, including conditions that lasted until then</source>
-        <translation>Wie oft er seit dem Start der Engine ausgelöst hat, einschließlich der damals noch bestehenden Bedingungen</translation>
-    </message>
-    <message>
         <source>%1 is quiet</source>
         <translation>%1 empfängt nichts</translation>
     </message>
@@ -7077,13 +7231,86 @@
         <source>The alerts were changed elsewhere.</source>
         <translation>Die Alarme wurden an anderer Stelle geändert.</translation>
     </message>
+    <message>
+        <source>No alerts yet</source>
+        <translation>Noch keine Alarme</translation>
+    </message>
+    <message>
+        <source>An alert sends an email, or a message to a channel, when an error occurs or a limit is exceeded.</source>
+        <translation>Ein Alarm sendet eine E-Mail oder eine Nachricht an einen Kanal, wenn ein Fehler auftritt oder eine Grenze überschritten wird.</translation>
+    </message>
+    <message>
+        <source>How often the alert has fired since the engine started, including for conditions that began earlier</source>
+        <translation>Wie oft der Alarm seit dem Start der Engine ausgelöst hat, auch für Bedingungen, die früher begannen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::As4Channels</name>
+    <message>
+        <source>This channel does not exist.</source>
+        <translation>Diesen Kanal gibt es nicht.</translation>
+    </message>
+    <message>
+        <source>This channel&apos;s source does not receive AS4.</source>
+        <translation>Die Quelle dieses Kanals empfängt kein AS4.</translation>
+    </message>
+    <message>
+        <source>Its URL is
+%1</source>
+        <translation>Seine URL ist
+%1</translation>
+    </message>
+    <message>
+        <source>It is not started.</source>
+        <translation>Er ist nicht gestartet.</translation>
+    </message>
+    <message>
+        <source>New listening channel</source>
+        <translation>Neuer empfangender Kanal</translation>
+    </message>
+    <message>
+        <source>The channel receives the partner&apos;s messages, receipts and pull requests. It writes each message to a file.</source>
+        <translation>Der Kanal empfängt die Nachrichten, Quittungen und Pull-Anfragen des Partners. Er schreibt jede Nachricht in eine Datei.</translation>
+    </message>
+    <message>
+        <source>AS4 listener</source>
+        <translation>AS4-Listener</translation>
+    </message>
+    <message>
+        <source>Local address</source>
+        <translation>Lokale Adresse</translation>
+    </message>
+    <message>
+        <source>For a partner on another machine, enter 0.0.0.0.</source>
+        <translation>Für einen Partner auf einem anderen Rechner 0.0.0.0 eingeben.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Write to folder</source>
+        <translation>In Ordner schreiben</translation>
+    </message>
+    <message>
+        <source>New sending channel</source>
+        <translation>Neuer sendender Kanal</translation>
+    </message>
+    <message>
+        <source>The channel sends each file in the folder to the partner of %1, and deletes it from the folder. That includes the files that are already there.</source>
+        <translation>Der Kanal sendet jede Datei im Ordner an den Partner von %1 und löscht sie aus dem Ordner. Das gilt auch für Dateien, die schon dort liegen.</translation>
+    </message>
+    <message>
+        <source>Send %1</source>
+        <translation>%1 senden</translation>
+    </message>
+    <message>
+        <source>Send from folder</source>
+        <translation>Aus Ordner senden</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::As4ConfigurationTab</name>
-    <message>
-        <source>New…</source>
-        <translation>Neu…</translation>
-    </message>
     <message>
         <source>Edit…</source>
         <translation>Bearbeiten…</translation>
@@ -7211,32 +7438,12 @@
         <translation>Die Datei wurde nicht gesendet.</translation>
     </message>
     <message>
-        <source>Send a file</source>
-        <translation>Datei senden</translation>
-    </message>
-    <message>
         <source>The AS4 example is running.</source>
         <translation>Das AS4-Beispiel läuft.</translation>
     </message>
     <message>
         <source>A hospital sends files to an archive.</source>
         <translation>Ein Krankenhaus sendet Dateien an ein Archiv.</translation>
-    </message>
-    <message>
-        <source>Stop the archive</source>
-        <translation>Archiv anhalten</translation>
-    </message>
-    <message>
-        <source>The archive is stopped.</source>
-        <translation>Das Archiv ist angehalten.</translation>
-    </message>
-    <message>
-        <source>Send a file to watch the retries.</source>
-        <translation>Eine Datei senden, um die Wiederholungen zu beobachten.</translation>
-    </message>
-    <message>
-        <source>Start the archive</source>
-        <translation>Archiv starten</translation>
     </message>
 </context>
 <context>
@@ -7253,32 +7460,28 @@
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
+    <message>
+        <source>A value is required.</source>
+        <translation>Ein Wert ist erforderlich.</translation>
+    </message>
+    <message>
+        <source>a name</source>
+        <translation>Name</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::As4Page</name>
     <message>
-        <source>Parts of the AS4 page</source>
-        <translation>Teile der AS4-Seite</translation>
-    </message>
-    <message>
-        <source>AS4 settings…</source>
-        <translation>AS4-Einstellungen…</translation>
-    </message>
-    <message>
-        <source>Transfers</source>
-        <translation>Übertragungen</translation>
-    </message>
-    <message>
-        <source>Conformance policies</source>
-        <translation>Konformitätsrichtlinien</translation>
-    </message>
-    <message>
-        <source>Exchange profiles</source>
-        <translation>Austauschprofile</translation>
-    </message>
-    <message>
         <source>AS4</source>
         <translation>AS4</translation>
+    </message>
+    <message>
+        <source>The test checks the URL, parties and signatures.</source>
+        <translation>Der Test prüft URL, Parteien und Signaturen.</translation>
+    </message>
+    <message>
+        <source>Only a real message checks the service, action and encryption.</source>
+        <translation>Dienst, Aktion und Verschlüsselung prüft nur eine echte Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -7288,16 +7491,24 @@
         <translation>Quellnachricht jeder aufgeteilten Übertragung speichern</translation>
     </message>
     <message>
-        <source>Spool quota (0 for no limit)</source>
-        <translation>Spool-Kontingent (0 für unbegrenzt)</translation>
+        <source>Spool quota</source>
+        <translation>Spool-Kontingent</translation>
     </message>
     <message>
-        <source>Purge interval (min)</source>
-        <translation>Bereinigungsintervall (min)</translation>
+        <source>Purge interval</source>
+        <translation>Bereinigungsintervall</translation>
     </message>
     <message>
-        <source>Keep records and receipts (days)</source>
-        <translation>Einträge und Quittungen aufbewahren (Tage)</translation>
+        <source>Keep records and receipts</source>
+        <translation>Einträge und Quittungen aufbewahren</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>The AS4 settings were saved.</source>
+        <translation>Die AS4-Einstellungen wurden gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -7413,6 +7624,82 @@
     <message>
         <source>Next attempt at %1</source>
         <translation>Nächster Versuch: %1</translation>
+    </message>
+    <message>
+        <source>Neither signed nor encrypted</source>
+        <translation>Weder signiert noch verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Signed</source>
+        <translation>Signiert</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Signed and encrypted</source>
+        <translation>Signiert und verschlüsselt</translation>
+    </message>
+    <message>
+        <source>split above %1</source>
+        <translation>aufgeteilt über %1</translation>
+    </message>
+    <message>
+        <source>without a receipt</source>
+        <translation>ohne Quittung</translation>
+    </message>
+    <message>
+        <source>with a signed receipt</source>
+        <translation>mit signierter Quittung</translation>
+    </message>
+    <message>
+        <source>with a receipt</source>
+        <translation>mit Quittung</translation>
+    </message>
+    <message>
+        <source>The partner has no profile for this exchange. Compare the partner&apos;s URL, the direction and the message partition channel with the partner&apos;s settings.</source>
+        <translation>Der Partner hat kein Profil für diesen Austausch. URL des Partners, Richtung und Message Partition Channel mit den Einstellungen des Partners vergleichen.</translation>
+    </message>
+    <message>
+        <source>The partner has no profile for this message. Compare the party IDs, roles, service, action and direction with the partner&apos;s settings. Both sides must also agree on push or pull.</source>
+        <translation>Der Partner hat kein Profil für diese Nachricht. Partei-IDs, Rollen, Dienst, Aktion und Richtung mit den Einstellungen des Partners vergleichen. Auch bei Push oder Pull müssen beide Seiten übereinstimmen.</translation>
+    </message>
+    <message>
+        <source>Check that the certificate under Partner is the one that the partner signs with.</source>
+        <translation>Prüfen, ob das Zertifikat unter „Partner“ das ist, mit dem der Partner signiert.</translation>
+    </message>
+    <message>
+        <source>The partner does not accept our signature. Export our certificate from the profile, and have the partner import it.</source>
+        <translation>Der Partner akzeptiert unsere Signatur nicht. Unser Zertifikat aus dem Profil exportieren und vom Partner importieren lassen.</translation>
+    </message>
+    <message>
+        <source>The partner has encrypted for another certificate. Export ours from the profile, and have the partner import it.</source>
+        <translation>Der Partner hat für ein anderes Zertifikat verschlüsselt. Unseres aus dem Profil exportieren und vom Partner importieren lassen.</translation>
+    </message>
+    <message>
+        <source>The partner cannot decrypt the message. Check the certificate under Partner.</source>
+        <translation>Der Partner kann die Nachricht nicht entschlüsseln. Das Zertifikat unter „Partner“ prüfen.</translation>
+    </message>
+    <message>
+        <source>Both sides need the same security in their conformance policies.</source>
+        <translation>Beide Seiten brauchen in ihren Konformitätsrichtlinien dieselbe Sicherheit.</translation>
+    </message>
+    <message>
+        <source>Check the scheme, port and path of the partner&apos;s URL, and that the partner&apos;s listener is running.</source>
+        <translation>Schema, Port und Pfad in der URL des Partners prüfen, und ob sein Listener läuft.</translation>
+    </message>
+    <message>
+        <source>If no receipt arrives, check our listening channel and the certificate under Partner. The partner needs that channel&apos;s URL and the same reply pattern.</source>
+        <translation>Kommt keine Quittung an, unseren empfangenden Kanal und das Zertifikat unter „Partner“ prüfen. Der Partner braucht die URL dieses Kanals und dasselbe Antwortmuster.</translation>
+    </message>
+    <message>
+        <source>The message is delivered while the profile&apos;s listening channel is started.</source>
+        <translation>Die Nachricht wird zugestellt, wenn der empfangende Kanal des Profils gestartet ist.</translation>
+    </message>
+    <message>
+        <source>Signed, split and join</source>
+        <translation>Signiert, mit Aufteilung</translation>
     </message>
 </context>
 <context>
@@ -7564,10 +7851,6 @@
         <translation>Anhang speichern unter</translation>
     </message>
     <message>
-        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
-        <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
-    </message>
-    <message>
         <source>Full size</source>
         <translation>Volle Größe</translation>
     </message>
@@ -7594,6 +7877,10 @@
     <message>
         <source>Decoded from Base64</source>
         <translation>Aus Base64 decodiert</translation>
+    </message>
+    <message>
+        <source>This content cannot be masked. Turn off Mask to view it.</source>
+        <translation>Dieser Inhalt lässt sich nicht maskieren. Zum Ansehen die Maskierung ausschalten.</translation>
     </message>
 </context>
 <context>
@@ -7763,10 +8050,6 @@
         <translation>Neu verarbeiten…</translation>
     </message>
     <message>
-        <source>Show the first</source>
-        <translation>Erste anzeigen</translation>
-    </message>
-    <message>
         <source>%1 of %2: %3</source>
         <translation>%1 von %2: %3</translation>
     </message>
@@ -7807,24 +8090,12 @@
         <translation>Mehrere Kanäle</translation>
     </message>
     <message>
-        <source>Holds up 1 channel</source>
-        <translation>Hält 1 Kanal auf</translation>
-    </message>
-    <message>
-        <source>Holds up %1 channels</source>
-        <translation>Hält %1 Kanäle auf</translation>
-    </message>
-    <message>
         <source>Hide them</source>
         <translation>Ausblenden</translation>
     </message>
     <message>
         <source>Show them</source>
         <translation>Anzeigen</translation>
-    </message>
-    <message>
-        <source>Holds up its queues</source>
-        <translation>Hält seine Warteschlangen auf</translation>
     </message>
     <message>
         <source>Job %1</source>
@@ -7845,6 +8116,22 @@
     <message>
         <source>Resume</source>
         <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Show the first message</source>
+        <translation>Erste Nachricht zeigen</translation>
+    </message>
+    <message>
+        <source>Blocks its queues</source>
+        <translation>Blockiert seine Warteschlangen</translation>
+    </message>
+    <message>
+        <source>Blocks 1 channel</source>
+        <translation>Blockiert 1 Kanal</translation>
+    </message>
+    <message>
+        <source>Blocks %1 channels</source>
+        <translation>Blockiert %1 Kanäle</translation>
     </message>
 </context>
 <context>
@@ -7888,10 +8175,6 @@
     <message>
         <source>No entries match the filter.</source>
         <translation>Kein Eintrag passt zum Filter.</translation>
-    </message>
-    <message>
-        <source>Documents that could not be published appear here.</source>
-        <translation>Hier erscheinen Dokumente, die nicht veröffentlicht werden konnten.</translation>
     </message>
     <message>
         <source>Document ID</source>
@@ -7939,11 +8222,11 @@
     </message>
     <message>
         <source>Resubmit all parked documents?</source>
-        <translation>Alle geparkten Dokumente erneut einreichen?</translation>
+        <translation>Alle fehlgeschlagenen Dokumente erneut einreichen?</translation>
     </message>
     <message>
         <source>Resubmit all parked documents of the type %1?</source>
-        <translation>Alle geparkten Dokumente des Typs %1 erneut einreichen?</translation>
+        <translation>Alle fehlgeschlagenen Dokumente des Typs %1 erneut einreichen?</translation>
     </message>
     <message>
         <source>They are sent in their original order, after those that are waiting.</source>
@@ -7952,6 +8235,18 @@
     <message>
         <source>Resubmit documents</source>
         <translation>Dokumente erneut einreichen</translation>
+    </message>
+    <message>
+        <source>Documents that were refused, discarded or could not be published appear here.</source>
+        <translation>Hier erscheinen Dokumente, die abgelehnt oder verworfen wurden oder nicht veröffentlicht werden konnten.</translation>
+    </message>
+    <message>
+        <source>The audit log is empty</source>
+        <translation>Das Audit-Protokoll ist leer</translation>
+    </message>
+    <message>
+        <source>This entry has no copy of the document.</source>
+        <translation>Dieser Eintrag hat keine Kopie des Dokuments.</translation>
     </message>
 </context>
 <context>
@@ -7984,8 +8279,8 @@
         <translation>Empfangene Bytes</translation>
     </message>
     <message>
-        <source>The end, after %1 that were not kept:</source>
-        <translation>Das Ende, nach %1, die nicht aufbewahrt wurden:</translation>
+        <source>%1 were not kept here. The last bytes:</source>
+        <translation>%1 wurden hier nicht aufbewahrt. Die letzten Bytes:</translation>
     </message>
 </context>
 <context>
@@ -8031,10 +8326,6 @@
         <translation>%1 bearbeiten</translation>
     </message>
     <message>
-        <source>New destination</source>
-        <translation>Neues Ziel</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
     </message>
@@ -8053,14 +8344,6 @@
     <message>
         <source>Maximum messages</source>
         <translation>Höchstzahl der Nachrichten</translation>
-    </message>
-    <message>
-        <source>Maximum total bytes</source>
-        <translation>Höchstgröße insgesamt (Bytes)</translation>
-    </message>
-    <message>
-        <source>Maximum bytes per message</source>
-        <translation>Höchstgröße je Nachricht (Bytes)</translation>
     </message>
     <message>
         <source>When a limit is reached</source>
@@ -8087,24 +8370,12 @@
         <translation>Höchstzahl der Producer</translation>
     </message>
     <message>
-        <source>Active consumers of a queue</source>
-        <translation>Aktive Consumer einer Warteschlange</translation>
-    </message>
-    <message>
-        <source>Backup consumers of a queue</source>
-        <translation>Ersatz-Consumer einer Warteschlange</translation>
-    </message>
-    <message>
         <source>Unacknowledged messages per consumer</source>
         <translation>Unquittierte Nachrichten je Consumer</translation>
     </message>
     <message>
         <source>Maximum redeliveries</source>
         <translation>Höchstzahl erneuter Zustellungen</translation>
-    </message>
-    <message>
-        <source>Redelivery delay (ms)</source>
-        <translation>Pause vor erneuter Zustellung (ms)</translation>
     </message>
     <message>
         <source>Use the dead message queue</source>
@@ -8135,10 +8406,6 @@
         <translation>Priorität</translation>
     </message>
     <message>
-        <source>Time to live (ms, 0 for no limit)</source>
-        <translation>Lebensdauer (ms, 0 für unbegrenzt)</translation>
-    </message>
-    <message>
         <source>Persistent</source>
         <translation>Persistent</translation>
     </message>
@@ -8151,84 +8418,12 @@
         <translation>Senden</translation>
     </message>
     <message>
-        <source>Broker settings</source>
-        <translation>Broker-Einstellungen</translation>
-    </message>
-    <message>
-        <source>Local address</source>
-        <translation>Lokale Adresse</translation>
-    </message>
-    <message>
-        <source>Any address other than loopback requires a certificate and users.</source>
-        <translation>Jede Adresse außer Loopback erfordert ein Zertifikat und Benutzer.</translation>
-    </message>
-    <message>
-        <source>Port</source>
-        <translation>Port</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>Zertifikat</translation>
-    </message>
-    <message>
-        <source>An alias, to require TLS</source>
-        <translation>Ein Alias, um TLS zu verlangen</translation>
-    </message>
-    <message>
-        <source>Maximum bytes in memory</source>
-        <translation>Höchstgröße im Arbeitsspeicher (Bytes)</translation>
-    </message>
-    <message>
-        <source>Messages per transaction</source>
-        <translation>Nachrichten je Transaktion</translation>
-    </message>
-    <message>
-        <source>Acknowledgements per transaction</source>
-        <translation>Quittungen je Transaktion</translation>
-    </message>
-    <message>
-        <source>Discard the bodies of dead messages</source>
-        <translation>Inhalt unzustellbarer Nachrichten verwerfen</translation>
-    </message>
-    <message>
-        <source>Log dead messages</source>
-        <translation>Unzustellbare Nachrichten protokollieren</translation>
-    </message>
-    <message>
-        <source>Broker users</source>
-        <translation>Broker-Benutzer</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>Keine</translation>
     </message>
     <message>
-        <source>Users</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Add a user or change a password</source>
-        <translation>Benutzer hinzufügen oder Passwort ändern</translation>
-    </message>
-    <message>
-        <source>Remove a user</source>
-        <translation>Benutzer entfernen</translation>
-    </message>
-    <message>
         <source>Password</source>
         <translation>Passwort</translation>
-    </message>
-    <message>
-        <source>Not needed to remove a user</source>
-        <translation>Zum Entfernen nicht nötig</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Anwenden</translation>
     </message>
     <message>
         <source>New document type</source>
@@ -8241,10 +8436,6 @@
     <message>
         <source>Storage type</source>
         <translation>Speicherart</translation>
-    </message>
-    <message>
-        <source>Time to live (s, 0 for no limit)</source>
-        <translation>Lebensdauer (s, 0 für unbegrenzt)</translation>
     </message>
     <message>
         <source>Connection</source>
@@ -8287,10 +8478,6 @@
         <translation>Batchgröße</translation>
     </message>
     <message>
-        <source>Create a document type first.</source>
-        <translation>Zuerst einen Dokumenttyp anlegen.</translation>
-    </message>
-    <message>
         <source>Publish a document</source>
         <translation>Dokument veröffentlichen</translation>
     </message>
@@ -8326,49 +8513,116 @@
         <source>An XSD is loaded with the files that it includes.</source>
         <translation>Ein XSD wird mit den Dateien geladen, die es einbindet.</translation>
     </message>
+    <message>
+        <source>The broker has discarded document %1.</source>
+        <translation>Der Broker hat Dokument %1 verworfen.</translation>
+    </message>
+    <message>
+        <source>The topic %1 has no subscriber.</source>
+        <translation>Das Topic %1 hat keinen Abonnenten.</translation>
+    </message>
+    <message>
+        <source>0 allows none. Leave the field empty for no limit.</source>
+        <translation>0 erlaubt keine. Ein leeres Feld bedeutet keine Grenze.</translation>
+    </message>
+    <message>
+        <source>New queue or topic</source>
+        <translation>Neue Warteschlange oder neues Topic</translation>
+    </message>
+    <message>
+        <source>Maximum total size</source>
+        <translation>Höchstgröße insgesamt</translation>
+    </message>
+    <message>
+        <source>Maximum size of a message</source>
+        <translation>Höchstgröße je Nachricht</translation>
+    </message>
+    <message>
+        <source>Active consumers</source>
+        <translation>Aktive Consumer</translation>
+    </message>
+    <message>
+        <source>Backup consumers</source>
+        <translation>Ersatz-Consumer</translation>
+    </message>
+    <message>
+        <source>Redelivery delay</source>
+        <translation>Pause vor erneuter Zustellung</translation>
+    </message>
+    <message>
+        <source>Time to live</source>
+        <translation>Lebensdauer</translation>
+    </message>
+    <message>
+        <source>While the broker is unavailable, documents wait on disk.</source>
+        <translation>Solange der Broker nicht erreichbar ist, warten Dokumente auf der Festplatte.</translation>
+    </message>
+    <message>
+        <source>While the broker is unavailable, documents are discarded.</source>
+        <translation>Solange der Broker nicht erreichbar ist, werden Dokumente verworfen.</translation>
+    </message>
+    <message>
+        <source>Each document needs a type.</source>
+        <translation>Jedes Dokument braucht einen Typ.</translation>
+    </message>
+    <message>
+        <source>New document type…</source>
+        <translation>Neuer Dokumenttyp…</translation>
+    </message>
+    <message>
+        <source>No subscriber gets this document. It waits in the queue %1 until a client reads that queue.</source>
+        <translation>Kein Abonnent erhält dieses Dokument. Es wartet in der Warteschlange %1, bis ein Client sie liest.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerNameLine</name>
+    <message>
+        <source>Use another broker</source>
+        <translation>Anderen Broker verwenden</translation>
+    </message>
+    <message>
+        <source>Use the topic %1</source>
+        <translation>Topic %1 verwenden</translation>
+    </message>
+    <message>
+        <source>Use the queue %1</source>
+        <translation>Warteschlange %1 verwenden</translation>
+    </message>
+    <message>
+        <source>On the embedded broker.</source>
+        <translation>Im eingebetteten Broker.</translation>
+    </message>
+    <message>
+        <source>Documents of the type %1 go to the topic %2 on the embedded broker.</source>
+        <translation>Dokumente des Typs %1 gehen an das Topic %2 im eingebetteten Broker.</translation>
+    </message>
+    <message>
+        <source>On the embedded broker. This workspace has no document type %1.</source>
+        <translation>Im eingebetteten Broker. Dieser Arbeitsbereich hat keinen Dokumenttyp %1.</translation>
+    </message>
+    <message>
+        <source>The embedded broker has the topic %1.</source>
+        <translation>Der eingebettete Broker hat das Topic %1.</translation>
+    </message>
+    <message>
+        <source>The embedded broker has the queue %1.</source>
+        <translation>Der eingebettete Broker hat die Warteschlange %1.</translation>
+    </message>
+    <message>
+        <source>On the embedded broker, which starts when a channel uses it.</source>
+        <translation>Im eingebetteten Broker, der startet, wenn ein Kanal ihn verwendet.</translation>
+    </message>
+    <message>
+        <source>The embedded broker has no such topic yet. It creates it on first use.</source>
+        <translation>Der eingebettete Broker hat dieses Topic noch nicht. Er legt es bei der ersten Verwendung an.</translation>
+    </message>
+    <message>
+        <source>The embedded broker has no such queue yet. It creates it on first use.</source>
+        <translation>Der eingebettete Broker hat diese Warteschlange noch nicht. Er legt sie bei der ersten Verwendung an.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::BrokerPage</name>
-    <message>
-        <source>Destinations</source>
-        <translation>Ziele</translation>
-    </message>
-    <message>
-        <source>Dead messages</source>
-        <translation>Unzustellbar</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Clients</translation>
-    </message>
-    <message>
-        <source>Deliveries</source>
-        <translation>Zustellungen</translation>
-    </message>
-    <message>
-        <source>Document types</source>
-        <translation>Dokumenttypen</translation>
-    </message>
-    <message>
-        <source>Outbound store</source>
-        <translation>Ausgangsspeicher</translation>
-    </message>
-    <message>
-        <source>Audit log</source>
-        <translation>Audit-Protokoll</translation>
-    </message>
-    <message>
-        <source>Parts of the Broker page</source>
-        <translation>Bereiche der Seite „Broker“</translation>
-    </message>
-    <message>
-        <source>Broker users…</source>
-        <translation>Broker-Benutzer…</translation>
-    </message>
-    <message>
-        <source>Broker settings…</source>
-        <translation>Broker-Einstellungen…</translation>
-    </message>
     <message>
         <source>Put online</source>
         <translation>Online schalten</translation>
@@ -8403,11 +8657,90 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::BrokerTab</name>
+    <name>millrace::ui::BrokerSettingsTab</name>
     <message>
-        <source>The broker is stopped. It starts when a channel uses it or you put it online.</source>
-        <translation>Der Broker ist angehalten. Er startet, wenn ein Kanal ihn verwendet oder er online geschaltet wird.</translation>
+        <source>Broker settings</source>
+        <translation>Broker-Einstellungen</translation>
     </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Local address</source>
+        <translation>Lokale Adresse</translation>
+    </message>
+    <message>
+        <source>Any address other than loopback requires a certificate and users.</source>
+        <translation>Jede Adresse außer Loopback erfordert ein Zertifikat und Benutzer.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keines</translation>
+    </message>
+    <message>
+        <source>With a certificate, clients must use TLS.</source>
+        <translation>Mit einem Zertifikat müssen Clients TLS verwenden.</translation>
+    </message>
+    <message>
+        <source>Limits of the whole broker</source>
+        <translation>Grenzen des ganzen Brokers</translation>
+    </message>
+    <message>
+        <source>Maximum messages</source>
+        <translation>Höchstzahl der Nachrichten</translation>
+    </message>
+    <message>
+        <source>Maximum total size</source>
+        <translation>Höchstgröße insgesamt</translation>
+    </message>
+    <message>
+        <source>Maximum size of a message</source>
+        <translation>Höchstgröße je Nachricht</translation>
+    </message>
+    <message>
+        <source>Maximum size in memory</source>
+        <translation>Höchstgröße im Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Messages per transaction</source>
+        <translation>Nachrichten je Transaktion</translation>
+    </message>
+    <message>
+        <source>Acknowledgements per transaction</source>
+        <translation>Quittungen je Transaktion</translation>
+    </message>
+    <message>
+        <source>Dead messages</source>
+        <translation>Unzustellbare Nachrichten</translation>
+    </message>
+    <message>
+        <source>Discard their bodies</source>
+        <translation>Ihren Inhalt verwerfen</translation>
+    </message>
+    <message>
+        <source>Write them to the log</source>
+        <translation>Ins Log schreiben</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>The broker settings were saved.</source>
+        <translation>Die Broker-Einstellungen wurden gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerTab</name>
     <message>
         <source>Move messages to the dead message queue</source>
         <translation>Nachrichten in die Dead Message Queue</translation>
@@ -8423,6 +8756,81 @@
     <message>
         <source>Messages removed: %1</source>
         <translation>Entfernte Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>It starts when a channel uses it or you put it online.</source>
+        <translation>Er startet, wenn ein Kanal ihn verwendet oder er online geschaltet wird.</translation>
+    </message>
+    <message>
+        <source>The broker is stopped</source>
+        <translation>Der Broker ist angehalten</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::BrokerUsersTab</name>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Add user…</source>
+        <translation>Benutzer hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Change password…</source>
+        <translation>Passwort ändern…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>No users yet</source>
+        <translation>Noch keine Benutzer</translation>
+    </message>
+    <message>
+        <source>Until you add a user, any program on this machine can read and send messages. The channels of this workspace need no login.</source>
+        <translation>Solange es keinen Benutzer gibt, kann jedes Programm auf diesem Rechner Nachrichten lesen und senden. Die Kanäle dieses Arbeitsbereichs brauchen keine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>New user</source>
+        <translation>Neuer Benutzer</translation>
+    </message>
+    <message>
+        <source>Password of %1</source>
+        <translation>Passwort von %1</translation>
+    </message>
+    <message>
+        <source>The name is already in use.</source>
+        <translation>Der Name ist bereits vergeben.</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>%1 entfernen?</translation>
+    </message>
+    <message>
+        <source>This user can no longer log in.</source>
+        <translation>Dieser Benutzer kann sich dann nicht mehr anmelden.</translation>
+    </message>
+    <message>
+        <source>Without users, any program on this machine can connect.</source>
+        <translation>Ohne Benutzer kann sich jedes Programm auf diesem Rechner verbinden.</translation>
+    </message>
+    <message>
+        <source>The user was not removed.</source>
+        <translation>Der Benutzer wurde nicht entfernt.</translation>
     </message>
 </context>
 <context>
@@ -8451,14 +8859,6 @@
         <translation>Inhalt bereinigen nach (Tagen)</translation>
     </message>
     <message>
-        <source>A new mode applies from the next deployment. Pruned messages can&apos;t be restored.</source>
-        <translation>Ein neuer Modus gilt ab der nächsten Bereitstellung. Bereinigte Nachrichten lassen sich nicht wiederherstellen.</translation>
-    </message>
-    <message>
-        <source>It has unsaved changes.</source>
-        <translation>Er hat ungespeicherte Änderungen.</translation>
-    </message>
-    <message>
         <source>It has a queue that this mode does not allow.</source>
         <translation>Er hat eine Warteschlange, die dieser Modus nicht erlaubt.</translation>
     </message>
@@ -8468,6 +8868,14 @@
             <numerusform>%n Kanal wurde nicht geändert.</numerusform>
             <numerusform>%n Kanäle wurden nicht geändert.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>A new mode applies from the next deployment. Pruned messages cannot be restored.</source>
+        <translation>Ein neuer Modus gilt ab der nächsten Bereitstellung. Bereinigte Nachrichten lassen sich nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>It has unsaved edits.</source>
+        <translation>Er hat ungespeicherte Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -8631,10 +9039,6 @@
         <translation>Nein</translation>
     </message>
     <message>
-        <source>Import or create a certificate, then enter its alias in the TLS settings of a connector.</source>
-        <translation>Importieren oder erstellen Sie ein Zertifikat und tragen Sie seinen Alias in den TLS-Einstellungen eines Konnektors ein.</translation>
-    </message>
-    <message>
         <source>Issued by: %1</source>
         <translation>Ausgestellt von: %1</translation>
     </message>
@@ -8647,12 +9051,28 @@
         <translation>Beschädigt</translation>
     </message>
     <message>
-        <source>The stored entry can&apos;t be read. Import it again, or remove it.</source>
-        <translation>Der gespeicherte Eintrag ist nicht lesbar. Importieren Sie ihn erneut oder entfernen Sie ihn.</translation>
-    </message>
-    <message>
         <source>A private key without a certificate. It can sign OAuth assertions, and Export writes its public key.</source>
         <translation>Ein privater Schlüssel ohne Zertifikat. Er kann OAuth-Assertions signieren. Der Export schreibt seinen öffentlichen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>No certificates yet</source>
+        <translation>Noch keine Zertifikate</translation>
+    </message>
+    <message>
+        <source>Connectors use certificates for TLS, and AS4 for signing and encryption. Import yours, or create one for development.</source>
+        <translation>Konnektoren verwenden Zertifikate für TLS, AS4 zum Signieren und Verschlüsseln. Eigene importieren oder eines für die Entwicklung erstellen.</translation>
+    </message>
+    <message>
+        <source>Import a certificate…</source>
+        <translation>Zertifikat importieren…</translation>
+    </message>
+    <message>
+        <source>The stored entry cannot be read. Import it again, or remove it.</source>
+        <translation>Der gespeicherte Eintrag ist nicht lesbar. Importieren Sie ihn erneut oder entfernen Sie ihn.</translation>
     </message>
 </context>
 <context>
@@ -8694,8 +9114,8 @@
         <translation>Zwischen %1 und %2 hat sich kein Feld geändert.</translation>
     </message>
     <message>
-        <source>Too much differs to pair everything by content, so more changes may be listed than were made.</source>
-        <translation>Zu viel weicht ab, um alles nach Inhalt zuzuordnen. Die Liste kann daher mehr Änderungen enthalten, als es gab.</translation>
+        <source>The messages differ too much for an exact comparison, so more changes may be listed than were made.</source>
+        <translation>Die Nachrichten weichen für einen genauen Vergleich zu stark ab. Die Liste kann daher mehr Änderungen enthalten, als es gab.</translation>
     </message>
 </context>
 <context>
@@ -8980,10 +9400,6 @@
         <translation>Nur ein Ziel mit Warteschlange lässt sich anhalten</translation>
     </message>
     <message>
-        <source>Needs attention, on the Channels page, has all errors.</source>
-        <translation>Alle Fehler stehen oben auf der Seite Kanäle.</translation>
-    </message>
-    <message>
         <source>%1 could not be deployed and started.</source>
         <translation>%1 konnte nicht bereitgestellt und gestartet werden.</translation>
     </message>
@@ -8998,6 +9414,10 @@
     <message>
         <source>The job was not canceled.</source>
         <translation>Der Auftrag wurde nicht abgebrochen.</translation>
+    </message>
+    <message>
+        <source>All errors are listed under Needs attention on the Channels page.</source>
+        <translation>Alle Fehler stehen auf der Seite Kanäle unter „Handlungsbedarf“.</translation>
     </message>
 </context>
 <context>
@@ -9043,10 +9463,6 @@
         <translation>Die Datei des Kanals in diesem Arbeitsbereich wird gelöscht.</translation>
     </message>
     <message>
-        <source>The channel and its messages (%1 received) will be deleted; this can&apos;t be undone.</source>
-        <translation>Die Datei des Kanals in diesem Arbeitsbereich und seine Nachrichten (%1 empfangen) werden gelöscht; das lässt sich nicht rückgängig machen.</translation>
-    </message>
-    <message>
         <source>Export first</source>
         <translation>Vorher exportieren</translation>
     </message>
@@ -9064,10 +9480,6 @@
     <message>
         <source>Remove all messages of %1?</source>
         <translation>Alle Nachrichten von %1 entfernen?</translation>
-    </message>
-    <message>
-        <source>%1 received so far. Queued messages are also removed, and a running channel is restarted. This can&apos;t be undone.</source>
-        <translation>Bisher %1 empfangen; auch wartende werden entfernt. Ein laufender Kanal wird angehalten und wieder gestartet. Das lässt sich nicht rückgängig machen.</translation>
     </message>
     <message>
         <source>Remove messages</source>
@@ -9162,19 +9574,27 @@
         <translation>Kanal aktivieren</translation>
     </message>
     <message>
-        <source>Take the broker offline and click Publish 20 to watch the outbound store fill.</source>
-        <translation>Nehmen Sie den Broker offline und klicken Sie auf „20 veröffentlichen“, damit sich der Ausgangsspeicher füllt.</translation>
-    </message>
-    <message>
         <source>Its unsaved edits are discarded.</source>
         <translation>Seine ungespeicherten Änderungen werden verworfen.</translation>
+    </message>
+    <message>
+        <source>Take the broker offline and publish 20 documents to watch the outbound store fill.</source>
+        <translation>Den Broker offline nehmen und 20 Dokumente veröffentlichen, um zu sehen, wie sich der Ausgangsspeicher füllt.</translation>
+    </message>
+    <message>
+        <source>The channel and its messages (%1 received) will be deleted; this cannot be undone.</source>
+        <translation>Der Kanal und seine Nachrichten (%1 empfangen) werden gelöscht; das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>%1 received so far. Queued messages are also removed, and a running channel is restarted. This cannot be undone.</source>
+        <translation>Bisher %1 empfangen. Auch eingereihte Nachrichten werden entfernt, und ein laufender Kanal wird neu gestartet. Das lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
     <message>
         <source>Recover unsaved edits</source>
-        <translation>Nicht gespeicherte Änderungen wiederherstellen</translation>
+        <translation>Ungespeicherte Änderungen wiederherstellen</translation>
     </message>
     <message>
         <source>It conflicts with someone else&apos;s change.</source>
@@ -9184,8 +9604,8 @@
 <context>
     <name>millrace::ui::ChannelDocuments</name>
     <message>
-        <source>Unsaved edits can&apos;t be backed up in %1: %2.</source>
-        <translation>Nicht gespeicherte Änderungen lassen sich in %1 nicht sichern: %2.</translation>
+        <source>Unsaved edits cannot be backed up in %1: %2.</source>
+        <translation>Ungespeicherte Änderungen lassen sich in %1 nicht sichern: %2.</translation>
     </message>
 </context>
 <context>
@@ -9238,10 +9658,6 @@
         <translation>Zu einem anderen Kanal wechseln</translation>
     </message>
     <message>
-        <source>Start, stop and other commands</source>
-        <translation>Starten, Anhalten und weitere Befehle</translation>
-    </message>
-    <message>
         <source>Edited since deployment</source>
         <translation>Seit der Bereitstellung geändert</translation>
     </message>
@@ -9269,6 +9685,10 @@
     <message>
         <source>The channel was changed elsewhere.</source>
         <translation>Der Kanal wurde anderswo geändert.</translation>
+    </message>
+    <message>
+        <source>Start, stop or deploy the channel</source>
+        <translation>Den Kanal starten, anhalten oder bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -9322,10 +9742,6 @@
     <message>
         <source>The channel could not be saved.</source>
         <translation>Der Kanal ließ sich nicht speichern.</translation>
-    </message>
-    <message>
-        <source>The script can&apos;t be saved.</source>
-        <translation>Das Skript lässt sich nicht übernehmen.</translation>
     </message>
     <message>
         <source>Import connector…</source>
@@ -9395,6 +9811,10 @@
         <source>Pasted.</source>
         <translation>Eingefügt.</translation>
     </message>
+    <message>
+        <source>The script cannot be saved.</source>
+        <translation>Das Skript lässt sich nicht speichern.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelScriptsView</name>
@@ -9403,16 +9823,8 @@
         <translation>Preprocessor</translation>
     </message>
     <message>
-        <source>Runs on each raw message. The return value replaces the message.</source>
-        <translation>Läuft für jede Nachricht, wie sie kam; stattdessen geht weiter, was es zurückgibt.</translation>
-    </message>
-    <message>
         <source>Postprocessor</source>
         <translation>Postprocessor</translation>
-    </message>
-    <message>
-        <source>Runs after all destinations. The return value can be used as the response.</source>
-        <translation>Läuft, wenn alle Ziele fertig sind; was es zurückgibt, kann die Antwort sein.</translation>
     </message>
     <message>
         <source>Deploy</source>
@@ -9433,6 +9845,14 @@
     <message>
         <source>Edit %1 script</source>
         <translation>Skript „%1“ bearbeiten</translation>
+    </message>
+    <message>
+        <source>Runs first. Its return value replaces the raw message.</source>
+        <translation>Läuft zuerst. Sein Rückgabewert ersetzt die Rohdaten.</translation>
+    </message>
+    <message>
+        <source>Runs last. Its return value can be the response.</source>
+        <translation>Läuft zuletzt. Sein Rückgabewert kann die Antwort sein.</translation>
     </message>
 </context>
 <context>
@@ -9480,8 +9900,12 @@
         <translation>Zurücksetzen</translation>
     </message>
     <message>
-        <source>Reset these totals of %1 to zero. Messages are not removed. Channels shows the totals for the period Since cleared; its other periods do not change.</source>
-        <translation>Diese Summen von %1 auf null setzen. Nachrichten werden nicht entfernt. Die Seite Kanäle zeigt die Summen im Zeitraum „Seit dem Zurücksetzen“; die anderen Zeiträume ändern sich nicht.</translation>
+        <source>Reset these totals of %1 to zero? Messages are kept.
+
+On the page Channels, this changes only the period “Since cleared”.</source>
+        <translation>Diese Summen von %1 auf null setzen? Die Nachrichten bleiben erhalten.
+
+Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.</translation>
     </message>
 </context>
 <context>
@@ -9523,10 +9947,6 @@
         <translation>Consumer</translation>
     </message>
     <message>
-        <source>Destination</source>
-        <translation>Ziel</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Zustand</translation>
     </message>
@@ -9563,14 +9983,6 @@
         <translation>Quittungen</translation>
     </message>
     <message>
-        <source>There are no consumers.</source>
-        <translation>Es gibt keine Consumer.</translation>
-    </message>
-    <message>
-        <source>No transactions are open.</source>
-        <translation>Keine Transaktion ist offen.</translation>
-    </message>
-    <message>
         <source>Close connection</source>
         <translation>Verbindung schließen</translation>
     </message>
@@ -9589,10 +10001,6 @@
     <message>
         <source>Standby</source>
         <translation>Ersatz</translation>
-    </message>
-    <message>
-        <source>No clients are connected.</source>
-        <translation>Kein Client ist verbunden.</translation>
     </message>
     <message>
         <source>Close connection %1?</source>
@@ -9617,6 +10025,18 @@
     <message>
         <source>The transaction was not rolled back.</source>
         <translation>Die Transaktion wurde nicht zurückgerollt.</translation>
+    </message>
+    <message>
+        <source>Queue or topic</source>
+        <translation>Warteschlange/Topic</translation>
+    </message>
+    <message>
+        <source>No clients are connected</source>
+        <translation>Kein Client ist verbunden</translation>
+    </message>
+    <message>
+        <source>Channels and other programs appear here while they are connected to the broker.</source>
+        <translation>Kanäle und andere Programme erscheinen hier, solange sie mit dem Broker verbunden sind.</translation>
     </message>
 </context>
 <context>
@@ -9843,10 +10263,6 @@
         <translation>Der Code „%1“ steht zweimal in der Tabelle.</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read: %2</source>
-        <translation>%1 lässt sich nicht lesen: %2</translation>
-    </message>
-    <message>
         <source>%1 is not in UTF-8.</source>
         <translation>%1 ist nicht in UTF-8.</translation>
     </message>
@@ -9869,6 +10285,10 @@
     <message>
         <source>No row contains &quot;%1&quot;.</source>
         <translation>Keine Zeile enthält „%1“.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>%1 lässt sich nicht lesen: %2</translation>
     </message>
 </context>
 <context>
@@ -10045,20 +10465,12 @@
         <translation>Bibliotheken und Codevorlagen</translation>
     </message>
     <message>
-        <source>There are no code templates. Use them to share functions between channels.</source>
-        <translation>Es gibt keine Codevorlagen. Funktionen, die hier stehen, können die Skripte aller Kanäle aufrufen.</translation>
-    </message>
-    <message>
         <source>The code templates were changed elsewhere.</source>
         <translation>Die Codevorlagen wurden anderswo geändert.</translation>
     </message>
     <message>
         <source>Line %1, column %2</source>
         <translation>Zeile %1, Spalte %2</translation>
-    </message>
-    <message>
-        <source>There are unsaved changes.</source>
-        <translation>Es gibt nicht gespeicherte Änderungen.</translation>
     </message>
     <message>
         <source>Save and import</source>
@@ -10127,6 +10539,18 @@
     <message>
         <source>Changes apply when a channel is next deployed.</source>
         <translation>Änderungen gelten ab der nächsten Bereitstellung eines Kanals.</translation>
+    </message>
+    <message>
+        <source>No code templates yet</source>
+        <translation>Noch keine Codevorlagen</translation>
+    </message>
+    <message>
+        <source>Code templates are functions that several channels share. They are kept in libraries.</source>
+        <translation>Codevorlagen sind Funktionen, die sich mehrere Kanäle teilen. Sie liegen in Bibliotheken.</translation>
+    </message>
+    <message>
+        <source>There are unsaved edits.</source>
+        <translation>Es gibt ungespeicherte Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -10224,8 +10648,8 @@
         <translation>Auf dieser Stufe unterscheidet sich kein Feld.</translation>
     </message>
     <message>
-        <source>Only messages that both have this stage can be compared.</source>
-        <translation>Diese Stufe lässt sich nur vergleichen, wenn beide Nachrichten sie haben.</translation>
+        <source>This stage cannot be compared, because one of the messages does not have it.</source>
+        <translation>Diese Stufe lässt sich nicht vergleichen, weil sie einer der Nachrichten fehlt.</translation>
     </message>
 </context>
 <context>
@@ -10304,10 +10728,6 @@
         <translation>Die Skripte aller Kanäle lesen diese mit $cfg(&apos;key&apos;).</translation>
     </message>
     <message>
-        <source>There are no values. Use this map for settings that vary by environment, such as hosts and folders.</source>
-        <translation>Es gibt keine Werte: Hierher gehört, was von Rechner zu Rechner verschieden ist, etwa Hosts und Ordner.</translation>
-    </message>
-    <message>
         <source>The configuration map was not saved.</source>
         <translation>Die Konfigurations-Map wurde nicht gespeichert.</translation>
     </message>
@@ -10340,10 +10760,6 @@
         <translation>Die Konfigurations-Map wurde nicht exportiert.</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read: %2</source>
-        <translation>%1 lässt sich nicht lesen: %2</translation>
-    </message>
-    <message>
         <source>Import values</source>
         <translation>Werte importieren</translation>
     </message>
@@ -10362,6 +10778,18 @@
     <message>
         <source>Discard…</source>
         <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>No values yet</source>
+        <translation>Noch keine Werte</translation>
+    </message>
+    <message>
+        <source>Use the configuration map for settings that vary by environment, such as hosts and folders.</source>
+        <translation>In die Konfigurations-Map gehören Einstellungen, die von der Umgebung abhängen, etwa Hosts und Ordner.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <translation>%1 lässt sich nicht lesen: %2</translation>
     </message>
 </context>
 <context>
@@ -10383,7 +10811,7 @@
         <translation>Überschreiben</translation>
     </message>
     <message>
-        <source>Your edits of %1 conflict with that. Reload discards your edits, and Overwrite saves them.</source>
+        <source>Your edits of %1 conflict with that change. Reload discards your edits, and Overwrite saves them.</source>
         <translation>Die eigenen Änderungen an %1 stehen damit im Konflikt. „Neu laden“ verwirft sie, „Überschreiben“ speichert sie.</translation>
     </message>
 </context>
@@ -10414,16 +10842,20 @@
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>No connection events since startup.</source>
-        <translation>Seit dem Start ist keine Verbindung entstanden oder geendet.</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>Quelle</translation>
     </message>
     <message>
         <source>Bytes</source>
         <translation>Bytes</translation>
+    </message>
+    <message>
+        <source>No connections yet</source>
+        <translation>Noch keine Verbindungen</translation>
+    </message>
+    <message>
+        <source>Each time a connector connects, receives, sends or disconnects, it is listed here.</source>
+        <translation>Hier erscheint, wann ein Konnektor sich verbindet, empfängt, sendet oder die Verbindung trennt.</translation>
     </message>
 </context>
 <context>
@@ -10444,10 +10876,6 @@
         <translation>Konnektortyp</translation>
     </message>
     <message>
-        <source>The connector type %1 is not supported, so the channel can&apos;t be deployed. Its settings are preserved unless you choose another type.</source>
-        <translation>Der Konnektortyp %1 wird nicht unterstützt, daher lässt sich der Kanal nicht bereitstellen. Die Einstellungen bleiben erhalten, solange kein anderer Typ gewählt wird.</translation>
-    </message>
-    <message>
         <source>Data type</source>
         <translation>Datentyp</translation>
     </message>
@@ -10458,10 +10886,6 @@
     <message>
         <source>%1 · %2: %3</source>
         <translation>%1 · %2: %3</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <translation>%1 · %2</translation>
     </message>
     <message>
         <source>Open in the editor</source>
@@ -10492,8 +10916,16 @@
         <translation>Neues Profil…</translation>
     </message>
     <message>
-        <source>%1 · Type ${ to insert a variable</source>
-        <translation>%1 · ${ fügt eine Variable ein</translation>
+        <source>The connector type %1 is not supported, so the channel cannot be deployed. Its settings are preserved unless you choose another type.</source>
+        <translation>Der Konnektortyp %1 wird nicht unterstützt, daher lässt sich der Kanal nicht bereitstellen. Die Einstellungen bleiben erhalten, solange kein anderer Typ gewählt wird.</translation>
+    </message>
+    <message>
+        <source>WSDL: %1</source>
+        <translation>WSDL: %1</translation>
+    </message>
+    <message>
+        <source>Type ${ to insert a variable</source>
+        <translation>${ fügt eine Variable ein</translation>
     </message>
 </context>
 <context>
@@ -10636,16 +11068,16 @@
         <translation>wie Rohdaten</translation>
     </message>
     <message>
-        <source>The Content setting was not sent. The request has no body, or its parameters as the body. See All settings in the menu.</source>
-        <translation>Die Einstellung Inhalt wurde nicht gesendet. Die Anfrage hat keinen Body oder ihre Parameter als Body. Siehe „Alle Einstellungen“ im Menü.</translation>
-    </message>
-    <message>
         <source>Click a value first.</source>
         <translation>Klicken Sie zuerst auf einen Wert.</translation>
     </message>
     <message>
         <source>Show as column</source>
         <translation>Als Spalte anzeigen</translation>
+    </message>
+    <message>
+        <source>The destination&apos;s Content was not sent, because this request has no body or sends its parameters as the body. To see them, choose All settings in the menu.</source>
+        <translation>Die Einstellung „Inhalt“ des Ziels wurde nicht gesendet, weil diese Anfrage keinen Body hat oder ihre Parameter als Body sendet. Sie stehen im Menü unter „Alle Einstellungen“.</translation>
     </message>
 </context>
 <context>
@@ -10704,27 +11136,27 @@
         <translation>Speichern unter…</translation>
     </message>
     <message>
-        <source>%1, 1 more hit not shown</source>
-        <translation>%1, 1 Treffer im Rest</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n more hits not shown</source>
-        <translation>
-            <numerusform>%1, %n Treffer im Rest</numerusform>
-            <numerusform>%1, %n Treffer im Rest</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This content can&apos;t be masked. Turn off Mask to view it.</source>
-        <translation>Darin lässt sich nichts maskieren, daher wird es nicht gezeigt: Maskieren ausschalten, um es zu sehen.</translation>
-    </message>
-    <message>
         <source>The image is an attachment.</source>
         <translation>Das Bild ist ein Anhang.</translation>
     </message>
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>This content cannot be masked. Turn off Mask to view it.</source>
+        <translation>Dieser Inhalt lässt sich nicht maskieren. Zum Ansehen die Maskierung ausschalten.</translation>
+    </message>
+    <message>
+        <source>%1, 1 more match not shown</source>
+        <translation>%1, 1 weiterer Treffer nicht gezeigt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n more matches not shown</source>
+        <translation>
+            <numerusform>%1, %n weiterer Treffer nicht gezeigt</numerusform>
+            <numerusform>%1, %n weitere Treffer nicht gezeigt</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10754,10 +11186,6 @@
         <translation>Andere Codes ersetzen durch</translation>
     </message>
     <message>
-        <source>Whole field, with its parts</source>
-        <translation>Ganzes Feld mit seinen Teilen</translation>
-    </message>
-    <message>
         <source>JavaScript, such as value.replace(&apos;,&apos;, &apos;.&apos;) or a call of a code template</source>
         <translation>JavaScript, etwa value.replace(&apos;,&apos;, &apos;.&apos;) oder der Aufruf einer Codevorlage</translation>
     </message>
@@ -10766,12 +11194,16 @@
         <translation>Dies ist kein JavaScript-Ausdruck.</translation>
     </message>
     <message>
-        <source>A pattern drops the time zone without shifting the time.</source>
-        <translation>Ein Muster verwirft die Zeitzone, ohne die Uhrzeit umzurechnen.</translation>
-    </message>
-    <message>
         <source>Keep other codes without a warning</source>
         <translation>Andere Codes ohne Warnung beibehalten</translation>
+    </message>
+    <message>
+        <source>A custom pattern drops the time zone without shifting the time.</source>
+        <translation>Ein eigenes Muster verwirft die Zeitzone, ohne die Uhrzeit umzurechnen.</translation>
+    </message>
+    <message>
+        <source>Whole field, with its components</source>
+        <translation>Ganzes Feld mit Komponenten</translation>
     </message>
 </context>
 <context>
@@ -10816,16 +11248,8 @@
         <translation>Als neuen Batch senden</translation>
     </message>
     <message>
-        <source>The copy skips %1, which has left variables or a response for the original. Later steps can read them.</source>
-        <translation>Die Kopie überspringt %1, das Variablen oder eine Antwort zum Original hinterlassen hat. Spätere Schritte können sie lesen.</translation>
-    </message>
-    <message>
         <source>The edit adds records, but a copy is never split.</source>
         <translation>Die Änderung fügt Datensätze hinzu, aber eine Kopie wird nie geteilt.</translation>
-    </message>
-    <message>
-        <source>Messages that a new batch would make of it: %1.</source>
-        <translation>Nachrichten, die ein neuer Batch daraus machen würde: %1.</translation>
     </message>
     <message>
         <source>A batch must begin with its header, or its first record is lost.</source>
@@ -10842,6 +11266,14 @@
     <message>
         <source>Choose what happens with the skipped destination.</source>
         <translation>Wählen, was mit dem übersprungenen Ziel geschieht.</translation>
+    </message>
+    <message>
+        <source>The copy skips %1. For the original, that destination set variables or a response, which later steps can read.</source>
+        <translation>Die Kopie überspringt %1. Beim Original hat dieses Ziel Variablen oder eine Antwort gesetzt, die spätere Schritte lesen können.</translation>
+    </message>
+    <message>
+        <source>Messages that it would be split into as a new batch: %1.</source>
+        <translation>Nachrichten, in die sie als neuer Batch aufgeteilt würde: %1.</translation>
     </message>
 </context>
 <context>
@@ -10982,20 +11414,8 @@
         <translation>Kein Kanal passt: Alle %1 sind durch „%2“ ausgeblendet.</translation>
     </message>
     <message>
-        <source>No channels yet.</source>
-        <translation>Noch keine Kanäle.</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>Leeren</translation>
-    </message>
-    <message>
-        <source>Import channels…</source>
-        <translation>Kanäle importieren…</translation>
-    </message>
-    <message>
-        <source>Name, tag, state, port…</source>
-        <translation>Name, Tag, Zustand, Port…</translation>
     </message>
     <message>
         <source>More commands</source>
@@ -11077,6 +11497,10 @@
         <source>Channels</source>
         <translation>Kanäle</translation>
     </message>
+    <message>
+        <source>Name, tag, receiver, port…</source>
+        <translation>Name, Tag, Empfänger, Port…</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DashboardView</name>
@@ -11144,10 +11568,6 @@
         <translation>Antwort ausgehend</translation>
     </message>
     <message>
-        <source>Later entries of the same type change with it, unless a step or a template decides their type.</source>
-        <translation>Spätere Einträge desselben Typs ändern sich mit, sofern kein Schritt und keine Vorlage ihren Typ bestimmt.</translation>
-    </message>
-    <message>
         <source>Template serialization</source>
         <translation>Serialisierung der Vorlage</translation>
     </message>
@@ -11163,16 +11583,20 @@
         </translation>
     </message>
     <message>
-        <source>Other entries have values of their own. Keep them?</source>
-        <translation>Andere Einträge haben eigene Werte. Sollen sie bleiben?</translation>
-    </message>
-    <message>
         <source>Keep them</source>
         <translation>Beibehalten</translation>
     </message>
     <message>
         <source>Overwrite them</source>
         <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Other entries have different settings. Keep them?</source>
+        <translation>Andere Einträge haben abweichende Einstellungen. Beibehalten?</translation>
+    </message>
+    <message>
+        <source>The entries below that have the same type change too, unless a step or a template determines their type.</source>
+        <translation>Die folgenden Einträge desselben Typs ändern sich mit, sofern kein Schritt und keine Vorlage ihren Typ bestimmt.</translation>
     </message>
 </context>
 <context>
@@ -11260,10 +11684,6 @@
         <translation>Zeit</translation>
     </message>
     <message>
-        <source>Destination</source>
-        <translation>Ziel</translation>
-    </message>
-    <message>
         <source>Producer</source>
         <translation>Producer</translation>
     </message>
@@ -11280,16 +11700,28 @@
         <translation>Ausschalten, um die Liste festzuhalten</translation>
     </message>
     <message>
-        <source>No messages have arrived since the broker started.</source>
-        <translation>Seit dem Start des Brokers ist keine Nachricht eingegangen.</translation>
-    </message>
-    <message>
         <source>Not delivered: %1</source>
         <translation>Nicht zugestellt: %1</translation>
     </message>
     <message>
         <source>Delivered</source>
         <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Discarded: no subscriber</source>
+        <translation>Verworfen: kein Abonnent</translation>
+    </message>
+    <message>
+        <source>Queue or topic</source>
+        <translation>Warteschlange/Topic</translation>
+    </message>
+    <message>
+        <source>No deliveries yet</source>
+        <translation>Noch keine Zustellungen</translation>
+    </message>
+    <message>
+        <source>Each message that arrives appears here, with the steps from its producer to its consumers.</source>
+        <translation>Jede ankommende Nachricht erscheint hier mit den Schritten von ihrem Producer zu ihren Consumern.</translation>
     </message>
 </context>
 <context>
@@ -11344,10 +11776,6 @@
     <message>
         <source>Runs programs</source>
         <translation>Startet Programme</translation>
-    </message>
-    <message>
-        <source>Loads other code</source>
-        <translation>Lädt weiteren Code</translation>
     </message>
     <message>
         <source>Deletes files</source>
@@ -11450,20 +11878,24 @@
         <translation>Diese Version entfernt die Warteschlange eines angehaltenen Ziels:</translation>
     </message>
     <message>
-        <source>No destination of these channels is on. They will accept messages, but no destination will send or queue them. To keep messages while a receiver is down, turn on its destination and the queue, and stop that destination.</source>
-        <translation>In diesen Kanälen ist kein Ziel eingeschaltet. Sie nehmen Nachrichten an, aber kein Ziel sendet sie oder reiht sie ein. Um Nachrichten während des Ausfalls eines Empfängers zu behalten, sein Ziel und die Warteschlange einschalten und das Ziel anhalten.</translation>
-    </message>
-    <message>
         <source>Channels without a destination</source>
         <translation>Kanäle ohne Ziel</translation>
     </message>
     <message>
-        <source>This version changes credentials, and waiting messages keep the server that a variable has given them. If that is the wrong server, stop the destination before you deploy, and then process the waiting messages again.</source>
-        <translation>Diese Version ändert Zugangsdaten, und wartende Nachrichten behalten den Server, den ihnen eine Variable gegeben hat. Ist das der falsche Server, das Ziel vor dem Bereitstellen stoppen und die wartenden Nachrichten dann neu verarbeiten.</translation>
-    </message>
-    <message>
         <source>Servers that would get the credentials</source>
         <translation>Server, die die Zugangsdaten erhalten würden</translation>
+    </message>
+    <message>
+        <source>This version changes credentials. Waiting messages would send them to the server whose address they got from a variable earlier. If that is the wrong server, stop the destination before you deploy, and then process the waiting messages again.</source>
+        <translation>Diese Version ändert Zugangsdaten. Wartende Nachrichten würden sie an den Server senden, dessen Adresse sie zuvor aus einer Variablen erhalten haben. Ist das der falsche Server, das Ziel vor dem Bereitstellen anhalten und die wartenden Nachrichten dann erneut verarbeiten.</translation>
+    </message>
+    <message>
+        <source>These channels have no enabled destination. They will accept messages, but will not send or queue them. To keep messages while a receiver is down, enable its destination, turn on the queue, and stop that destination.</source>
+        <translation>In diesen Kanälen ist kein Ziel aktiviert. Sie nehmen Nachrichten an, senden sie aber nicht und reihen sie nicht ein. Um Nachrichten während des Ausfalls eines Empfängers zu behalten, sein Ziel aktivieren, die Warteschlange einschalten und das Ziel anhalten.</translation>
+    </message>
+    <message>
+        <source>Loads external code</source>
+        <translation>Lädt externen Code</translation>
     </message>
 </context>
 <context>
@@ -11636,10 +12068,6 @@
         <translation>Details</translation>
     </message>
     <message>
-        <source>New…</source>
-        <translation>Neu…</translation>
-    </message>
-    <message>
         <source>Edit…</source>
         <translation>Bearbeiten…</translation>
     </message>
@@ -11680,10 +12108,6 @@
         <translation>Fortsetzen</translation>
     </message>
     <message>
-        <source>The destination was not changed.</source>
-        <translation>Das Ziel wurde nicht geändert.</translation>
-    </message>
-    <message>
         <source>Queue</source>
         <translation>Warteschlange</translation>
     </message>
@@ -11720,14 +12144,6 @@
         <translation>geteilt</translation>
     </message>
     <message>
-        <source>There are no queues or topics.</source>
-        <translation>Es gibt keine Warteschlangen oder Topics.</translation>
-    </message>
-    <message>
-        <source>Select a queue or a subscription to see its messages.</source>
-        <translation>Eine Warteschlange oder ein Abonnement auswählen, um die Nachrichten zu sehen.</translation>
-    </message>
-    <message>
         <source>Purge %1?</source>
         <translation>%1 leeren?</translation>
     </message>
@@ -11742,10 +12158,6 @@
     <message>
         <source>Its clients are detached and its subscriptions are removed.</source>
         <translation>Die Clients werden getrennt und die Abonnements entfernt.</translation>
-    </message>
-    <message>
-        <source>The destination was not removed.</source>
-        <translation>Das Ziel wurde nicht entfernt.</translation>
     </message>
     <message>
         <source>The broker will no longer keep messages for this subscriber.</source>
@@ -11767,16 +12179,64 @@
         <source>ends with its connection</source>
         <translation>endet mit der Verbindung</translation>
     </message>
+    <message>
+        <source>full</source>
+        <translation>voll</translation>
+    </message>
+    <message>
+        <source>maximum messages: %1</source>
+        <translation>Höchstzahl der Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>at most %1 in all</source>
+        <translation>höchstens %1 insgesamt</translation>
+    </message>
+    <message>
+        <source>at most %1 per message</source>
+        <translation>höchstens %1 je Nachricht</translation>
+    </message>
+    <message>
+        <source>New queue or topic…</source>
+        <translation>Warteschlange/Topic anlegen…</translation>
+    </message>
+    <message>
+        <source>The queue or topic was not changed.</source>
+        <translation>Die Warteschlange oder das Topic wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>No queues or topics yet</source>
+        <translation>Noch keine Warteschlangen oder Topics</translation>
+    </message>
+    <message>
+        <source>A queue gives each message to one consumer, and a topic to every subscriber. They are also created when a channel first uses them.</source>
+        <translation>Eine Warteschlange gibt jede Nachricht an einen Consumer, ein Topic an alle Abonnenten. Sie werden auch angelegt, wenn ein Kanal sie erstmals verwendet.</translation>
+    </message>
+    <message>
+        <source>Each has its own copy of the messages.</source>
+        <translation>Jedes hat eine eigene Kopie der Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Select a subscription</source>
+        <translation>Ein Abonnement auswählen</translation>
+    </message>
+    <message>
+        <source>The broker discards what is sent to this topic.</source>
+        <translation>Der Broker verwirft, was an dieses Topic gesendet wird.</translation>
+    </message>
+    <message>
+        <source>No subscribers</source>
+        <translation>Keine Abonnenten</translation>
+    </message>
+    <message>
+        <source>The queue or topic was not removed.</source>
+        <translation>Die Warteschlange oder das Topic wurde nicht entfernt.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DestinationsView</name>
     <message>
         <source>Add destination</source>
         <translation>Ziel hinzufügen</translation>
-    </message>
-    <message>
-        <source>This channel has no destinations yet. It receives and stores messages but does not send them.</source>
-        <translation>Dieser Kanal hat noch keine Ziele: Er nimmt Nachrichten an und speichert sie, gibt sie aber an niemanden weiter.</translation>
     </message>
     <message>
         <source>Add a destination</source>
@@ -11878,6 +12338,14 @@
         <source>Paste destination</source>
         <translation>Ziel einfügen</translation>
     </message>
+    <message>
+        <source>No destinations yet</source>
+        <translation>Noch keine Ziele</translation>
+    </message>
+    <message>
+        <source>This channel receives and stores messages, but does not send them anywhere.</source>
+        <translation>Dieser Kanal empfängt und speichert Nachrichten, sendet sie aber nirgendwohin.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::DiffView</name>
@@ -11921,10 +12389,6 @@
         <translation>Schema</translation>
     </message>
     <message>
-        <source>New…</source>
-        <translation>Neu…</translation>
-    </message>
-    <message>
         <source>Edit…</source>
         <translation>Bearbeiten…</translation>
     </message>
@@ -11935,14 +12399,6 @@
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
-    </message>
-    <message>
-        <source>There are no document types. Each published document needs one.</source>
-        <translation>Es gibt keine Dokumenttypen. Jedes veröffentlichte Dokument braucht einen.</translation>
-    </message>
-    <message>
-        <source>Unlimited</source>
-        <translation>Unbegrenzt</translation>
     </message>
     <message>
         <source>This type has no schema.</source>
@@ -11959,6 +12415,22 @@
     <message>
         <source>The document type was not removed.</source>
         <translation>Der Dokumenttyp wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>New document type…</source>
+        <translation>Neuer Dokumenttyp…</translation>
+    </message>
+    <message>
+        <source>No document types yet</source>
+        <translation>Noch keine Dokumenttypen</translation>
+    </message>
+    <message>
+        <source>A channel publishes documents of a type, and each subscriber gets a copy. While the broker is down, guaranteed documents wait on disk.</source>
+        <translation>Ein Kanal veröffentlicht Dokumente eines Typs, und jeder Abonnent erhält eine Kopie. Solange der Broker ausgefallen ist, warten garantierte Dokumente auf der Festplatte.</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Keine Grenze</translation>
     </message>
 </context>
 <context>
@@ -12107,7 +12579,7 @@
     <name>millrace::ui::EarlierRunWindow</name>
     <message>
         <source>Message %1 before it was processed again at %2</source>
-        <translation>Nachricht %1, bevor sie um %2 neu verarbeitet wurde</translation>
+        <translation>Nachricht %1, bevor sie um %2 erneut verarbeitet wurde</translation>
     </message>
 </context>
 <context>
@@ -12296,10 +12768,6 @@
         <translation>Verwendet von</translation>
     </message>
     <message>
-        <source>Do not redirect if there are any</source>
-        <translation>Nicht umleiten, falls es welche gibt</translation>
-    </message>
-    <message>
         <source>Send them to the new target</source>
         <translation>An die neue Adresse senden</translation>
     </message>
@@ -12318,10 +12786,6 @@
     <message>
         <source>Map a folder</source>
         <translation>Ordner zuordnen</translation>
-    </message>
-    <message>
-        <source>In the channels</source>
-        <translation>In den Kanälen</translation>
     </message>
     <message>
         <source>Save</source>
@@ -12358,6 +12822,14 @@
     <message>
         <source>Scripts get the value at once, and deploy scripts at the next deployment. It is not shown again, and no export contains it.</source>
         <translation>Skripte erhalten den Wert sofort, Bereitstellungsskripte bei der nächsten Bereitstellung. Er wird nicht wieder angezeigt, und kein Export enthält ihn.</translation>
+    </message>
+    <message>
+        <source>Redirect only if none are queued</source>
+        <translation>Nur umleiten, wenn keine warten</translation>
+    </message>
+    <message>
+        <source>Folder in the channels</source>
+        <translation>Ordner in den Kanälen</translation>
     </message>
 </context>
 <context>
@@ -12419,10 +12891,6 @@
         <translation>Simuliert</translation>
     </message>
     <message>
-        <source>The path leads out of the local folders</source>
-        <translation>Der Pfad führt aus den lokalen Ordnern hinaus</translation>
-    </message>
-    <message>
         <source>A Windows path needs a local folder</source>
         <translation>Ein Windows-Pfad braucht einen lokalen Ordner</translation>
     </message>
@@ -12457,6 +12925,10 @@
         <source>Is down</source>
         <translation>Ist ausgefallen</translation>
     </message>
+    <message>
+        <source>The path is outside the workspace&apos;s local folders</source>
+        <translation>Der Pfad liegt außerhalb der lokalen Ordner des Arbeitsbereichs</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EndpointTree</name>
@@ -12465,16 +12937,8 @@
         <translation>Endpunkte</translation>
     </message>
     <message>
-        <source>In the channels</source>
-        <translation>In den Kanälen</translation>
-    </message>
-    <message>
         <source>Used by</source>
         <translation>Verwendet von</translation>
-    </message>
-    <message>
-        <source>Here</source>
-        <translation>Hier</translation>
     </message>
     <message>
         <source>Sources</source>
@@ -12517,6 +12981,14 @@
         <source>Environment variables</source>
         <translation>Umgebungsvariablen</translation>
     </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>In this workspace</source>
+        <translation>In diesem Arbeitsbereich</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EndpointsPage</name>
@@ -12537,12 +13009,8 @@
         <translation>Ordner zuordnen…</translation>
     </message>
     <message>
-        <source>No channel uses a host, a database or a folder yet.</source>
-        <translation>Noch kein Kanal verwendet einen Host, eine Datenbank oder einen Ordner.</translation>
-    </message>
-    <message>
         <source>No endpoint is listed for this failure.</source>
-        <translation>Zu diesem Fehler ist kein Endpunkt aufgeführt.</translation>
+        <translation>Zu diesem Fehlschlag ist kein Endpunkt aufgeführt.</translation>
     </message>
     <message>
         <source>Addresses from scripts and variables appear once they have been used since the engine started.</source>
@@ -12613,20 +13081,12 @@
         <translation>Die Abfrage ist fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>%1 has polled.</source>
-        <translation>%1 hat die Abfrage ausgeführt.</translation>
-    </message>
-    <message>
         <source>View messages</source>
         <translation>Nachrichten lesen</translation>
     </message>
     <message>
         <source>The folder is on %1.</source>
         <translation>Der Ordner liegt auf %1.</translation>
-    </message>
-    <message>
-        <source>The folder can&apos;t be opened.</source>
-        <translation>Der Ordner lässt sich nicht öffnen.</translation>
     </message>
     <message>
         <source>Set a variable…</source>
@@ -12647,6 +13107,22 @@
     <message>
         <source>Sample reply for %1…</source>
         <translation>Beispielantwort für %1…</translation>
+    </message>
+    <message>
+        <source>No endpoints yet</source>
+        <translation>Noch keine Endpunkte</translation>
+    </message>
+    <message>
+        <source>The hosts, databases and folders that your channels use are listed here.</source>
+        <translation>Hier stehen die Hosts, Datenbanken und Ordner, die die Kanäle verwenden.</translation>
+    </message>
+    <message>
+        <source>%1 has polled for messages.</source>
+        <translation>%1 hat Nachrichten abgefragt.</translation>
+    </message>
+    <message>
+        <source>The folder cannot be opened.</source>
+        <translation>Der Ordner lässt sich nicht öffnen.</translation>
     </message>
 </context>
 <context>
@@ -12692,12 +13168,12 @@
         <translation>Warnung [%1]: %2</translation>
     </message>
     <message>
-        <source>Ended</source>
-        <translation>Beendet</translation>
+        <source>No longer failing</source>
+        <translation>Schlägt nicht mehr fehl</translation>
     </message>
     <message>
-        <source>1 of %1 texts</source>
-        <translation>1 von %1 Texten</translation>
+        <source>1 of %1 error texts</source>
+        <translation>1 von %1 Fehlertexten</translation>
     </message>
 </context>
 <context>
@@ -12910,19 +13386,23 @@
         <translation>Eine vorhandene Datei wird ersetzt.</translation>
     </message>
     <message>
-        <source>My views</source>
-        <translation>Meine Aufrufe</translation>
+        <source>My activity</source>
+        <translation>Meine Aktivität</translation>
     </message>
     <message>
-        <source>Also list your own views and searches. An export always has them.</source>
-        <translation>Auch eigene Aufrufe und Suchen auflisten. Ein Export enthält sie immer.</translation>
+        <source>Also list the messages that you have viewed and your searches. An export always includes them.</source>
+        <translation>Auch die selbst angesehenen Nachrichten und eigene Suchen auflisten. Ein Export enthält sie immer.</translation>
     </message>
 </context>
 <context>
-    <name>millrace::ui::ExampleLinks</name>
+    <name>millrace::ui::ExampleStrip</name>
     <message>
-        <source>Try the example:</source>
-        <translation>Beispiel ausprobieren:</translation>
+        <source>See the five stages</source>
+        <translation>Die fünf Stufen</translation>
+    </message>
+    <message>
+        <source>Open the editor</source>
+        <translation>Editor öffnen</translation>
     </message>
     <message>
         <source>Send 20 messages</source>
@@ -12938,23 +13418,47 @@
     </message>
     <message>
         <source>Stop the lab</source>
-        <translation>Labor stoppen</translation>
+        <translation>Labor anhalten</translation>
+    </message>
+    <message>
+        <source>Publish 20 documents</source>
+        <translation>20 Dokumente veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Watch the outbound store</source>
+        <translation>Ausgangsspeicher beobachten</translation>
+    </message>
+    <message>
+        <source>See what the subscriber received</source>
+        <translation>Eingang des Abonnenten ansehen</translation>
+    </message>
+    <message>
+        <source>Send a file</source>
+        <translation>Datei senden</translation>
+    </message>
+    <message>
+        <source>Watch the transfers</source>
+        <translation>Übertragungen beobachten</translation>
+    </message>
+    <message>
+        <source>Stop the archive</source>
+        <translation>Archiv anhalten</translation>
+    </message>
+    <message>
+        <source>Remove the examples…</source>
+        <translation>Beispiele entfernen…</translation>
+    </message>
+    <message>
+        <source>Hide these links. The example keeps running.</source>
+        <translation>Diese Links ausblenden. Das Beispiel läuft weiter.</translation>
     </message>
     <message>
         <source>Start the lab</source>
         <translation>Labor starten</translation>
     </message>
     <message>
-        <source>See the five stages</source>
-        <translation>Die fünf Stufen</translation>
-    </message>
-    <message>
-        <source>Open the editor</source>
-        <translation>Editor öffnen</translation>
-    </message>
-    <message>
-        <source>Remove the examples…</source>
-        <translation>Beispiele entfernen…</translation>
+        <source>Start the archive</source>
+        <translation>Archiv starten</translation>
     </message>
 </context>
 <context>
@@ -13261,12 +13765,16 @@
         <translation>Es gibt nichts zu vergleichen.</translation>
     </message>
     <message>
-        <source>They differ no more than by chance.</source>
-        <translation>Sie unterscheiden sich nur zufällig.</translation>
-    </message>
-    <message>
         <source>Show these messages</source>
         <translation>Diese Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>There are no significant differences.</source>
+        <translation>Es gibt keine wesentlichen Unterschiede.</translation>
+    </message>
+    <message>
+        <source>All types (%1)</source>
+        <translation>Alle Typen (%1)</translation>
     </message>
 </context>
 <context>
@@ -13403,18 +13911,6 @@
         <translation>Mit %1 wird nichts abgeglichen.</translation>
     </message>
     <message>
-        <source>Link a folder to keep the channels, scripts, code templates and tests as plain files, for git or another editor. Changes on either side reach the other within seconds, and nothing is deployed.
-
-Passwords in settings, the configuration map and stored messages stay in the workspace. Message templates and the messages of saved tests are written to the files.
-
-Choose an empty folder, or a clone of one that Millrace or mirthSync wrote. The files of mirthSync keep their passwords.</source>
-        <translation>Ein verknüpfter Ordner enthält Kanäle, Skripte, Codevorlagen und Tests als einfache Dateien, für Git oder einen anderen Editor. Änderungen erreichen die jeweils andere Seite in Sekunden, und nichts wird bereitgestellt.
-
-Passwörter in Einstellungen, die Konfigurations-Map und gespeicherte Nachrichten bleiben im Arbeitsbereich. Nachrichtenvorlagen und die Nachrichten gespeicherter Tests werden in die Dateien geschrieben.
-
-Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mirthSync geschrieben hat. In den Dateien von mirthSync bleiben die Passwörter stehen.</translation>
-    </message>
-    <message>
         <source>The workspace and the files in %1 are the same.</source>
         <translation>Der Arbeitsbereich und die Dateien in %1 stimmen überein.</translation>
     </message>
@@ -13463,18 +13959,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>AS4-Richtlinien und -Profile</translation>
     </message>
     <message>
-        <source>Set aside</source>
-        <translation>Zurückgestellt</translation>
-    </message>
-    <message>
-        <source>Has secrets</source>
-        <translation>Enthält Geheimnisse</translation>
-    </message>
-    <message>
-        <source>The file of this channel would have its passwords in clear. Move them to the configuration map, or use the workspace&apos;s version to write them anyway.</source>
-        <translation>Die Datei dieses Kanals enthielte seine Passwörter im Klartext. Verschieben Sie sie in die Konfigurations-Map, oder verwenden Sie die Version des Arbeitsbereichs, um sie trotzdem zu schreiben.</translation>
-    </message>
-    <message>
         <source>This channel is disabled and keeps its messages. When its files return, deploy it to deliver what is queued.</source>
         <translation>Dieser Kanal ist deaktiviert und behält seine Nachrichten. Sind seine Dateien wieder da, stellen Sie ihn bereit, um wartende Nachrichten zuzustellen.</translation>
     </message>
@@ -13493,10 +13977,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Stop trusting</source>
         <translation>Nicht mehr vertrauen</translation>
-    </message>
-    <message>
-        <source>The trust in the folder was not changed.</source>
-        <translation>Das Vertrauen in den Ordner wurde nicht geändert.</translation>
     </message>
     <message>
         <source>Trust everyone who can change this folder?</source>
@@ -13522,6 +14002,42 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Lookup tables</source>
         <translation>Nachschlagetabellen</translation>
     </message>
+    <message>
+        <source>Files missing</source>
+        <translation>Dateien fehlen</translation>
+    </message>
+    <message>
+        <source>Contains passwords</source>
+        <translation>Enthält Passwörter</translation>
+    </message>
+    <message>
+        <source>The file of this channel would contain its passwords as plain text. Move them to the configuration map, or use the workspace&apos;s version to write them anyway.</source>
+        <translation>Die Datei dieses Kanals enthielte seine Passwörter im Klartext. Verschieben Sie sie in die Konfigurations-Map, oder verwenden Sie die Version des Arbeitsbereichs, um sie trotzdem zu schreiben.</translation>
+    </message>
+    <message>
+        <source>No folder is linked</source>
+        <translation>Kein Ordner ist verknüpft</translation>
+    </message>
+    <message>
+        <source>Keep channels, code and tests as plain files for git, in an empty folder or a clone.</source>
+        <translation>Kanäle, Code und Tests als einfache Dateien für git ablegen, in einem leeren Ordner oder einem Klon.</translation>
+    </message>
+    <message>
+        <source>Changes on either side reach the other, and nothing is deployed.</source>
+        <translation>Änderungen auf einer Seite erreichen die andere, und nichts wird bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>The files hold templates and test messages, but no stored messages.</source>
+        <translation>Die Dateien enthalten Vorlagen und Testnachrichten, aber keine gespeicherten Nachrichten.</translation>
+    </message>
+    <message>
+        <source>They do not contain the configuration map. They contain passwords only in mirthSync&apos;s format.</source>
+        <translation>Die Konfigurations-Map enthalten sie nicht, Passwörter nur im Format von mirthSync.</translation>
+    </message>
+    <message>
+        <source>Whether the folder is trusted was not changed.</source>
+        <translation>Das Vertrauen in den Ordner wurde nicht geändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::FilterEdit</name>
@@ -13537,12 +14053,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Nachrichten filtern</translation>
     </message>
     <message>
-        <source>status:error  after:today  raw:…  or any text; press Down for keywords</source>
-        <translation>status:error  after:today  raw:…  oder Text, der in einem Inhalt zu finden ist; Pfeil nach unten zeigt alle Wörter</translation>
-    </message>
-    <message>
         <source>Suggestions</source>
         <translation>Was folgen kann</translation>
+    </message>
+    <message>
+        <source>patient:…  PID-3=…  after:today  or any text; press Down for keywords</source>
+        <translation>patient:…  PID-3=…  after:today  oder Text; Pfeil nach unten zeigt Schlüsselwörter</translation>
     </message>
 </context>
 <context>
@@ -13664,24 +14180,8 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
 <context>
     <name>millrace::ui::FormDialog</name>
     <message>
-        <source>Unlimited</source>
-        <translation>Unbegrenzt</translation>
-    </message>
-    <message>
-        <source>Enter -1 for no limit.</source>
-        <translation>Für unbegrenzt -1 eingeben.</translation>
-    </message>
-    <message>
         <source>Sections</source>
         <translation>Abschnitte</translation>
-    </message>
-    <message>
-        <source>bytes</source>
-        <translation>Bytes</translation>
-    </message>
-    <message>
-        <source>Unit</source>
-        <translation>Einheit</translation>
     </message>
     <message>
         <source>The name is already in use.</source>
@@ -13694,6 +14194,50 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
         <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>A value is required.</source>
+        <translation>Ein Wert ist erforderlich.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number.</source>
+        <translation>Eine ganze Zahl eingeben.</translation>
+    </message>
+    <message>
+        <source>Enter a size such as 500 KB or 2 GB.</source>
+        <translation>Eine Größe wie 500 KB oder 2 GB eingeben.</translation>
+    </message>
+    <message>
+        <source>Enter a time such as %1, in steps of %2.</source>
+        <translation>Eine Dauer wie %1 eingeben, in Schritten von %2.</translation>
+    </message>
+    <message>
+        <source>Enter at least %1.</source>
+        <translation>Mindestens %1 eingeben.</translation>
+    </message>
+    <message>
+        <source>Enter at most %1.</source>
+        <translation>Höchstens %1 eingeben.</translation>
+    </message>
+    <message>
+        <source>Leave the field empty for no limit.</source>
+        <translation>Ein leeres Feld bedeutet keine Grenze.</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Keine Grenze</translation>
+    </message>
+    <message>
+        <source>Still needed:</source>
+        <translation>Noch nötig:</translation>
     </message>
 </context>
 <context>
@@ -13811,6 +14355,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>The documentation cannot be searched: %1</source>
         <translation>Die Dokumentation kann nicht durchsucht werden: %1</translation>
     </message>
+    <message>
+        <source>Open as a page, with all topics</source>
+        <translation>Als Seite mit allen Themen öffnen</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Schließen (Esc)</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::HelpView</name>
@@ -13901,10 +14453,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Diese Revision wiederherstellen</translation>
     </message>
     <message>
-        <source>There are no revisions yet. Each save adds one.</source>
-        <translation>Es gibt noch keine Revisionen. Jedes Speichern fügt eine hinzu.</translation>
-    </message>
-    <message>
         <source>Changes from %1 (−) to %2 (+)</source>
         <translation>Änderungen von %1 (−) zu %2 (+)</translation>
     </message>
@@ -13933,10 +14481,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Alle Revisionen von %1 löschen?</translation>
     </message>
     <message>
-        <source>This can&apos;t be undone.</source>
-        <translation>Das lässt sich nicht rückgängig machen.</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
@@ -13963,6 +14507,18 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Revision %1 is no longer kept.</source>
         <translation>Revision %1 wird nicht mehr aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>No revisions yet</source>
+        <translation>Noch keine Revisionen</translation>
+    </message>
+    <message>
+        <source>Each save adds a revision, which you can compare with others or go back to.</source>
+        <translation>Jedes Speichern ergibt eine Revision, die sich mit anderen vergleichen oder wiederherstellen lässt.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -14027,10 +14583,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Ordner importieren</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read.</source>
-        <translation>%1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
         <source>%1 already exists in this workspace.</source>
         <translation>%1 ist schon in diesem Arbeitsbereich.</translation>
     </message>
@@ -14051,7 +14603,7 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     </message>
     <message>
         <source>Replacing discards unsaved edits of %1.</source>
-        <translation>Ersetzen verwirft nicht gespeicherte Änderungen an %1.</translation>
+        <translation>Ersetzen verwirft ungespeicherte Änderungen an %1.</translation>
     </message>
     <message>
         <source>The imported destinations would send the queued messages of %1.</source>
@@ -14106,6 +14658,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Migration report</source>
         <translation>Migrationsbericht</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>%1 lässt sich nicht lesen.</translation>
     </message>
 </context>
 <context>
@@ -14569,20 +15125,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Aus Warteschlange nehmen</translation>
     </message>
     <message>
-        <source>Takes %1 out of the queue of “%2”. Later messages that will overtake: %3.</source>
-        <translation>Nimmt %1 aus der Warteschlange von „%2“. Spätere Nachrichten, die dann überholen: %3.</translation>
-    </message>
-    <message>
         <source>None of them is in a destination&apos;s queue.</source>
         <translation>Keine davon ist in der Warteschlange eines Ziels.</translation>
     </message>
     <message>
         <source>A message that is taken out becomes a failure, which you can reprocess or resolve later. To correct it without changing the order, use Reprocess instead.</source>
         <translation>Eine herausgenommene Nachricht gilt als fehlgeschlagen und lässt sich später neu verarbeiten oder erledigen. Eine Korrektur mit „Neu verarbeiten“ erhält dagegen die Reihenfolge.</translation>
-    </message>
-    <message>
-        <source>Nothing is sent. These failures are no longer counted, and Reprocess can only copy them. Their statuses and statistics stay as they are.</source>
-        <translation>Es wird nichts gesendet. Diese Fehler werden nicht mehr gezählt, und „Neu verarbeiten“ kann sie nur noch kopieren. Status und Statistik bleiben unverändert.</translation>
     </message>
     <message>
         <source>Mark as resolved</source>
@@ -14599,10 +15147,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Warnings</source>
         <translation>Warnungen</translation>
-    </message>
-    <message>
-        <source>Open again</source>
-        <translation>Wieder offen</translation>
     </message>
     <message>
         <source>These warnings are no longer counted. Failures and waiting messages stay as they are.</source>
@@ -14636,6 +15180,18 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Writes one numbered file per message. No existing file is replaced.</source>
         <translation>Schreibt eine nummerierte Datei je Nachricht. Keine vorhandene Datei wird ersetzt.</translation>
     </message>
+    <message>
+        <source>Unresolved</source>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Takes %1 out of the queue of “%2”. Later messages that will then be sent first: %3.</source>
+        <translation>Nimmt %1 aus der Warteschlange von „%2“. Spätere Nachrichten, die dann zuerst gesendet werden: %3.</translation>
+    </message>
+    <message>
+        <source>Nothing is sent. These failures are no longer counted, and Reprocess can then only send copies of them. Their statuses and statistics stay as they are.</source>
+        <translation>Es wird nichts gesendet. Diese Fehlschläge werden nicht mehr gezählt, und „Neu verarbeiten“ kann dann nur noch Kopien davon senden. Status und Statistik bleiben unverändert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::KeyLocationLine</name>
@@ -14660,10 +15216,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Der Schlüssel wurde nicht exportiert.</translation>
     </message>
     <message>
-        <source>Without a copy of the key, you can&apos;t open the channels elsewhere or restore a backup.</source>
-        <translation>Ohne eine Kopie des Schlüssels lassen sich die Kanäle anderswo nicht öffnen und Sicherungen nicht wiederherstellen.</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <translation>Unbekannt</translation>
     </message>
@@ -14674,6 +15226,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>In %1</source>
         <translation>In %1</translation>
+    </message>
+    <message>
+        <source>Without a copy of the key, you cannot open the channels elsewhere or restore a backup.</source>
+        <translation>Ohne eine Kopie des Schlüssels lassen sich die Kanäle anderswo nicht öffnen und Sicherungen nicht wiederherstellen.</translation>
     </message>
 </context>
 <context>
@@ -14723,10 +15279,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Neue Taste</translation>
     </message>
     <message>
-        <source>The command remains available in menus and the locator</source>
-        <translation>Der Befehl steht dann nur noch in Menüs und Schnellsuche</translation>
-    </message>
-    <message>
         <source>Select a command to change its shortcut.</source>
         <translation>Einen Befehl auswählen, um seine Taste zu ändern.</translation>
     </message>
@@ -14737,6 +15289,10 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Reassign</source>
         <translation>Dort wegnehmen</translation>
+    </message>
+    <message>
+        <source>The command remains available in the menus and in Go to</source>
+        <translation>Der Befehl bleibt in den Menüs und in der Schnellsuche verfügbar</translation>
     </message>
 </context>
 <context>
@@ -14932,6 +15488,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Stop</source>
         <translation>Anhalten</translation>
     </message>
+    <message>
+        <source>Nothing received yet</source>
+        <translation>Noch nichts empfangen</translation>
+    </message>
+    <message>
+        <source>Start the listener, and send a message to its port.</source>
+        <translation>Den Listener starten und eine Nachricht an seinen Port senden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Locator</name>
@@ -14944,12 +15508,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Zu Kanal, Schritt, Nachricht oder Befehl gehen</translation>
     </message>
     <message>
-        <source>Locator results</source>
-        <translation>Fundstellen der Schnellsuche</translation>
-    </message>
-    <message>
         <source>Go to channel, command or patient</source>
         <translation>Kanal, Befehl oder Patient suchen</translation>
+    </message>
+    <message>
+        <source>Results of Go to</source>
+        <translation>Ergebnisse der Schnellsuche</translation>
     </message>
 </context>
 <context>
@@ -15039,12 +15603,12 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Diesen Patienten in allen Kanälen suchen</translation>
     </message>
     <message>
-        <source>%1 in the Administrator</source>
-        <translation>%1 im Administrator</translation>
-    </message>
-    <message>
         <source>Export workspace…</source>
         <translation>Arbeitsbereich exportieren…</translation>
+    </message>
+    <message>
+        <source>%1 in OIE&apos;s Administrator</source>
+        <translation>%1 im Administrator von OIE</translation>
     </message>
 </context>
 <context>
@@ -15076,10 +15640,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Log</source>
         <translation>Log</translation>
-    </message>
-    <message>
-        <source>Nothing has been logged yet.</source>
-        <translation>Noch keine Einträge im Log.</translation>
     </message>
     <message>
         <source>Error</source>
@@ -15120,6 +15680,14 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>Warn %1</source>
         <translation>Warnung %1</translation>
+    </message>
+    <message>
+        <source>Nothing has been logged yet</source>
+        <translation>Noch keine Einträge im Log</translation>
+    </message>
+    <message>
+        <source>What the engine and your scripts log appears here.</source>
+        <translation>Hier erscheint, was die Engine und die Skripte ins Log schreiben.</translation>
     </message>
 </context>
 <context>
@@ -15200,10 +15768,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Tabelle umbenennen</translation>
     </message>
     <message>
-        <source>There are no lookup tables. Use them for codes that several channels translate, or that change without a deployment.</source>
-        <translation>Es gibt keine Nachschlagetabellen. Sie eignen sich für Codes, die mehrere Kanäle übersetzen oder die sich ohne Bereitstellung ändern.</translation>
-    </message>
-    <message>
         <source>Description</source>
         <translation>Beschreibung</translation>
     </message>
@@ -15260,10 +15824,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>Die Tabelle wurde nicht exportiert.</translation>
     </message>
     <message>
-        <source>The lookup tables can&apos;t be read.</source>
-        <translation>Die Nachschlagetabellen können nicht gelesen werden.</translation>
-    </message>
-    <message>
         <source>The lookup tables were changed elsewhere.</source>
         <translation>Die Nachschlagetabellen wurden an anderer Stelle geändert.</translation>
     </message>
@@ -15271,16 +15831,24 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <source>Change lookup tables</source>
         <translation>Nachschlagetabellen ändern</translation>
     </message>
+    <message>
+        <source>No lookup tables yet</source>
+        <translation>Noch keine Nachschlagetabellen</translation>
+    </message>
+    <message>
+        <source>A lookup table translates codes. Several channels can use it, and it can change without a deployment.</source>
+        <translation>Eine Nachschlagetabelle übersetzt Codes. Mehrere Kanäle können sie verwenden, und sie lässt sich ohne Bereitstellung ändern.</translation>
+    </message>
+    <message>
+        <source>The lookup tables cannot be read.</source>
+        <translation>Die Nachschlagetabellen können nicht gelesen werden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MainWindow</name>
     <message>
         <source>Broker example</source>
         <translation>Beispiel Broker</translation>
-    </message>
-    <message>
-        <source>Database example</source>
-        <translation>Beispiel Datenbank</translation>
     </message>
     <message>
         <source>HL7 to FHIR example</source>
@@ -15297,10 +15865,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>%1 – Millrace</source>
         <translation>%1 – Millrace</translation>
-    </message>
-    <message>
-        <source>The page can&apos;t be opened.</source>
-        <translation>Das lässt sich nicht anzeigen.</translation>
     </message>
     <message>
         <source>The item is no longer in this workspace.</source>
@@ -15487,10 +16051,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
         <translation>fortfahren</translation>
     </message>
     <message>
-        <source>Unsaved edits can&apos;t be backed up for crash recovery.</source>
-        <translation>Nicht gespeicherte Änderungen lassen sich nicht für den Fall eines Absturzes sichern.</translation>
-    </message>
-    <message>
         <source>Open a workspace</source>
         <translation>Arbeitsbereich öffnen</translation>
     </message>
@@ -15501,18 +16061,6 @@ Geeignet ist ein leerer Ordner oder der Klon eines Ordners, den Millrace oder mi
     <message>
         <source>About Millrace</source>
         <translation>Über Millrace</translation>
-    </message>
-    <message>
-        <source>Millrace %1
-Qt %2
-
-A workbench that builds, runs and debugs healthcare message channels.
-Free software under the GNU General Public License, version 3 or later.</source>
-        <translation>Millrace %1
-Qt %2
-
-Eine Werkbank, die Kanäle für Nachrichten im Gesundheitswesen baut, betreibt und prüft.
-Freie Software unter der GNU General Public License, Version 3 oder später.</translation>
     </message>
     <message>
         <source>quit</source>
@@ -15619,16 +16167,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>verbinden</translation>
     </message>
     <message>
-        <source>The engine can&apos;t be reached.</source>
-        <translation>Die Engine ist nicht erreichbar.</translation>
-    </message>
-    <message>
         <source>Trying again. What you see may be out of date; unsaved edits are kept.</source>
         <translation>Es wird erneut versucht. Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>The edits can&apos;t be saved now.</source>
-        <translation>Die Änderungen können jetzt nicht gespeichert werden.</translation>
     </message>
     <message>
         <source>Keep the edits and %1</source>
@@ -15711,20 +16251,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Diese warten, bis die Engine wieder läuft: %1.</translation>
     </message>
     <message>
-        <source>Alert</source>
-        <translation>Alarm</translation>
-    </message>
-    <message>
         <source>%1 – Isolated</source>
         <translation>%1 – Isoliert</translation>
     </message>
     <message>
         <source>ADT example</source>
         <translation>ADT-Beispiel</translation>
-    </message>
-    <message>
-        <source>%1 alerts, which Events lists. The first:</source>
-        <translation>%1 Alarme, aufgeführt unter Ereignisse. Der erste:</translation>
     </message>
     <message>
         <source>Hide details</source>
@@ -15782,6 +16314,50 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>They come back when you attach to this engine again.</source>
         <translation>Sie kehren beim nächsten Verbinden mit dieser Engine zurück.</translation>
     </message>
+    <message>
+        <source>Alert at %1: %2</source>
+        <translation>Alarm um %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 alerts have fired; see Events. The last, at %2: %3</source>
+        <translation>%1 Alarme wurden ausgelöst; siehe Ereignisse. Der letzte um %2: %3</translation>
+    </message>
+    <message>
+        <source>The page cannot be opened.</source>
+        <translation>Die Seite lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>HL7 to Database example</source>
+        <translation>Beispiel HL7 in Datenbank</translation>
+    </message>
+    <message>
+        <source>Read more</source>
+        <translation>Mehr erfahren</translation>
+    </message>
+    <message>
+        <source>Unsaved edits cannot be backed up for crash recovery.</source>
+        <translation>Ungespeicherte Änderungen lassen sich nicht für den Fall eines Absturzes sichern.</translation>
+    </message>
+    <message>
+        <source>The engine cannot be reached.</source>
+        <translation>Die Engine ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>The edits cannot be saved now.</source>
+        <translation>Die Änderungen können jetzt nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>A workbench that builds, runs and debugs healthcare message channels.</source>
+        <translation>Eine Werkbank, die Kanäle für Nachrichten im Gesundheitswesen baut, betreibt und debuggt.</translation>
+    </message>
+    <message>
+        <source>Free software under the GNU General Public License, version 3 or later.</source>
+        <translation>Freie Software unter der GNU General Public License, Version 3 oder später.</translation>
+    </message>
+    <message>
+        <source>Built with Qt %1.</source>
+        <translation>Erstellt mit Qt %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MapCanvas</name>
@@ -15833,10 +16409,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Als HTML speichern…</translation>
     </message>
     <message>
-        <source>Save as HTML with the values of rules and rows…</source>
-        <translation>Als HTML mit den Werten der Regeln und Zeilen speichern…</translation>
-    </message>
-    <message>
         <source>HTML files (*.html)</source>
         <translation>HTML-Dateien (*.html)</translation>
     </message>
@@ -15875,6 +16447,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The map cannot be drawn. If it is very large, filter the channels.</source>
         <translation>Die Karte kann nicht gezeichnet werden. Wenn sie sehr groß ist, filtern Sie die Kanäle.</translation>
+    </message>
+    <message>
+        <source>Save as HTML, with the values in rules and mappings…</source>
+        <translation>Als HTML mit den Werten in Regeln und Zuordnungen speichern…</translation>
     </message>
 </context>
 <context>
@@ -15955,10 +16531,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Maps</translation>
     </message>
     <message>
-        <source>The global maps and the configuration map are empty.</source>
-        <translation>Skripte halten nichts in den globalen Maps, und die Konfigurations-Map ist leer.</translation>
-    </message>
-    <message>
         <source>Map</source>
         <translation>Map</translation>
     </message>
@@ -15993,6 +16565,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Configuration map</source>
         <translation>Konfigurations-Map</translation>
+    </message>
+    <message>
+        <source>The maps are empty</source>
+        <translation>Die Maps sind leer</translation>
+    </message>
+    <message>
+        <source>What scripts put into the global map or a global channel map appears here, with the configuration map.</source>
+        <translation>Hier erscheint neben der Konfigurations-Map, was Skripte in die Global Map oder eine Global Channel Map legen.</translation>
     </message>
 </context>
 <context>
@@ -16194,10 +16774,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Fortsetzen</translation>
     </message>
     <message>
-        <source>Waiting in a queue: %1.</source>
-        <translation>In einer Warteschlange: %1.</translation>
-    </message>
-    <message>
         <source>The job is paused.</source>
         <translation>Der Auftrag ist pausiert.</translation>
     </message>
@@ -16282,10 +16858,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sie wurde eingereiht.</translation>
     </message>
     <message>
-        <source>How should this job of an earlier version go on?</source>
-        <translation>Wie soll dieser Auftrag einer früheren Version fortgesetzt werden?</translation>
-    </message>
-    <message>
         <source>The stored content may predate an edit. Processing again repeats the effects of all scripts.</source>
         <translation>Der gespeicherte Inhalt kann älter als eine Änderung sein. Erneutes Verarbeiten wiederholt die Wirkungen aller Skripte.</translation>
     </message>
@@ -16296,10 +16868,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Still undelivered, because the stored content cannot be sent: %1.</source>
         <translation>Weiterhin nicht zugestellt, da der gespeicherte Inhalt nicht gesendet werden kann: %1.</translation>
-    </message>
-    <message>
-        <source>Close a failure or warning with a note, without sending anything</source>
-        <translation>Einen Fehlschlag oder eine Warnung mit einer Notiz abschließen, ohne etwas zu senden</translation>
     </message>
     <message>
         <source>The text was sent as a new batch.</source>
@@ -16322,10 +16890,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Zugestellt: %1.</translation>
     </message>
     <message>
-        <source>Left out for lack of this content: %1.</source>
-        <translation>Ausgelassen, weil dieser Inhalt fehlt: %1.</translation>
-    </message>
-    <message>
         <source>Left out, because they could not be de-identified: %1.</source>
         <translation>Ausgelassen, weil sie nicht anonymisiert werden konnten: %1.</translation>
     </message>
@@ -16336,6 +16900,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Start the channel</source>
         <translation>Kanal starten</translation>
+    </message>
+    <message>
+        <source>Resolve a failure or warning with a note, without sending anything</source>
+        <translation>Einen Fehlschlag oder eine Warnung mit einer Notiz erledigen, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>This job was started by an earlier version of Millrace. How should it continue?</source>
+        <translation>Diesen Auftrag hat eine frühere Version von Millrace gestartet. Wie soll er fortgesetzt werden?</translation>
+    </message>
+    <message>
+        <source>Put into a queue: %1.</source>
+        <translation>Eingereiht: %1.</translation>
+    </message>
+    <message>
+        <source>Left out, because they do not have this content: %1.</source>
+        <translation>Ausgelassen, weil dieser Inhalt fehlt: %1.</translation>
     </message>
 </context>
 <context>
@@ -16392,14 +16972,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Nachricht passt: Alle sind durch %1 ausgeblendet.</translation>
     </message>
     <message>
-        <source>No messages: message storage is DISABLED for this channel. New messages are counted, but not stored.</source>
-        <translation>Keine Nachrichten: Der Speichermodus DISABLED des Kanals speichert nichts. Neue Nachrichten werden gezählt, aber nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>No messages yet. They appear here as soon as the channel receives one.</source>
-        <translation>Noch keine Nachrichten. Sie erscheinen hier, sobald der Kanal eine empfängt.</translation>
-    </message>
-    <message>
         <source>No message is selected.</source>
         <translation>Keine Nachricht ist ausgewählt.</translation>
     </message>
@@ -16424,16 +16996,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichtenansicht maximieren</translation>
     </message>
     <message>
-        <source>Give the table&apos;s room to the message</source>
-        <translation>Den Platz der Tabelle für die Nachricht nutzen</translation>
-    </message>
-    <message>
         <source>Maximize table</source>
         <translation>Tabelle maximieren</translation>
-    </message>
-    <message>
-        <source>Give the message&apos;s room to the table</source>
-        <translation>Den Platz der Nachricht für die Tabelle nutzen</translation>
     </message>
     <message>
         <source>Table columns</source>
@@ -16548,24 +17112,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kopieren</translation>
     </message>
     <message>
-        <source>To find each value of a list, put any: or a field such as ORC-2= before it.</source>
-        <translation>Um jeden Wert einer Liste zu finden, stellen Sie ihr any: oder ein Feld wie ORC-2= voran.</translation>
-    </message>
-    <message>
         <source>“%1” is not a path such as PID-5.1, CLM-1 or $.name.family.</source>
         <translation>„%1“ ist kein Pfad wie PID-5.1, CLM-1 oder $.name.family.</translation>
     </message>
     <message>
         <source>If its column stays empty, choose Show as column in the value&apos;s menu.</source>
         <translation>Bleibt die Spalte leer, wählen Sie im Menü des Werts „Als Spalte anzeigen“.</translation>
-    </message>
-    <message>
-        <source>None of these messages has an error or an open warning.</source>
-        <translation>Keine dieser Nachrichten hat einen Fehler oder eine offene Warnung.</translation>
-    </message>
-    <message>
-        <source>Field, such as ORC-2, sent:PID-3, $.subject.reference or //id/@extension:</source>
-        <translation>Feld, etwa ORC-2, sent:PID-3, $.subject.reference oder //id/@extension:</translation>
     </message>
     <message>
         <source>No messages are waiting at this connector.</source>
@@ -16580,12 +17132,56 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Nachricht wartet in einer Warteschlange.</translation>
     </message>
     <message>
-        <source>This connector has no open failures.</source>
+        <source>This connector has no unresolved failures.</source>
         <translation>Dieser Konnektor hat keine offenen Fehlschläge.</translation>
     </message>
     <message>
-        <source>There are no open failures here.</source>
+        <source>There are no unresolved failures here.</source>
         <translation>Hier gibt es keine offenen Fehlschläge.</translation>
+    </message>
+    <message>
+        <source>Field to show
+
+HL7 v2: ORC-2, or sent:PID-3 for what was sent
+JSON: $.subject.reference
+XML: //id/@extension</source>
+        <translation>Anzuzeigendes Feld
+
+HL7 v2: ORC-2, oder sent:PID-3 für das Gesendete
+JSON: $.subject.reference
+XML: //id/@extension</translation>
+    </message>
+    <message>
+        <source>Hide the table, and show only the message</source>
+        <translation>Die Tabelle ausblenden und nur die Nachricht zeigen</translation>
+    </message>
+    <message>
+        <source>Hide the message, and show only the table</source>
+        <translation>Die Nachricht ausblenden und nur die Tabelle zeigen</translation>
+    </message>
+    <message>
+        <source>None of these messages has an error or an unresolved warning.</source>
+        <translation>Keine dieser Nachrichten hat einen Fehler oder eine offene Warnung.</translation>
+    </message>
+    <message>
+        <source>No messages are stored</source>
+        <translation>Keine Nachrichten gespeichert</translation>
+    </message>
+    <message>
+        <source>Message storage is Disabled for this channel. New messages are counted, but not stored.</source>
+        <translation>Die Nachrichtenspeicherung dieses Kanals steht auf Disabled. Neue Nachrichten werden gezählt, aber nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>No messages</source>
+        <translation>Keine Nachrichten</translation>
+    </message>
+    <message>
+        <source>The messages that channels receive appear here, from Raw to Response.</source>
+        <translation>Hier erscheinen die Nachrichten, die Kanäle empfangen, von den Rohdaten bis zur Antwort.</translation>
+    </message>
+    <message>
+        <source>The messages that this channel receives appear here, from Raw to Response.</source>
+        <translation>Hier erscheinen die Nachrichten, die dieser Kanal empfängt, von den Rohdaten bis zur Antwort.</translation>
     </message>
 </context>
 <context>
@@ -16779,10 +17375,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Inhalt anzeigen</translation>
     </message>
     <message>
-        <source>Ended</source>
-        <translation>Beendet</translation>
-    </message>
-    <message>
         <source>Reprocessed by %1</source>
         <translation>Neu verarbeitet von %1</translation>
     </message>
@@ -16790,16 +17382,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>No errors in this channel.</source>
         <translation>Keine Fehler in diesem Kanal.</translation>
     </message>
+    <message>
+        <source>No longer failing</source>
+        <translation>Schlägt nicht mehr fehl</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::MessageListModel</name>
     <message>
         <source>%1 refused: %2</source>
         <translation>%1 hat abgelehnt: %2</translation>
-    </message>
-    <message>
-        <source>%1 may have it: %2</source>
-        <translation>%1 hat sie vielleicht: %2</translation>
     </message>
     <message>
         <source>Source</source>
@@ -16904,6 +17496,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Outcome at %1</source>
         <translation>Ergebnis bei %1</translation>
+    </message>
+    <message>
+        <source>%1 may have received it: %2</source>
+        <translation>%1 hat sie vielleicht erhalten: %2</translation>
     </message>
 </context>
 <context>
@@ -17284,10 +17880,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Speicher voll, wartende Publisher: %1</translation>
     </message>
     <message>
-        <source>No documents are waiting. Guaranteed ones wait here while the broker is unavailable.</source>
-        <translation>Keine Dokumente warten. Garantierte warten hier, solange der Broker nicht erreichbar ist.</translation>
-    </message>
-    <message>
         <source>Remove %1?</source>
         <translation>%1 entfernen?</translation>
     </message>
@@ -17298,6 +17890,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The connection was not removed.</source>
         <translation>Die Verbindung wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Guaranteed documents wait here while the broker is unavailable.</source>
+        <translation>Garantierte Dokumente warten hier, solange der Broker nicht erreichbar ist.</translation>
+    </message>
+    <message>
+        <source>No documents are waiting</source>
+        <translation>Keine Dokumente warten</translation>
     </message>
 </context>
 <context>
@@ -17353,10 +17953,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 </context>
 <context>
     <name>millrace::ui::PageArea</name>
-    <message>
-        <source>%1 has unsaved changes.</source>
-        <translation>%1 hat nicht gespeicherte Änderungen.</translation>
-    </message>
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
@@ -17422,8 +18018,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>, </translation>
     </message>
     <message>
-        <source>This can&apos;t be undone.</source>
-        <translation>Das lässt sich nicht rückgängig machen.</translation>
+        <source>%1 has unsaved edits.</source>
+        <translation>%1 hat ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>This cannot be undone.</source>
+        <translation>Dies lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -17529,6 +18129,54 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Servers</source>
         <translation>Server</translation>
     </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Übertragungen</translation>
+    </message>
+    <message>
+        <source>Exchange profiles</source>
+        <translation>Austauschprofile</translation>
+    </message>
+    <message>
+        <source>Conformance policies</source>
+        <translation>Konformitätsrichtlinien</translation>
+    </message>
+    <message>
+        <source>Queues and topics</source>
+        <translation>Warteschlangen und Topics</translation>
+    </message>
+    <message>
+        <source>Dead messages</source>
+        <translation>Unzustellbare Nachrichten</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Deliveries</source>
+        <translation>Zustellungen</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Publisher</source>
+        <translation>Publisher</translation>
+    </message>
+    <message>
+        <source>Document types</source>
+        <translation>Dokumenttypen</translation>
+    </message>
+    <message>
+        <source>Outbound store</source>
+        <translation>Ausgangsspeicher</translation>
+    </message>
+    <message>
+        <source>Audit log</source>
+        <translation>Audit-Protokoll</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PageRecovery</name>
@@ -17544,55 +18192,55 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In dieser Nachricht suchen</translation>
     </message>
     <message>
-        <source>Pre&amp;vious hit</source>
-        <translation>Vori&amp;ger Treffer</translation>
-    </message>
-    <message>
-        <source>Go to the previous search hit</source>
-        <translation>Zur vorigen Stelle, die die Suche fand</translation>
-    </message>
-    <message>
-        <source>Ne&amp;xt hit</source>
-        <translation>Nä&amp;chster Treffer</translation>
-    </message>
-    <message>
-        <source>Go to the next search hit</source>
-        <translation>Zur nächsten Stelle, die die Suche fand</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Stop finding</source>
-        <translation>Suche beenden</translation>
     </message>
     <message>
         <source>more than %1</source>
         <translation>mehr als %1</translation>
     </message>
     <message>
-        <source>No hits in these panes</source>
-        <translation>Keine Treffer im gezeigten Teil</translation>
+        <source>Pre&amp;vious match</source>
+        <translation>Vori&amp;ger Treffer</translation>
     </message>
     <message>
-        <source>No hits</source>
+        <source>Go to the previous match</source>
+        <translation>Zum vorigen Treffer gehen</translation>
+    </message>
+    <message>
+        <source>Ne&amp;xt match</source>
+        <translation>Nä&amp;chster Treffer</translation>
+    </message>
+    <message>
+        <source>Go to the next match</source>
+        <translation>Zum nächsten Treffer gehen</translation>
+    </message>
+    <message>
+        <source>Close the search</source>
+        <translation>Suche schließen</translation>
+    </message>
+    <message>
+        <source>No matches in these panes</source>
+        <translation>Keine Treffer in diesen Bereichen</translation>
+    </message>
+    <message>
+        <source>No matches</source>
         <translation>Keine Treffer</translation>
     </message>
     <message>
-        <source>Hit %1 of %2</source>
+        <source>Match %1 of %2</source>
         <translation>Treffer %1 von %2</translation>
     </message>
     <message>
-        <source>More than %1 hits</source>
+        <source>More than %1 matches</source>
         <translation>Mehr als %1 Treffer</translation>
     </message>
     <message>
-        <source>1 hit</source>
+        <source>1 match</source>
         <translation>1 Treffer</translation>
     </message>
     <message>
-        <source>%1 hits</source>
+        <source>%1 matches</source>
         <translation>%1 Treffer</translation>
     </message>
 </context>
@@ -17627,10 +18275,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Übernommen nach %1</translation>
     </message>
     <message>
-        <source>Equal value in %1: %2</source>
-        <translation>Gleicher Wert in %1: %2</translation>
-    </message>
-    <message>
         <source>In %1: %2</source>
         <translation>In %1: %2</translation>
     </message>
@@ -17654,21 +18298,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Line %1, column %2</source>
         <translation>Zeile %1, Spalte %2</translation>
     </message>
+    <message>
+        <source>Same value in %1: %2</source>
+        <translation>Gleicher Wert in %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PaneTools</name>
-    <message>
-        <source>Highlight the field at the cursor in all panes</source>
-        <translation>Das Feld an der Schreibmarke in allen Bereichen markieren</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>Unterschiede</translation>
-    </message>
-    <message>
-        <source>Underline fields that differ from pane 1</source>
-        <translation>Felder unterstreichen, die von Bereich 1 abweichen</translation>
-    </message>
     <message>
         <source>Line ends</source>
         <translation>Zeilenenden</translation>
@@ -17692,10 +18328,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Continue long lines on the next row</source>
         <translation>Lange Zeilen in der nächsten Zeile fortsetzen</translation>
-    </message>
-    <message>
-        <source>Linked selection</source>
-        <translation>Verknüpfte Auswahl</translation>
     </message>
     <message>
         <source>View</source>
@@ -17750,11 +18382,11 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Das PDF verlangt ein Passwort. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
-        <source>The PDF is damaged and can&apos;t be shown. Save it to open it elsewhere.</source>
+        <source>The PDF is damaged and cannot be shown. Save it to open it elsewhere.</source>
         <translation>Das PDF ist beschädigt und kann nicht angezeigt werden. Gespeichert lässt es sich anderswo öffnen.</translation>
     </message>
     <message>
-        <source>Page %1 is damaged and can&apos;t be shown.</source>
+        <source>Page %1 is damaged and cannot be shown.</source>
         <translation>Seite %1 ist beschädigt und kann nicht angezeigt werden.</translation>
     </message>
 </context>
@@ -17777,24 +18409,40 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Patienten konnten nicht gelesen werden</translation>
     </message>
     <message>
-        <source>1 patient</source>
-        <translation>1 Patient</translation>
-    </message>
-    <message>
-        <source>%1 patients</source>
-        <translation>%1 Patienten</translation>
-    </message>
-    <message>
         <source>More</source>
         <translation>Mehr</translation>
     </message>
     <message>
-        <source>Show only the messages of this patient</source>
-        <translation>Nur die Nachrichten dieses Patienten zeigen</translation>
+        <source>%1 identifiers</source>
+        <translation>%1 Kennungen</translation>
     </message>
     <message>
-        <source>Add a word to the search to see the others</source>
-        <translation>Ein weiteres Wort in der Suche zeigt die übrigen</translation>
+        <source>No shared identifier</source>
+        <translation>Keine gemeinsame Kennung</translation>
+    </message>
+    <message>
+        <source>The given names differ</source>
+        <translation>Die Vornamen weichen ab</translation>
+    </message>
+    <message>
+        <source>The birth dates differ</source>
+        <translation>Die Geburtsdaten weichen ab</translation>
+    </message>
+    <message>
+        <source>No match</source>
+        <translation>Kein Treffer</translation>
+    </message>
+    <message>
+        <source>1 identifier</source>
+        <translation>1 Kennung</translation>
+    </message>
+    <message>
+        <source>Merged with %1</source>
+        <translation>Zusammengeführt mit %1</translation>
+    </message>
+    <message>
+        <source>Narrow the search to see the other patients</source>
+        <translation>Die Suche eingrenzen, um die übrigen Patienten zu sehen</translation>
     </message>
 </context>
 <context>
@@ -17851,10 +18499,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Verwendet von</translation>
     </message>
     <message>
-        <source>There are no conformance policies. A policy holds the rules that you have agreed on with a partner: security, receipts and splitting.</source>
-        <translation>Es gibt keine Konformitätsrichtlinien. Eine Richtlinie enthält die mit einem Partner vereinbarten Regeln: Sicherheit, Quittungen und Aufteilung.</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>Keine</translation>
     </message>
@@ -17873,6 +18517,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Not split</source>
         <translation>Nicht aufgeteilt</translation>
+    </message>
+    <message>
+        <source>New conformance policy…</source>
+        <translation>Neue Konformitätsrichtlinie…</translation>
+    </message>
+    <message>
+        <source>No conformance policies yet</source>
+        <translation>Noch keine Konformitätsrichtlinien</translation>
+    </message>
+    <message>
+        <source>A policy holds what you have agreed on with a partner: security, receipts and splitting. A new exchange profile offers the usual ones.</source>
+        <translation>Eine Richtlinie enthält, was mit einem Partner vereinbart ist: Sicherheit, Quittungen und Aufteilung. Ein neues Austauschprofil bietet die üblichen an.</translation>
     </message>
 </context>
 <context>
@@ -17970,10 +18626,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Beides</translation>
     </message>
     <message>
-        <source>Receipt timeout (s)</source>
-        <translation>Frist für die Quittung (s)</translation>
-    </message>
-    <message>
         <source>Sign receipts</source>
         <translation>Quittungen signieren</translation>
     </message>
@@ -17990,16 +18642,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Wiederholungen</translation>
     </message>
     <message>
-        <source>First retry interval (s)</source>
-        <translation>Erstes Wiederholungsintervall (s)</translation>
-    </message>
-    <message>
         <source>Interval multiplier</source>
         <translation>Faktor des Intervalls</translation>
-    </message>
-    <message>
-        <source>Duplicate detection window (h)</source>
-        <translation>Zeitraum der Duplikaterkennung (h)</translation>
     </message>
     <message>
         <source>File Size Optimization</source>
@@ -18030,10 +18674,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Nachrichteneigenschaften, die jedes Fragment wiederholt, durch Kommas getrennt</translation>
     </message>
     <message>
-        <source>Join timeout (min)</source>
-        <translation>Frist zum Zusammenfügen (min)</translation>
-    </message>
-    <message>
         <source>Maximum fragments</source>
         <translation>Höchstzahl der Fragmente</translation>
     </message>
@@ -18048,6 +18688,73 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Send fragments with PayloadInfo</source>
         <translation>Fragmente mit PayloadInfo senden</translation>
+    </message>
+    <message>
+        <source>Receipt timeout</source>
+        <translation>Frist für die Quittung</translation>
+    </message>
+    <message>
+        <source>First retry interval</source>
+        <translation>Erstes Wiederholungsintervall</translation>
+    </message>
+    <message>
+        <source>Duplicate detection window</source>
+        <translation>Zeitraum der Duplikaterkennung</translation>
+    </message>
+    <message>
+        <source>Join timeout</source>
+        <translation>Frist zum Zusammenfügen</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::Prerequisites</name>
+    <message>
+        <source>Choose a certificate and any key file</source>
+        <translation>Zertifikat und ggf. Schlüsseldatei wählen</translation>
+    </message>
+    <message>
+        <source>Certificates (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;All files (*)</source>
+        <translation>Zertifikate (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>There is no certificate %1.</source>
+        <translation>Es gibt kein Zertifikat %1.</translation>
+    </message>
+    <message>
+        <source>Export certificate without its key</source>
+        <translation>Zertifikat ohne Schlüssel exportieren</translation>
+    </message>
+    <message>
+        <source>%1 was imported, but has no private key, so it cannot be our certificate.</source>
+        <translation>%1 wurde importiert, hat aber keinen privaten Schlüssel und kann daher nicht unser Zertifikat sein.</translation>
+    </message>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>A channel with this name already exists.</source>
+        <translation>Einen Kanal dieses Namens gibt es schon.</translation>
+    </message>
+    <message>
+        <source>Enter the whole path of the folder.</source>
+        <translation>Den vollständigen Pfad des Ordners eingeben.</translation>
+    </message>
+    <message>
+        <source>Create and deploy</source>
+        <translation>Anlegen und bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -18093,10 +18800,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Alles sperren</translation>
     </message>
     <message>
-        <source>Java code can&apos;t be kept from using files, the network and programs.</source>
-        <translation>Java-Code lässt sich nicht von Dateien, Netzwerk und Programmen fernhalten.</translation>
-    </message>
-    <message>
         <source>Allowed: %1.</source>
         <translation>Erlaubt: %1.</translation>
     </message>
@@ -18107,10 +18810,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The script permissions in Settings still block a call.</source>
         <translation>Die Skriptberechtigungen in den Einstellungen sperren weiterhin einen Aufruf.</translation>
-    </message>
-    <message>
-        <source>Recording runs the channel once with real queries, requests and routing.</source>
-        <translation>Zum Aufzeichnen läuft der Kanal einmal mit echten Abfragen, Anfragen und Weiterleitungen.</translation>
     </message>
     <message>
         <source>The calls were recorded.</source>
@@ -18133,10 +18832,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Datentyp ändern</translation>
     </message>
     <message>
-        <source>Read it so</source>
-        <translation>So lesen</translation>
-    </message>
-    <message>
         <source>It has no header</source>
         <translation>Es hat keine Kopfzeile</translation>
     </message>
@@ -18157,10 +18852,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Letzte gespeicherte Antwort verwenden</translation>
     </message>
     <message>
-        <source>It reads only values that the workspace has, and only in a reviewed channel.</source>
-        <translation>Sie liest nur Werte des Arbeitsbereichs, und nur in einem geprüften Kanal.</translation>
-    </message>
-    <message>
         <source>Show endpoints</source>
         <translation>Endpunkte anzeigen</translation>
     </message>
@@ -18169,8 +18860,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aufzeichnen…</translation>
     </message>
     <message>
-        <source>Functions and connections are left out, so the deployed channel may have another result.</source>
-        <translation>Funktionen und Verbindungen fehlen, daher kann der bereitgestellte Kanal ein anderes Ergebnis haben.</translation>
+        <source>To record the answers, the channel runs once with real queries, requests and routing.</source>
+        <translation>Zum Aufzeichnen der Antworten läuft der Kanal einmal mit echten Abfragen, Anfragen und Weiterleitungen.</translation>
+    </message>
+    <message>
+        <source>Functions and connections cannot be copied, so the deployed channel may have a different result.</source>
+        <translation>Funktionen und Verbindungen lassen sich nicht kopieren, daher kann der bereitgestellte Kanal ein anderes Ergebnis haben.</translation>
+    </message>
+    <message>
+        <source>The preview reads only variables that are saved on the Endpoints page. An imported channel must have been deployed first.</source>
+        <translation>Die Vorschau liest nur Variablen, die auf der Seite Endpunkte gespeichert sind. Ein importierter Kanal muss zuvor bereitgestellt worden sein.</translation>
+    </message>
+    <message>
+        <source>Use this format</source>
+        <translation>Dieses Format verwenden</translation>
+    </message>
+    <message>
+        <source>Java code cannot be prevented from using files, the network and programs.</source>
+        <translation>Java-Code lässt sich nicht von Dateien, Netzwerk und Programmen fernhalten.</translation>
     </message>
 </context>
 <context>
@@ -18193,7 +18900,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Preview of Process again</source>
-        <translation>Vorschau der neuen Verarbeitung</translation>
+        <translation>Vorschau von „Erneut verarbeiten“</translation>
     </message>
 </context>
 <context>
@@ -18294,12 +19001,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Fehler oder Logeinträge.</translation>
     </message>
     <message>
-        <source>The nearest recording: %1</source>
-        <translation>Die ähnlichste Aufzeichnung: %1</translation>
-    </message>
-    <message>
         <source>The preview has not run this script.</source>
         <translation>Die Vorschau hat dieses Skript nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>The most similar recorded call: %1</source>
+        <translation>Der ähnlichste aufgezeichnete Aufruf: %1</translation>
     </message>
 </context>
 <context>
@@ -18364,10 +19071,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The preview has not run yet.</source>
         <translation>Die Vorschau wurde noch nicht ausgeführt.</translation>
     </message>
-    <message>
-        <source>The sample gave no message.</source>
-        <translation>Das Beispiel ergab keine Nachricht.</translation>
-    </message>
     <message numerus="yes">
         <source>%1 (%n more in the log)</source>
         <translation>
@@ -18386,10 +19089,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Script log</source>
         <translation>Skriptprotokoll</translation>
-    </message>
-    <message>
-        <source>Restore the page</source>
-        <translation>Seite wiederherstellen</translation>
     </message>
     <message>
         <source>Variables</source>
@@ -18479,6 +19178,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The message would wait in the queue.</source>
         <translation>Die Nachricht würde in der Warteschlange warten.</translation>
     </message>
+    <message>
+        <source>Restore the layout</source>
+        <translation>Anordnung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Not checked. This call needs a recording: %1</source>
+        <translation>Nicht geprüft. Dieser Aufruf braucht eine Aufzeichnung: %1</translation>
+    </message>
+    <message>
+        <source>The sample produced no message.</source>
+        <translation>Das Beispiel ergab keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>The sender would get %1</source>
+        <translation>Der Absender bekäme %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PreviewSession</name>
@@ -18487,7 +19202,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Message %1 can&apos;t be used as the sample. %2</source>
+        <source>Message %1 cannot be used as the sample. %2</source>
         <translation>Nachricht %1 lässt sich nicht als Beispiel verwenden. %2</translation>
     </message>
 </context>
@@ -18618,10 +19333,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tabelle aktualisieren</translation>
     </message>
     <message>
-        <source>Record the header…</source>
-        <translation>Kopfzeile festhalten…</translation>
-    </message>
-    <message>
         <source>Choose the item…</source>
         <translation>Element wählen…</translation>
     </message>
@@ -18634,8 +19345,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Treiber hinzufügen…</translation>
     </message>
     <message>
-        <source>Consent and deploy…</source>
-        <translation>Zustimmen und bereitstellen…</translation>
+        <source>Set the expected header…</source>
+        <translation>Erwartete Kopfzeile festlegen…</translation>
+    </message>
+    <message>
+        <source>Allow and deploy…</source>
+        <translation>Erlauben und bereitstellen…</translation>
     </message>
 </context>
 <context>
@@ -18730,55 +19445,31 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kein Problem passt: Alle %1 sind ausgeblendet.</translation>
     </message>
     <message>
-        <source>No problems were found in the channels.</source>
-        <translation>In den Kanälen wurden keine Probleme gefunden.</translation>
-    </message>
-    <message>
         <source>Show all</source>
         <translation>Alles anzeigen</translation>
     </message>
     <message>
-        <source>Check destinations of %1</source>
-        <translation>Ziele von %1 prüfen</translation>
+        <source>No problems were found</source>
+        <translation>Keine Probleme gefunden</translation>
+    </message>
+    <message>
+        <source>Each channel is checked when it is edited, imported or deployed.</source>
+        <translation>Jeder Kanal wird geprüft, wenn er bearbeitet, importiert oder bereitgestellt wird.</translation>
     </message>
 </context>
 <context>
     <name>millrace::ui::ProfileForm</name>
     <message>
-        <source>Own party</source>
-        <translation>Eigene Partei</translation>
-    </message>
-    <message>
         <source>Partner</source>
         <translation>Partner</translation>
-    </message>
-    <message>
-        <source>General</source>
-        <translation>Allgemein</translation>
-    </message>
-    <message>
-        <source>Conformance policy</source>
-        <translation>Konformitätsrichtlinie</translation>
     </message>
     <message>
         <source>Direction</source>
         <translation>Richtung</translation>
     </message>
     <message>
-        <source>Binding</source>
-        <translation>Binding</translation>
-    </message>
-    <message>
-        <source>It receives this profile&apos;s messages, receipts and pull requests.</source>
-        <translation>Er empfängt die Nachrichten, Quittungen und Pull-Anfragen dieses Profils.</translation>
-    </message>
-    <message>
         <source>Notification target</source>
         <translation>Ziel für Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Optional: channel://name, queue://name or topic://name</source>
-        <translation>Optional: channel://Name, queue://Name oder topic://Name</translation>
     </message>
     <message>
         <source>Party ID</source>
@@ -18829,20 +19520,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>P-Mode-ID</translation>
     </message>
     <message>
-        <source>Message partition channel</source>
-        <translation>Message Partition Channel</translation>
-    </message>
-    <message>
         <source>Default</source>
         <translation>Standard</translation>
     </message>
     <message>
         <source>Connection</source>
         <translation>Verbindung</translation>
-    </message>
-    <message>
-        <source>Partner&apos;s URL</source>
-        <translation>URL des Partners</translation>
     </message>
     <message>
         <source>The system&apos;s authorities</source>
@@ -18865,14 +19548,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Optional: Host:Port</translation>
     </message>
     <message>
-        <source>Timeout (s)</source>
-        <translation>Zeitlimit (s)</translation>
-    </message>
-    <message>
-        <source>Fragments sent in parallel</source>
-        <translation>Parallel gesendete Fragmente</translation>
-    </message>
-    <message>
         <source>Pull user</source>
         <translation>Pull-Benutzer</translation>
     </message>
@@ -18885,10 +19560,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Unverändert</translation>
     </message>
     <message>
-        <source>Pull interval (s)</source>
-        <translation>Pull-Intervall (s)</translation>
-    </message>
-    <message>
         <source>Ask for fragments by group and number</source>
         <translation>Fragmente nach Gruppe und Nummer anfordern</translation>
     </message>
@@ -18899,6 +19570,154 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Agreement type</source>
         <translation>Typ der Vereinbarung</translation>
+    </message>
+    <message>
+        <source>We send, by push</source>
+        <translation>Wir senden per Push</translation>
+    </message>
+    <message>
+        <source>We send, the partner pulls</source>
+        <translation>Wir senden, der Partner holt ab</translation>
+    </message>
+    <message>
+        <source>We receive, by push</source>
+        <translation>Wir empfangen per Push</translation>
+    </message>
+    <message>
+        <source>We receive, by pull</source>
+        <translation>Wir empfangen per Pull</translation>
+    </message>
+    <message>
+        <source>Policy</source>
+        <translation>Richtlinie</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>New…</source>
+        <translation>Neu…</translation>
+    </message>
+    <message>
+        <source>We</source>
+        <translation>Wir</translation>
+    </message>
+    <message>
+        <source>Choose</source>
+        <translation>Auswählen</translation>
+    </message>
+    <message>
+        <source>The partner sends its receipts there.</source>
+        <translation>Dorthin sendet der Partner seine Quittungen.</translation>
+    </message>
+    <message>
+        <source>The partner pulls from there.</source>
+        <translation>Von dort holt der Partner ab.</translation>
+    </message>
+    <message>
+        <source>The partner sends its messages there.</source>
+        <translation>Dorthin sendet der Partner seine Nachrichten.</translation>
+    </message>
+    <message>
+        <source>It gets the messages that we pull.</source>
+        <translation>Er erhält die Nachrichten, die wir abholen.</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>We send our receipts there.</source>
+        <translation>Dorthin senden wir unsere Quittungen.</translation>
+    </message>
+    <message>
+        <source>We pull from there.</source>
+        <translation>Von dort holen wir ab.</translation>
+    </message>
+    <message>
+        <source>Pull interval</source>
+        <translation>Pull-Intervall</translation>
+    </message>
+    <message>
+        <source>More: ID types, agreement, partition channel, TLS, proxy, notifications</source>
+        <translation>Mehr: ID-Typen, Vereinbarung, Partition Channel, TLS, Proxy, Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>No other certificate</source>
+        <translation>Kein weiteres Zertifikat</translation>
+    </message>
+    <message>
+        <source>Partition channel</source>
+        <translation>Partition Channel</translation>
+    </message>
+    <message>
+        <source>channel://name, queue://name or topic://name</source>
+        <translation>channel://Name, queue://Name oder topic://Name</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keines</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Timeout</translation>
+    </message>
+    <message>
+        <source>Parallel fragments</source>
+        <translation>Parallele Fragmente</translation>
+    </message>
+    <message>
+        <source>A value is required.</source>
+        <translation>Ein Wert ist erforderlich.</translation>
+    </message>
+    <message>
+        <source>our party ID</source>
+        <translation>unsere Partei-ID</translation>
+    </message>
+    <message>
+        <source>our role</source>
+        <translation>unsere Rolle</translation>
+    </message>
+    <message>
+        <source>our certificate</source>
+        <translation>unser Zertifikat</translation>
+    </message>
+    <message>
+        <source>a listening channel</source>
+        <translation>empfangender Kanal</translation>
+    </message>
+    <message>
+        <source>the partner&apos;s ID</source>
+        <translation>ID des Partners</translation>
+    </message>
+    <message>
+        <source>the partner&apos;s role</source>
+        <translation>Rolle des Partners</translation>
+    </message>
+    <message>
+        <source>the partner&apos;s certificate</source>
+        <translation>Zertifikat des Partners</translation>
+    </message>
+    <message>
+        <source>the partner&apos;s URL</source>
+        <translation>URL des Partners</translation>
+    </message>
+    <message>
+        <source>the service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>the action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>a pull user</source>
+        <translation>Pull-Benutzer</translation>
+    </message>
+    <message>
+        <source>the pull password</source>
+        <translation>Pull-Passwort</translation>
     </message>
 </context>
 <context>
@@ -18932,14 +19751,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>URL des Partners</translation>
     </message>
     <message>
-        <source>There are no exchange profiles. A profile describes one kind of message to or from one partner.</source>
-        <translation>Es gibt keine Austauschprofile. Ein Profil beschreibt eine Art von Nachrichten an einen Partner oder von ihm.</translation>
-    </message>
-    <message>
-        <source>Create a conformance policy first.</source>
-        <translation>Zuerst eine Konformitätsrichtlinie anlegen.</translation>
-    </message>
-    <message>
         <source>Send test message</source>
         <translation>Testnachricht senden</translation>
     </message>
@@ -18948,8 +19759,40 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Testnachricht wurde nicht übergeben.</translation>
     </message>
     <message>
-        <source>The test message was submitted. Its result appears under Transfers.</source>
-        <translation>Die Testnachricht wurde übergeben. Das Ergebnis erscheint unter „Übertragungen“.</translation>
+        <source>New exchange profile…</source>
+        <translation>Neues Austauschprofil…</translation>
+    </message>
+    <message>
+        <source>New sending channel…</source>
+        <translation>Neuer sendender Kanal…</translation>
+    </message>
+    <message>
+        <source>No exchange profiles yet</source>
+        <translation>Noch keine Austauschprofile</translation>
+    </message>
+    <message>
+        <source>A profile describes one kind of message to or from one partner. Its page also creates the policy, certificates and channel that it needs.</source>
+        <translation>Ein Profil beschreibt eine Art von Nachrichten an einen Partner oder von ihm. Auf seiner Seite lassen sich auch die nötige Richtlinie, die Zertifikate und der Kanal anlegen.</translation>
+    </message>
+    <message>
+        <source>The profile %1 no longer exists.</source>
+        <translation>Das Profil %1 gibt es nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 was saved.</source>
+        <translation>%1 wurde gespeichert.</translation>
+    </message>
+    <message>
+        <source>The channel was created.</source>
+        <translation>Der Kanal wurde angelegt.</translation>
+    </message>
+    <message>
+        <source>Put the files to send into %1.</source>
+        <translation>Die zu sendenden Dateien in %1 ablegen.</translation>
+    </message>
+    <message>
+        <source>Open the channel</source>
+        <translation>Kanal öffnen</translation>
     </message>
 </context>
 <context>
@@ -18957,17 +19800,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Change %1</source>
         <translation>%1 ändern</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::PublishLink</name>
-    <message>
-        <source>Publish 20</source>
-        <translation>20 veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Make the example publish 20 documents</source>
-        <translation>Das Beispiel 20 Dokumente veröffentlichen lassen</translation>
     </message>
 </context>
 <context>
@@ -19019,10 +19851,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Selector</source>
         <translation>Selektor</translation>
-    </message>
-    <message>
-        <source>No messages are waiting.</source>
-        <translation>Keine Nachrichten warten.</translation>
     </message>
     <message>
         <source>No messages match the selector.</source>
@@ -19080,6 +19908,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Expires</source>
         <translation>Läuft ab</translation>
     </message>
+    <message>
+        <source>A message that expires or cannot be delivered is kept here, so that you can resend it.</source>
+        <translation>Eine Nachricht, die abläuft oder sich nicht zustellen lässt, wird hier aufbewahrt und kann erneut gesendet werden.</translation>
+    </message>
+    <message>
+        <source>No dead messages</source>
+        <translation>Keine unzustellbaren Nachrichten</translation>
+    </message>
+    <message>
+        <source>A message stays here until a consumer has acknowledged it.</source>
+        <translation>Eine Nachricht bleibt hier, bis ein Consumer sie quittiert hat.</translation>
+    </message>
+    <message>
+        <source>No messages are waiting</source>
+        <translation>Keine Nachrichten warten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::QueueField</name>
@@ -19096,14 +19940,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Immer</translation>
     </message>
     <message>
-        <source>Messages that can&apos;t be sent are marked as errors</source>
-        <translation>Was nicht gesendet wird, endet als Fehler</translation>
-    </message>
-    <message>
-        <source>Messages that can&apos;t be sent immediately are queued</source>
-        <translation>Was nicht gleich gesendet wird, wartet in der Warteschlange</translation>
-    </message>
-    <message>
         <source>All messages are queued</source>
         <translation>Alles geht durch die Warteschlange</translation>
     </message>
@@ -19111,16 +19947,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Queue: %1</source>
         <translation>Warteschlange: %1</translation>
     </message>
+    <message>
+        <source>Messages that cannot be sent are marked as errors</source>
+        <translation>Was sich nicht senden lässt, wird als Fehler markiert</translation>
+    </message>
+    <message>
+        <source>Messages that cannot be sent immediately are queued</source>
+        <translation>Was sich nicht sofort senden lässt, wird eingereiht</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::QueuesPanel</name>
     <message>
         <source>Queues</source>
         <translation>Warteschlangen</translation>
-    </message>
-    <message>
-        <source>No messages are queued.</source>
-        <translation>Keine Nachricht wartet in einer Warteschlange.</translation>
     </message>
     <message>
         <source>Channel</source>
@@ -19133,14 +19973,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Queued</source>
         <translation>Wartend</translation>
-    </message>
-    <message>
-        <source>Oldest</source>
-        <translation>Älteste</translation>
-    </message>
-    <message>
-        <source>Oldest message</source>
-        <translation>Älteste Nachricht</translation>
     </message>
     <message>
         <source>Now</source>
@@ -19223,28 +20055,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 (hält)</translation>
     </message>
     <message>
-        <source>The fault may be the receiver&apos;s. The queue keeps retrying, but gives up no more until a message is accepted or you choose Continue.</source>
-        <translation>Der Fehler kann beim Empfänger liegen. Die Warteschlange versucht es weiter, gibt aber nichts mehr auf, bis eine Nachricht angenommen wird oder Sie Fortfahren wählen.</translation>
-    </message>
-    <message>
-        <source>An outage does not count.</source>
-        <translation>Ein Ausfall zählt nicht.</translation>
-    </message>
-    <message>
         <source>The retry interval doubles, up to %1.</source>
         <translation>Die Zeit zwischen Versuchen verdoppelt sich bis auf %1.</translation>
     </message>
     <message>
         <source>Continue</source>
         <translation>Fortfahren</translation>
-    </message>
-    <message>
-        <source>Lets the queue give up refused messages again</source>
-        <translation>Lässt die Warteschlange abgelehnte Nachrichten wieder aufgeben</translation>
-    </message>
-    <message>
-        <source>Held: three messages in a row were given up.</source>
-        <translation>Die Warteschlange hält: Drei Nachrichten in Folge wurden aufgegeben.</translation>
     </message>
     <message>
         <source>Next:</source>
@@ -19275,10 +20091,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1 aus der Warteschlange von %2 in %3 nehmen?</translation>
     </message>
     <message>
-        <source>It becomes a failure, which you can reprocess or resolve later. The messages behind it will overtake it.</source>
-        <translation>Sie wird zu einem Fehlschlag, der sich später neu verarbeiten oder erledigen lässt. Die folgenden Nachrichten überholen sie.</translation>
-    </message>
-    <message>
         <source>Take out</source>
         <translation>Herausnehmen</translation>
     </message>
@@ -19297,6 +20109,42 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Message %1 was taken out of the queue.</source>
         <translation>Nachricht %1 wurde aus der Warteschlange genommen.</translation>
+    </message>
+    <message>
+        <source>The receiver may be at fault. The queue keeps retrying, and lets no more messages fail until one is accepted or you choose Continue.</source>
+        <translation>Der Fehler kann beim Empfänger liegen. Die Warteschlange versucht es weiter und lässt keine Nachricht mehr fehlschlagen, bis eine angenommen oder „Fortfahren“ gewählt wird.</translation>
+    </message>
+    <message>
+        <source>Attempts during an outage do not count.</source>
+        <translation>Versuche während eines Ausfalls zählen nicht.</translation>
+    </message>
+    <message>
+        <source>No messages are queued</source>
+        <translation>Keine Nachrichten eingereiht</translation>
+    </message>
+    <message>
+        <source>Messages that wait for a receiver appear here, with their attempts and the last error.</source>
+        <translation>Hier erscheinen Nachrichten, die auf einen Empfänger warten, mit ihren Versuchen und dem letzten Fehler.</translation>
+    </message>
+    <message>
+        <source>Waiting for</source>
+        <translation>Wartet seit</translation>
+    </message>
+    <message>
+        <source>First message</source>
+        <translation>Erste Nachricht</translation>
+    </message>
+    <message>
+        <source>Let refused messages fail again, so that the queue moves on</source>
+        <translation>Abgelehnte Nachrichten wieder fehlschlagen lassen, damit die Warteschlange weiterläuft</translation>
+    </message>
+    <message>
+        <source>Held: three messages in a row failed because the receiver kept refusing them.</source>
+        <translation>Die Warteschlange hält: Drei Nachrichten in Folge sind fehlgeschlagen, weil der Empfänger sie immer wieder abgelehnt hat.</translation>
+    </message>
+    <message>
+        <source>It becomes a failure, which you can reprocess or resolve later. The messages behind it will be sent before it.</source>
+        <translation>Sie wird zu einem Fehlschlag, der sich später neu verarbeiten oder erledigen lässt. Die folgenden Nachrichten werden vor ihr gesendet.</translation>
     </message>
 </context>
 <context>
@@ -19322,22 +20170,45 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
+    <name>millrace::ui::ReadingRow</name>
+    <message>
+        <source>Searching for: %1.</source>
+        <translation>Gesucht wird: %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not name a field, so this is a search for words.</source>
+        <translation>%1 nennt kein Feld, daher wird nach Wörtern gesucht.</translation>
+    </message>
+    <message>
+        <source>Each word can be anywhere, even inside a longer one. To test a field, name it, as in PV1-3=ICU or OBX-5&lt;132.</source>
+        <translation>Jedes Wort kann überall stehen, auch in einem längeren. Um ein Feld zu prüfen, es nennen, wie in PV1-3=ICU oder OBX-5&lt;132.</translation>
+    </message>
+    <message>
+        <source>Each term can match a different %1.</source>
+        <translation>Jeder Begriff kann auf ein anderes %1 zutreffen.</translation>
+    </message>
+    <message>
+        <source>Or try:</source>
+        <translation>Oder stattdessen:</translation>
+    </message>
+    <message>
+        <source>Nothing was found. Try:</source>
+        <translation>Nichts gefunden. Vorschlag:</translation>
+    </message>
+    <message>
+        <source>This may find more:</source>
+        <translation>Das findet vielleicht mehr:</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RecordedCallsDialog</name>
     <message>
         <source>Recorded calls</source>
         <translation>Aufgezeichnete Aufrufe</translation>
     </message>
     <message>
-        <source>A recording is not pruned, and can be kept in git.</source>
-        <translation>Eine Aufzeichnung wird nicht bereinigt und kann in git liegen.</translation>
-    </message>
-    <message>
         <source>Remove any patient data from it, and any credential that is not masked.</source>
         <translation>Entfernen Sie daraus Patientendaten und nicht maskierte Zugangsdaten.</translation>
-    </message>
-    <message>
-        <source>The saved calls can&apos;t be read.</source>
-        <translation>Die gespeicherten Aufrufe können nicht gelesen werden.</translation>
     </message>
     <message>
         <source>The calls were not saved.</source>
@@ -19355,13 +20226,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
         <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
     </message>
+    <message>
+        <source>A recording is kept until you delete it, and can end up in git.</source>
+        <translation>Eine Aufzeichnung bleibt erhalten, bis sie gelöscht wird, und kann in git landen.</translation>
+    </message>
+    <message>
+        <source>The saved calls cannot be read.</source>
+        <translation>Die gespeicherten Aufrufe können nicht gelesen werden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RecoveryNotices</name>
-    <message>
-        <source>The edits can&apos;t be recovered.</source>
-        <translation>Die Änderungen lassen sich nicht wiederherstellen.</translation>
-    </message>
     <message>
         <source>Unsaved edits were recovered: %1.</source>
         <translation>Ungespeicherte Änderungen wurden wiederhergestellt: %1.</translation>
@@ -19397,6 +20272,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Discard</source>
         <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>The edits cannot be recovered.</source>
+        <translation>Die Änderungen lassen sich nicht wiederherstellen.</translation>
     </message>
 </context>
 <context>
@@ -19458,8 +20337,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Code</translation>
     </message>
     <message>
-        <source>For another script: %1.</source>
-        <translation>Für ein anderes Skript: %1.</translation>
+        <source>Written for another kind of script: %1.</source>
+        <translation>Für eine andere Art von Skript geschrieben: %1.</translation>
     </message>
 </context>
 <context>
@@ -19543,10 +20422,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Das erste Element</translation>
     </message>
     <message>
-        <source>Which item should this row change?</source>
-        <translation>Welches Element soll diese Zeile ändern?</translation>
-    </message>
-    <message>
         <source>Copy the JAR file to %1 on %2.</source>
         <translation>Kopieren Sie die JAR-Datei auf %2 nach %1.</translation>
     </message>
@@ -19571,16 +20446,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanäle laden die Dateien bei ihrer nächsten Bereitstellung.</translation>
     </message>
     <message>
-        <source>Record the header</source>
-        <translation>Kopfzeile festhalten</translation>
-    </message>
-    <message>
         <source>Paste the header row of a file that the channel reads correctly:</source>
         <translation>Fügen Sie die Kopfzeile einer Datei ein, die der Kanal richtig liest:</translation>
-    </message>
-    <message>
-        <source>The header was not recorded.</source>
-        <translation>Die Kopfzeile wurde nicht festgehalten.</translation>
     </message>
     <message>
         <source>Not all Windows paths were mapped.</source>
@@ -19593,6 +20460,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The Windows paths are mapped.</source>
         <translation>Die Windows-Pfade sind zugeordnet.</translation>
+    </message>
+    <message>
+        <source>Which segment or item should this row change?</source>
+        <translation>Welches Segment oder Element soll diese Zeile ändern?</translation>
+    </message>
+    <message>
+        <source>Set the expected header</source>
+        <translation>Erwartete Kopfzeile festlegen</translation>
+    </message>
+    <message>
+        <source>The header was not saved.</source>
+        <translation>Die Kopfzeile wurde nicht gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -19694,10 +20573,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neu verarbeiten</translation>
     </message>
     <message>
-        <source>All of the original search</source>
-        <translation>Alle der ursprünglichen Suche</translation>
-    </message>
-    <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
     </message>
@@ -19738,10 +20613,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Rohdaten dieser Nachricht sind nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Finding out what would go where…</source>
-        <translation>Es wird ermittelt, was wohin gesendet würde…</translation>
-    </message>
-    <message>
         <source>Select at least one destination.</source>
         <translation>Es ist kein Ziel ausgewählt: Mindestens eines ankreuzen.</translation>
     </message>
@@ -19770,10 +20641,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nicht gesendet, da der Inhalt leer ist.</translation>
     </message>
     <message>
-        <source>Nothing was sent, because the plan has changed. Check it again.</source>
-        <translation>Es wurde nichts gesendet, da sich der Plan geändert hat. Bitte erneut prüfen.</translation>
-    </message>
-    <message>
         <source>The %1 messages selected earlier</source>
         <translation>Die %1 zuvor ausgewählten Nachrichten</translation>
     </message>
@@ -19795,7 +20662,7 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
     <message>
         <source>Confirm that the server may get the credentials, or process again.</source>
-        <translation>Bestätigen, dass der Server die Zugangsdaten erhalten darf, oder neu verarbeiten.</translation>
+        <translation>Bestätigen, dass der Server die Zugangsdaten erhalten darf, oder erneut verarbeiten.</translation>
     </message>
     <message>
         <source>Sends the text through the source to all destinations, as new messages. Message %1 stays as it is.</source>
@@ -19810,24 +20677,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Batch senden</translation>
     </message>
     <message>
-        <source>Reprocess %1 + %2</source>
-        <translation>%1 + %2 erneut verarbeiten</translation>
-    </message>
-    <message>
-        <source>Reprocess %1</source>
-        <translation>%1 erneut verarbeiten</translation>
-    </message>
-    <message>
         <source>Take out of queue…</source>
         <translation>Aus Warteschlange nehmen…</translation>
     </message>
     <message>
         <source>Stop retrying a message, so that those behind it are sent</source>
         <translation>Eine Nachricht nicht mehr wiederholen, damit die folgenden gesendet werden</translation>
-    </message>
-    <message>
-        <source>“%1” was not reached either, and stays open (%2).</source>
-        <translation>„%1“ wurde ebenfalls nicht erreicht und bleibt offen (%2).</translation>
     </message>
     <message>
         <source>“%1” was filtered after the failure, and does not run again (%2).</source>
@@ -19838,24 +20693,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Um ein solches Ziel einzubeziehen, es unter „An“ ankreuzen.</translation>
     </message>
     <message>
-        <source>“%1” or a value that it can use has changed, so this is a new plan.</source>
-        <translation>„%1“ oder ein Wert, den der Kanal verwenden kann, hat sich geändert. Dies ist daher ein neuer Plan.</translation>
-    </message>
-    <message>
-        <source>These messages cannot be repaired or overwritten until %1, because they were processed while the clock was ahead.</source>
-        <translation>Diese Nachrichten können bis %1 weder repariert noch überschrieben werden, weil die Uhr bei ihrer Verarbeitung vorging.</translation>
-    </message>
-    <message>
         <source>Confirm that the failed messages are processed again.</source>
-        <translation>Bitte bestätigen, dass die fehlgeschlagenen Nachrichten neu verarbeitet werden.</translation>
+        <translation>Bitte bestätigen, dass die fehlgeschlagenen Nachrichten erneut verarbeitet werden.</translation>
     </message>
     <message>
         <source>“%1” is not started: start it first.</source>
         <translation>„%1“ ist nicht gestartet: Bitte zuerst starten.</translation>
-    </message>
-    <message>
-        <source>“%1” reprocesses what it has received. To apply a change that was made before that channel, mark the failures as resolved, and then send copies.</source>
-        <translation>„%1“ verarbeitet neu, was der Kanal empfangen hat. Um eine Änderung vor diesem Kanal anzuwenden, die Fehler als erledigt markieren und dann Kopien senden.</translation>
     </message>
     <message>
         <source>“%1” runs as it was deployed, without the changes that were saved since.</source>
@@ -19864,6 +20707,46 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>“%1” runs without the unsaved edits in: %2.</source>
         <translation>„%1“ läuft ohne die ungespeicherten Änderungen in: %2.</translation>
+    </message>
+    <message>
+        <source>All results of the original search</source>
+        <translation>Alle Ergebnisse der ursprünglichen Suche</translation>
+    </message>
+    <message>
+        <source>Working out what would be sent…</source>
+        <translation>Es wird ermittelt, was gesendet würde…</translation>
+    </message>
+    <message>
+        <source>“%1” or a value that it can use has changed, so this form has been updated.</source>
+        <translation>„%1“ oder ein Wert, den der Kanal verwenden kann, hat sich geändert. Dieses Formular wurde daher aktualisiert.</translation>
+    </message>
+    <message>
+        <source>These messages cannot be repaired or overwritten until %1, because they were processed while the computer&apos;s clock was set too far ahead.</source>
+        <translation>Diese Nachrichten können bis %1 weder repariert noch überschrieben werden, weil die Uhr des Rechners bei ihrer Verarbeitung zu weit vorging.</translation>
+    </message>
+    <message>
+        <source>“%1” did not get the message either, and stays unresolved (%2).</source>
+        <translation>„%1“ hat die Nachricht ebenfalls nicht erhalten und bleibt offen (%2).</translation>
+    </message>
+    <message>
+        <source>“%1” reprocesses the messages as it received them. To apply a change in an earlier channel, mark the failures as resolved, and then send copies.</source>
+        <translation>„%1“ verarbeitet die Nachrichten so neu, wie sie dort ankamen. Um eine Änderung in einem früheren Kanal anzuwenden, die Fehlschläge als erledigt markieren und dann Kopien senden.</translation>
+    </message>
+    <message>
+        <source>Repair %1 and resend %2</source>
+        <translation>%1 reparieren, %2 erneut senden</translation>
+    </message>
+    <message>
+        <source>Reprocess 1 message</source>
+        <translation>1 Nachricht neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>Reprocess %1 messages</source>
+        <translation>%1 Nachrichten neu verarbeiten</translation>
+    </message>
+    <message>
+        <source>Nothing was sent, because something has changed since this form was filled in. Check it again.</source>
+        <translation>Es wurde nichts gesendet, da sich seit dem Ausfüllen dieses Formulars etwas geändert hat. Bitte erneut prüfen.</translation>
     </message>
 </context>
 <context>
@@ -19897,28 +20780,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Eine erneut verarbeitete Nachricht behält ihren Platz in der Warteschlange.</translation>
     </message>
     <message>
-        <source>Possibly replaced</source>
-        <translation>Möglicherweise ersetzt</translation>
-    </message>
-    <message>
-        <source>A later message may have taken their place.</source>
-        <translation>Eine spätere Nachricht kann sie ersetzt haben.</translation>
-    </message>
-    <message>
         <source>Mark as resolved</source>
         <translation>Als erledigt markieren</translation>
     </message>
     <message>
-        <source>Close these failures without sending anything</source>
-        <translation>Diese Fehler schließen, ohne etwas zu senden</translation>
-    </message>
-    <message>
         <source>Already delivered, as a copy</source>
         <translation>Bereits zugestellt, als Kopie</translation>
-    </message>
-    <message>
-        <source>Sends linked copies to the destinations where a message has no open failure and is not queued.</source>
-        <translation>Sendet verknüpfte Kopien an die Ziele, bei denen eine Nachricht keinen offenen Fehler hat und nicht eingereiht ist.</translation>
     </message>
     <message>
         <source>Show</source>
@@ -19927,10 +20794,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>List these messages, up to %1 of a channel</source>
         <translation>Diese Nachrichten auflisten, bis zu %1 eines Kanals</translation>
-    </message>
-    <message>
-        <source>Also filtered, unconfirmed, resolved or passed on.</source>
-        <translation>Auch gefilterte, unbestätigte, erledigte oder weitergegebene.</translation>
     </message>
     <message>
         <source>All scripts run again for these.</source>
@@ -19955,10 +20818,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Leave out</source>
         <translation>Auslassen</translation>
-    </message>
-    <message>
-        <source>Sent without the correction that an edited copy has made since: %1.</source>
-        <translation>Ohne die spätere Korrektur einer bearbeiteten Kopie gesendet: %1.</translation>
     </message>
     <message>
         <source>Left out because an unfinished job has sent them: %1.</source>
@@ -19993,12 +20852,36 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aus einer Warteschlange genommen</translation>
     </message>
     <message>
-        <source>A user has ended their attempts on purpose.</source>
-        <translation>Ihre Versuche wurden absichtlich beendet.</translation>
-    </message>
-    <message>
         <source>They also count in the groups above.</source>
         <translation>Sie zählen auch in den Gruppen darüber.</translation>
+    </message>
+    <message>
+        <source>A user has stopped the attempts to send them.</source>
+        <translation>Ein Benutzer hat die Sendeversuche beendet.</translation>
+    </message>
+    <message>
+        <source>Sends a copy to each destination where the message is neither queued nor an unresolved failure. The copy links to its original.</source>
+        <translation>Sendet eine Kopie an jedes Ziel, bei dem die Nachricht weder eingereiht noch ein offener Fehlschlag ist. Die Kopie verweist auf ihr Original.</translation>
+    </message>
+    <message>
+        <source>Possibly outdated</source>
+        <translation>Möglicherweise veraltet</translation>
+    </message>
+    <message>
+        <source>A newer message may have replaced them.</source>
+        <translation>Eine neuere Nachricht kann sie ersetzt haben.</translation>
+    </message>
+    <message>
+        <source>Resolve these failures without sending anything</source>
+        <translation>Diese Fehlschläge erledigen, ohne etwas zu senden</translation>
+    </message>
+    <message>
+        <source>This includes messages that were filtered, unconfirmed, resolved or passed on.</source>
+        <translation>Dazu zählen auch gefilterte, unbestätigte, erledigte oder weitergegebene Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Would be sent without the corrections of a later edited copy: %1.</source>
+        <translation>Würden ohne die Korrekturen einer späteren bearbeiteten Kopie gesendet: %1.</translation>
     </message>
 </context>
 <context>
@@ -20010,10 +20893,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>How</source>
         <translation>Vorgehen</translation>
-    </message>
-    <message>
-        <source>This destination comes after a failure, and was filtered or not reached. Its filter decides again.</source>
-        <translation>Dieses Ziel folgt auf einen Fehler und wurde gefiltert oder nicht erreicht. Sein Filter entscheidet erneut.</translation>
     </message>
     <message>
         <source>Also run “%1” (%2)</source>
@@ -20048,10 +20927,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nur für die Fehlschläge.</translation>
     </message>
     <message>
-        <source>The credentials have changed, but it still goes to %1, which a variable had supplied. If the server has changed too, process again.</source>
-        <translation>Die Zugangsdaten haben sich geändert, aber der Inhalt geht weiter an %1, das eine Variable geliefert hatte. Hat sich auch der Server geändert, neu verarbeiten.</translation>
-    </message>
-    <message>
         <source>If the problem was at the receiver, or with its address or password.</source>
         <translation>Wenn das Problem beim Empfänger, seiner Adresse oder seinem Passwort lag.</translation>
     </message>
@@ -20062,6 +20937,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Select it to confirm.</source>
         <translation>Zum Bestätigen auswählen.</translation>
+    </message>
+    <message>
+        <source>The credentials have changed, but the stored message still goes to %1, an address that it got from a variable. If the server has changed too, choose Process again.</source>
+        <translation>Die Zugangsdaten haben sich geändert, aber die gespeicherte Nachricht geht weiter an %1, eine Adresse aus einer Variablen. Hat sich auch der Server geändert, „Erneut verarbeiten“ wählen.</translation>
+    </message>
+    <message>
+        <source>This destination comes after one that failed, and was filtered or did not get the message. Its filter runs again.</source>
+        <translation>Dieses Ziel folgt auf ein fehlgeschlagenes und wurde gefiltert oder hat die Nachricht nicht erhalten. Sein Filter läuft erneut.</translation>
     </message>
 </context>
 <context>
@@ -20107,16 +20990,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Installierte Klassen zuerst</translation>
     </message>
     <message>
-        <source>Prefers the classes of installed libraries to those of the channel&apos;s resources.</source>
-        <translation>Klassen installierter Bibliotheken haben Vorrang vor denen aus den Ressourcen des Kanals.</translation>
-    </message>
-    <message>
         <source>Overwrite</source>
         <translation>Überschreiben</translation>
     </message>
     <message>
         <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
         <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
+    </message>
+    <message>
+        <source>If a Java class is both in this resource and in an installed library, the installed one is used.</source>
+        <translation>Ist eine Java-Klasse sowohl in dieser Ressource als auch in einer installierten Bibliothek, wird die installierte verwendet.</translation>
     </message>
 </context>
 <context>
@@ -20192,6 +21075,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The folder %1 does not exist. Create it and put JAR files into it.</source>
         <translation>Der Ordner %1 existiert nicht. Ordner anlegen und JAR-Dateien darin ablegen.</translation>
+    </message>
+    <message>
+        <source>No libraries in this resource</source>
+        <translation>Keine Bibliotheken in dieser Ressource</translation>
     </message>
 </context>
 <context>
@@ -20317,13 +21204,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n saved test(s) expect another value of %1.</source>
-        <translation>
-            <numerusform>%n gespeicherter Test erwartet in %1 einen anderen Wert.</numerusform>
-            <numerusform>%n gespeicherte Tests erwarten in %1 einen anderen Wert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n message(s) not checked</source>
         <translation>
             <numerusform>%n Nachricht nicht geprüft</numerusform>
@@ -20370,17 +21250,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Änderung hat ein Problem</translation>
     </message>
     <message>
-        <source>Another type of source</source>
-        <translation>Andere Art von Quelle</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n test(s) expect another result</source>
-        <translation>
-            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
-            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No messages to check</source>
         <translation>Keine Nachrichten zu prüfen</translation>
     </message>
@@ -20388,15 +21257,53 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The source would change from %1 to %2.</source>
         <translation>Die Quelle würde von %1 zu %2 wechseln.</translation>
     </message>
-    <message>
-        <source>The source has another address</source>
-        <translation>Die Quelle hat eine andere Adresse</translation>
-    </message>
     <message numerus="yes">
         <source>%n edit(s) not checked</source>
         <translation>
             <numerusform>%n Änderung nicht geprüft</numerusform>
             <numerusform>%n Änderungen nicht geprüft</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n saved test(s) expect a different value of %1.</source>
+        <translation>
+            <numerusform>%n gespeicherter Test erwartet in %1 einen anderen Wert.</numerusform>
+            <numerusform>%n gespeicherte Tests erwarten in %1 einen anderen Wert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reply</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1 would change in %2 of %3</source>
+        <translation>%1 würde sich in %2 von %3 ändern</translation>
+    </message>
+    <message>
+        <source>The source type would change</source>
+        <translation>Der Typ der Quelle würde sich ändern</translation>
+    </message>
+    <message>
+        <source>The source&apos;s address would change</source>
+        <translation>Die Adresse der Quelle würde sich ändern</translation>
+    </message>
+    <message>
+        <source>%1 would change</source>
+        <translation>%1 würde sich ändern</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect a different result</source>
+        <translation>
+            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
+            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
         </translation>
     </message>
 </context>
@@ -20502,10 +21409,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Kanal %1 von %2 wird geprüft…</translation>
     </message>
     <message>
-        <source>The channel has changed since the last full check.</source>
-        <translation>Der Kanal wurde seit der letzten vollständigen Prüfung geändert.</translation>
-    </message>
-    <message>
         <source>Check again</source>
         <translation>Erneut prüfen</translation>
     </message>
@@ -20516,14 +21419,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Scripts were kept from making some calls.</source>
-        <translation>Einige Aufrufe von Skripten wurden verhindert.</translation>
-    </message>
-    <message>
-        <source>If you allow or record them, they really happen for every message.</source>
-        <translation>Werden sie erlaubt oder aufgezeichnet, finden sie für jede Nachricht wirklich statt.</translation>
     </message>
     <message>
         <source>Accept the %1 new results</source>
@@ -20548,6 +21443,26 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>what the deployed edit would do to these messages</source>
         <translation>was die bereitgestellte Änderung mit diesen Nachrichten täte</translation>
+    </message>
+    <message>
+        <source>Nothing to review</source>
+        <translation>Nichts zu prüfen</translation>
+    </message>
+    <message>
+        <source>When you edit a deployed channel, or code that it uses, this page shows which of its messages would change.</source>
+        <translation>Wird ein bereitgestellter Kanal oder von ihm verwendeter Code bearbeitet, zeigt diese Seite, welche seiner Nachrichten sich ändern würden.</translation>
+    </message>
+    <message>
+        <source>The channel has changed since all messages were last checked.</source>
+        <translation>Der Kanal wurde geändert, seit zuletzt alle Nachrichten geprüft wurden.</translation>
+    </message>
+    <message>
+        <source>Some calls of scripts were blocked.</source>
+        <translation>Einige Aufrufe von Skripten wurden blockiert.</translation>
+    </message>
+    <message>
+        <source>If you allow or record them, they go to the real systems for every message.</source>
+        <translation>Werden sie erlaubt oder aufgezeichnet, gehen sie für jede Nachricht an die echten Systeme.</translation>
     </message>
 </context>
 <context>
@@ -20690,6 +21605,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Skipped, keeps %1</source>
         <translation>Übersprungen, behält %1</translation>
     </message>
+    <message>
+        <source>An earlier row has overwritten %1. To swap two fields, first put one into a variable.</source>
+        <translation>Eine frühere Zeile hat %1 überschrieben. Um zwei Felder zu tauschen, zuerst eines in einer Variablen ablegen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::RowText</name>
@@ -20777,10 +21696,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>je</translation>
     </message>
     <message>
-        <source>The source is missing. To clear the target, type &quot;&quot;.</source>
-        <translation>Die Quelle fehlt. Zum Leeren des Ziels &quot;&quot; eingeben.</translation>
-    </message>
-    <message>
         <source>Expression</source>
         <translation>Ausdruck</translation>
     </message>
@@ -20797,16 +21712,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Entfernen</translation>
     </message>
     <message>
-        <source>Remove with notes</source>
-        <translation>Mit Notizen entfernen</translation>
-    </message>
-    <message>
         <source>To join a text and a variable, type them as in &quot;A-&quot; + ${id}.</source>
         <translation>Um Text und Variable zu verbinden, schreiben Sie sie wie in &quot;A-&quot; + ${id}.</translation>
-    </message>
-    <message>
-        <source>&quot;where&quot; needs inbound fields on both sides. To give a row a condition, type it as in &quot;ER&quot; only if PV1-2 = E.</source>
-        <translation>&quot;where&quot; braucht auf beiden Seiten eingehende Felder. Eine Bedingung für die Zeile schreiben Sie wie in &quot;ER&quot; only if PV1-2 = E.</translation>
     </message>
     <message>
         <source>A field, a &quot;text&quot;, a ${variable}, # for a counter, several of these joined by +, = and a JavaScript expression, or Remove. You can add &quot;only if&quot; and a condition.</source>
@@ -20817,12 +21724,44 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nur wenn %1</translation>
     </message>
     <message>
-        <source>A condition is a field, then =, != or &quot;contains&quot;, and then one or more values with commas between them.</source>
-        <translation>Eine Bedingung besteht aus einem Feld, dann =, != oder &quot;contains&quot; und dann einem oder mehreren durch Kommas getrennten Werten.</translation>
+        <source>Remove with NTE segments</source>
+        <translation>Mit NTE-Segmenten entfernen</translation>
     </message>
     <message>
-        <source>A condition tests one field. Put commas between its values, and quotation marks around a text with &quot;and&quot; or &quot;or&quot;.</source>
-        <translation>Eine Bedingung prüft ein Feld. Kommas zwischen ihre Werte setzen, und Anführungszeichen um einen Text mit „and“ oder „or“.</translation>
+        <source>&quot;where&quot; needs inbound fields on both sides. To give a row a condition, type it as in &quot;ER&quot; only if PV1-2 is E.</source>
+        <translation>„where“ braucht auf beiden Seiten eingehende Felder. Eine Bedingung für die Zeile wird geschrieben wie in &quot;ER&quot; only if PV1-2 is E.</translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <translation>jedes %1</translation>
+    </message>
+    <message>
+        <source>&quot;every&quot; changes the segments of the inbound message. With a template, add a loop, as in &quot;OBX for each OBX&quot;.</source>
+        <translation>„jedes“ ändert die Segmente der eingehenden Nachricht. Mit einer Vorlage eine Schleife hinzufügen, wie in „OBX je OBX“.</translation>
+    </message>
+    <message>
+        <source>After &quot;every&quot;, name a segment without a group or an index, as in &quot;every NTE-3&quot;.</source>
+        <translation>Nach „jedes“ ein Segment ohne Gruppe und Index nennen, wie in „jedes NTE-3“.</translation>
+    </message>
+    <message>
+        <source>Type only the field as the target, and the condition after the source, as in &quot;U&quot; only if PID-8 is empty.</source>
+        <translation>Als Ziel nur das Feld eingeben und die Bedingung nach der Quelle, wie in &quot;U&quot; only if PID-8 is empty.</translation>
+    </message>
+    <message>
+        <source>The source is missing. To clear the target, type Remove.</source>
+        <translation>Die Quelle fehlt. Zum Leeren des Ziels „Entfernen“ eingeben.</translation>
+    </message>
+    <message>
+        <source>Only one comparison can follow &quot;where&quot;. For more, put the row into a loop, and give the loop the condition.</source>
+        <translation>Auf „where“ kann nur ein Vergleich folgen. Für mehrere die Zeile in eine Schleife setzen und dieser die Bedingung geben.</translation>
+    </message>
+    <message>
+        <source>To test another segment, type &quot;only if&quot; instead of &quot;where&quot;. &quot;Where&quot; chooses among the values of the source.</source>
+        <translation>Um ein anderes Segment zu prüfen, „only if“ statt „where“ eingeben. „where“ wählt unter den Werten der Quelle.</translation>
+    </message>
+    <message>
+        <source>After &quot;where&quot;, name a field of the same segment or item, as in OBX-5 where OBX-3 is K.</source>
+        <translation>Nach „where“ ein Feld desselben Segments oder Elements nennen, wie in OBX-5 where OBX-3 is K.</translation>
     </message>
 </context>
 <context>
@@ -20895,10 +21834,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Malformed</source>
         <translation>Fehlerhaft</translation>
     </message>
-    <message>
-        <source>A usual message</source>
-        <translation>Eine übliche Nachricht</translation>
-    </message>
     <message numerus="yes">
         <source>like %n others</source>
         <translation>
@@ -20963,10 +21898,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
     </message>
     <message>
-        <source>The test expects another result</source>
-        <translation>Der Test erwartet ein anderes Ergebnis</translation>
-    </message>
-    <message>
         <source>Would be filtered by %1</source>
         <translation>Würde durch %1 gefiltert</translation>
     </message>
@@ -20981,6 +21912,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Would no longer be sent, because of %1</source>
         <translation>Würde wegen %1 nicht mehr gesendet</translation>
+    </message>
+    <message>
+        <source>A typical message</source>
+        <translation>Eine typische Nachricht</translation>
+    </message>
+    <message>
+        <source>The test expects a different result</source>
+        <translation>Der Test erwartet ein anderes Ergebnis</translation>
     </message>
 </context>
 <context>
@@ -21022,10 +21961,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Varianten ausprobieren</translation>
     </message>
     <message>
-        <source>Run the shown HL7 v2 message with each change that the standard allows</source>
-        <translation>Die angezeigte HL7-v2-Nachricht mit jeder Änderung ausführen, die der Standard erlaubt</translation>
-    </message>
-    <message>
         <source>The inbound template of the source</source>
         <translation>Die eingehende Vorlage der Quelle</translation>
     </message>
@@ -21053,10 +21988,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Add files to the samples</source>
         <translation>Dateien zu den Beispielen hinzufügen</translation>
     </message>
-    <message>
-        <source>Choose about 20 of the last 1,000 messages that differ in shape or destination</source>
-        <translation>Etwa 20 der letzten 1.000 Nachrichten wählen, die sich in Aufbau oder Ziel unterscheiden</translation>
-    </message>
     <message numerus="yes">
         <source>The %n newest messages</source>
         <translation>
@@ -21067,6 +21998,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Stored</source>
         <translation>Gespeichert</translation>
+    </message>
+    <message>
+        <source>Choose about 20 of the last 1,000 messages that differ in structure or destination</source>
+        <translation>Etwa 20 der letzten 1.000 Nachrichten wählen, die sich in Aufbau oder Ziel unterscheiden</translation>
+    </message>
+    <message>
+        <source>Run variations of the shown HL7 v2 message, such as with missing, empty or repeated fields</source>
+        <translation>Varianten der angezeigten HL7-v2-Nachricht ausführen, etwa mit fehlenden, leeren oder wiederholten Feldern</translation>
     </message>
 </context>
 <context>
@@ -21238,14 +22177,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Regel dafür hinzufügen</translation>
     </message>
     <message>
-        <source>Add a Mapper step</source>
-        <translation>Mapper daraus hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add a Message Builder step</source>
-        <translation>Message Builder dafür hinzufügen</translation>
-    </message>
-    <message>
         <source>Copy as JavaScript</source>
         <translation>Als JavaScript kopieren</translation>
     </message>
@@ -21290,10 +22221,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Nachricht ist zu groß oder zu tief verschachtelt.</translation>
     </message>
     <message>
-        <source>The message can&apos;t be read: %1</source>
-        <translation>Die Nachricht kann nicht gelesen werden: %1</translation>
-    </message>
-    <message>
         <source>There are no fields in the message.</source>
         <translation>Die Nachricht hat keine Felder.</translation>
     </message>
@@ -21322,10 +22249,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Auf einen Wert oder ein Feld setzen…</translation>
     </message>
     <message>
-        <source>Clear</source>
-        <translation>Leeren</translation>
-    </message>
-    <message>
         <source>Next row</source>
         <translation>Nächste Zeile</translation>
     </message>
@@ -21349,6 +22272,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The template has no fields. Output shows those that the steps add.</source>
         <translation>Die Vorlage hat keine Felder. Die Ausgabe zeigt die Felder, die die Schritte hinzufügen.</translation>
     </message>
+    <message>
+        <source>The message cannot be read: %1</source>
+        <translation>Die Nachricht kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Put into a variable</source>
+        <translation>In Variable ablegen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleReply</name>
@@ -21363,10 +22294,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 </context>
 <context>
     <name>millrace::ui::SampleSet</name>
-    <message>
-        <source>The samples run once you have agreed to run this imported channel.</source>
-        <translation>Die Beispiele laufen, sobald Sie der Ausführung dieses importierten Kanals zugestimmt haben.</translation>
-    </message>
     <message>
         <source>Variations need an HL7 v2 message for the source as the sample.</source>
         <translation>Varianten brauchen als Beispiel eine HL7-v2-Nachricht für die Quelle.</translation>
@@ -21394,6 +22321,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The edit could not be checked: %1</source>
         <translation>Die Änderung konnte nicht geprüft werden: %1</translation>
+    </message>
+    <message>
+        <source>The samples will run after you allow the scripts of this imported channel.</source>
+        <translation>Die Beispiele laufen, sobald die Skripte dieses importierten Kanals erlaubt sind.</translation>
     </message>
 </context>
 <context>
@@ -21434,20 +22365,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Prüfung: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n sample(s) ran</source>
-        <translation>
-            <numerusform>%1 von %n Beispiel lief</numerusform>
-            <numerusform>%1 von %n Beispielen liefen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n test(s) expect another result</source>
-        <translation>
-            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
-            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n of %1 would fail</source>
         <translation>
             <numerusform>%n von %1 würde fehlschlagen</numerusform>
@@ -21464,6 +22381,17 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 of %2 would be filtered</source>
         <translation>%1 von %2 würden gefiltert</translation>
+    </message>
+    <message>
+        <source>%1 of %2 not checked</source>
+        <translation>%1 von %2 nicht geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect a different result</source>
+        <translation>
+            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
+            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21551,10 +22479,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Dieses Feld ignorieren</translation>
     </message>
     <message>
-        <source>The tests of %1 can&apos;t be read.</source>
-        <translation>Die Tests von %1 können nicht gelesen werden.</translation>
-    </message>
-    <message>
         <source>Not run</source>
         <translation>Nicht ausgeführt</translation>
     </message>
@@ -21590,14 +22514,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachrichten anzeigen</translation>
     </message>
     <message>
-        <source>No tests yet.</source>
-        <translation>Noch keine Tests.</translation>
-    </message>
-    <message>
-        <source>Select a message in the Message Browser and choose Save as test.</source>
-        <translation>Eine Nachricht auswählen und „Als Test speichern“ wählen.</translation>
-    </message>
-    <message>
         <source>Running, %1 left…</source>
         <translation>Läuft, noch %1…</translation>
     </message>
@@ -21626,8 +22542,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Den Test %1 löschen?</translation>
     </message>
     <message>
-        <source>The test expects another result.</source>
+        <source>The tests of %1 cannot be read.</source>
+        <translation>Die Tests von %1 können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The test expects a different result.</source>
         <translation>Der Test erwartet ein anderes Ergebnis.</translation>
+    </message>
+    <message>
+        <source>No tests yet</source>
+        <translation>Noch keine Tests</translation>
+    </message>
+    <message>
+        <source>A test keeps a message and the results that the channel should produce. Select a message in the Message Browser, and choose Save as test.</source>
+        <translation>Ein Test enthält eine Nachricht und die Ergebnisse, die der Kanal liefern soll. Im Nachrichtenbrowser eine Nachricht auswählen und „Als Test speichern“ wählen.</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
     </message>
 </context>
 <context>
@@ -21676,10 +22608,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ungültiges FHIR bei %1</translation>
     </message>
     <message>
-        <source>Not recorded, so its answer is invented: %1</source>
-        <translation>Nicht aufgezeichnet, die Antwort ist daher erfunden: %1</translation>
-    </message>
-    <message>
         <source>Not recorded: %1</source>
         <translation>Nicht aufgezeichnet: %1</translation>
     </message>
@@ -21698,10 +22626,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>No sample reply for %1.</source>
         <translation>Keine Beispielantwort für %1.</translation>
-    </message>
-    <message>
-        <source>This query cannot find a row that the preview did not write: %1</source>
-        <translation>Diese Abfrage kann eine Zeile nicht finden, die die Vorschau nicht geschrieben hat: %1</translation>
     </message>
     <message>
         <source>The preview may not read the environment variable %1.</source>
@@ -21730,6 +22654,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Would fail</source>
         <translation>Würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>The preview skips database writes, so this query may miss a row: %1</source>
+        <translation>Die Vorschau überspringt Schreibzugriffe auf Datenbanken, daher kann dieser Abfrage eine Zeile fehlen: %1</translation>
+    </message>
+    <message>
+        <source>Not recorded, so its answer is simulated: %1</source>
+        <translation>Nicht aufgezeichnet, die Antwort ist daher simuliert: %1</translation>
     </message>
 </context>
 <context>
@@ -21907,10 +22839,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Skript maximieren</translation>
     </message>
     <message>
-        <source>Give the script the whole page, or give it back</source>
-        <translation>Dem Skript die ganze Seite geben oder sie zurückgeben</translation>
-    </message>
-    <message>
         <source>Failed</source>
         <translation>Fehlgeschlagen</translation>
     </message>
@@ -21927,12 +22855,16 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Aufgezeichnete Aufrufe…</translation>
     </message>
     <message>
-        <source>Record from the real peers…</source>
-        <translation>Von den echten Gegenstellen aufzeichnen…</translation>
-    </message>
-    <message>
         <source>Would fail</source>
         <translation>Würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Record from the real systems…</source>
+        <translation>Von den echten Systemen aufzeichnen…</translation>
+    </message>
+    <message>
+        <source>Fill the page with the script, or restore the layout</source>
+        <translation>Die Seite mit dem Skript füllen oder die Anordnung wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -22021,10 +22953,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ungültiger regulärer Ausdruck: %1</translation>
     </message>
     <message>
-        <source>Unsaved edits are included, passwords are not.</source>
-        <translation>Mit ungespeicherten Änderungen, ohne Passwörter.</translation>
-    </message>
-    <message>
         <source>Only the first %1 matches are listed.</source>
         <translation>Nur die ersten %1 Treffer werden angezeigt.</translation>
     </message>
@@ -22055,6 +22983,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Search</source>
         <translation>Suche</translation>
+    </message>
+    <message>
+        <source>Search the workspace</source>
+        <translation>Arbeitsbereich durchsuchen</translation>
+    </message>
+    <message>
+        <source>Find and replace text in the scripts, steps and settings of all channels. Unsaved edits are included, passwords are not.</source>
+        <translation>Text in den Skripten, Schritten und Einstellungen aller Kanäle suchen und ersetzen. Ungespeicherte Änderungen werden einbezogen, Passwörter nicht.</translation>
     </message>
 </context>
 <context>
@@ -22236,10 +23172,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht öffnen</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read.</source>
-        <translation>%1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
         <source>%1 is not UTF-8 text. It is sent byte for byte.</source>
         <translation>%1 ist kein UTF-8-Text. Die Datei wird Byte für Byte gesendet.</translation>
     </message>
@@ -22320,14 +23252,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sie war noch in der Warteschlange, als der Kanal antwortete.</translation>
     </message>
     <message>
-        <source>A source map like that of the %1</source>
-        <translation>Eine Source Map wie die von %1</translation>
-    </message>
-    <message>
-        <source>Message %1 can&apos;t be loaded.</source>
-        <translation>Nachricht %1 kann nicht geladen werden.</translation>
-    </message>
-    <message>
         <source>Its Raw content is not stored.</source>
         <translation>Ihre Rohdaten sind nicht gespeichert.</translation>
     </message>
@@ -22344,8 +23268,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Quelle hat den Inhalt als Batch aufgeteilt und nach den Kopfzeilen keine Nachricht gefunden.</translation>
     </message>
     <message>
-        <source>The channel makes no reply.</source>
-        <translation>Der Kanal erzeugt keine Antwort.</translation>
+        <source>Source map variables as the %1 sets them</source>
+        <translation>Source-Map-Variablen, wie %1 sie setzt</translation>
+    </message>
+    <message>
+        <source>Message %1 cannot be loaded.</source>
+        <translation>Nachricht %1 kann nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>%1 lässt sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>The channel does not reply.</source>
+        <translation>Der Kanal antwortet nicht.</translation>
     </message>
 </context>
 <context>
@@ -22453,16 +23389,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Vorschau läuft nicht automatisch. Starten Sie sie im Transformer.</translation>
     </message>
     <message>
-        <source>The channel can&apos;t run: %1</source>
-        <translation>Der Kanal lässt sich nicht ausführen: %1</translation>
-    </message>
-    <message>
         <source>The preview has not run yet.</source>
         <translation>Die Vorschau wurde noch nicht ausgeführt.</translation>
-    </message>
-    <message>
-        <source>The sample gave no message.</source>
-        <translation>Das Beispiel ergab keine Nachricht.</translation>
     </message>
     <message>
         <source>What would be sent</source>
@@ -22517,16 +23445,28 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>für dieses Beispiel, zum Lesen eingerückt</translation>
     </message>
     <message>
-        <source>The channel would make no reply.</source>
-        <translation>Der Kanal würde nicht antworten.</translation>
-    </message>
-    <message>
         <source>What the sender would get</source>
         <translation>Was der Absender bekäme</translation>
     </message>
     <message>
         <source>The reply would be empty.</source>
         <translation>Die Antwort wäre leer.</translation>
+    </message>
+    <message>
+        <source>The channel would not reply.</source>
+        <translation>Der Kanal würde nicht antworten.</translation>
+    </message>
+    <message>
+        <source>The channel cannot run: %1</source>
+        <translation>Der Kanal lässt sich nicht ausführen: %1</translation>
+    </message>
+    <message>
+        <source>The sample produced no message.</source>
+        <translation>Das Beispiel ergab keine Nachricht.</translation>
+    </message>
+    <message>
+        <source>It would fail: %1</source>
+        <translation>Es würde fehlschlagen: %1</translation>
     </message>
 </context>
 <context>
@@ -22682,10 +23622,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Geholt</translation>
     </message>
     <message>
-        <source>Proof</source>
-        <translation>Nachweis</translation>
-    </message>
-    <message>
         <source>Same</source>
         <translation>Gleich</translation>
     </message>
@@ -22721,13 +23657,13 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Would pass</source>
         <translation>Würde bestehen</translation>
     </message>
+    <message>
+        <source>Review</source>
+        <translation>Prüfung</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ServerDialogs</name>
-    <message>
-        <source>Pull it to see its error</source>
-        <translation>Der Fehler ist nach dem Holen sichtbar</translation>
-    </message>
     <message>
         <source>Failed messages</source>
         <translation>Fehlgeschlagene Nachrichten</translation>
@@ -22853,10 +23789,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Holen</translation>
     </message>
     <message>
-        <source>What needs your consent</source>
-        <translation>Was Ihre Zustimmung braucht</translation>
-    </message>
-    <message>
         <source>These differences are intended</source>
         <translation>Diese Unterschiede sind beabsichtigt</translation>
     </message>
@@ -22893,10 +23825,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neu verarbeiten</translation>
     </message>
     <message>
-        <source>The server sends each ticked message to the destinations at which it has failed, or to all if it has failed at the source. After a timeout, or if the server has pruned a copy that someone else has sent, a receiver may have it already.</source>
-        <translation>Der Server sendet jede angekreuzte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Nach einer Zeitüberschreitung, oder wenn der Server eine von anderen gesendete Kopie gelöscht hat, kann ein Empfänger sie schon haben.</translation>
-    </message>
-    <message>
         <source>Enter it again for the new workspace</source>
         <translation>Für den neuen Arbeitsbereich erneut eingeben</translation>
     </message>
@@ -22919,6 +23847,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Pull them, with their passwords</source>
         <translation>Holen, samt Passwörtern</translation>
+    </message>
+    <message>
+        <source>Pull this message to see its error</source>
+        <translation>Diese Nachricht holen, um ihren Fehler zu sehen</translation>
+    </message>
+    <message>
+        <source>What you need to confirm</source>
+        <translation>Was zu bestätigen ist</translation>
+    </message>
+    <message>
+        <source>The server sends each checked message to the destinations at which it has failed, or to all if it has failed at the source. A receiver may already have the message after a timeout, or if someone has resent it and that copy was pruned.</source>
+        <translation>Der Server sendet jede markierte Nachricht an die Ziele, bei denen sie fehlgeschlagen ist, oder an alle, wenn sie in der Quelle fehlgeschlagen ist. Ein Empfänger kann sie schon haben: nach einer Zeitüberschreitung oder wenn jemand sie erneut gesendet hat und diese Kopie bereinigt wurde.</translation>
     </message>
 </context>
 <context>
@@ -22964,10 +23904,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Holen…</translation>
     </message>
     <message>
-        <source>Prove</source>
-        <translation>Nachweisen</translation>
-    </message>
-    <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
     </message>
@@ -22978,22 +23914,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Servers</source>
         <translation>Server</translation>
-    </message>
-    <message>
-        <source>The servers can&apos;t be listed.</source>
-        <translation>Die Server können nicht aufgelistet werden.</translation>
-    </message>
-    <message>
-        <source>Work on the channels of an OIE or Mirth Connect server.</source>
-        <translation>Arbeiten Sie an den Kanälen eines OIE- oder Mirth-Connect-Servers.</translation>
-    </message>
-    <message>
-        <source>Pull them with a sample of their messages, debug and test them here, and push them back. Nothing on the server changes until you allow it.</source>
-        <translation>Holen Sie sie mit einer Stichprobe ihrer Nachrichten, debuggen und testen Sie sie hier, und übertragen Sie sie zurück. Auf dem Server ändert sich nichts, bevor Sie es erlauben.</translation>
-    </message>
-    <message>
-        <source>Add a server</source>
-        <translation>Server hinzufügen</translation>
     </message>
     <message>
         <source>Connecting…</source>
@@ -23016,20 +23936,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Globale Skripte: %1</translation>
     </message>
     <message>
-        <source>The server can&apos;t be read.</source>
-        <translation>Der Server kann nicht gelesen werden.</translation>
-    </message>
-    <message>
         <source>Edit the server</source>
         <translation>Server bearbeiten</translation>
     </message>
     <message>
         <source>The server was not saved.</source>
         <translation>Der Server wurde nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>No authority vouches for the certificate of %1.</source>
-        <translation>Keine Zertifizierungsstelle bürgt für das Zertifikat von %1.</translation>
     </message>
     <message>
         <source>The certificate of %1 has changed.</source>
@@ -23060,10 +23972,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Abgebrochen.</translation>
     </message>
     <message>
-        <source>That did not finish.</source>
-        <translation>Das wurde nicht abgeschlossen.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -23072,16 +23980,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Wird geholt…</translation>
     </message>
     <message>
-        <source>Some things were not pulled; see below.</source>
-        <translation>Einiges wurde nicht geholt; siehe unten.</translation>
-    </message>
-    <message>
-        <source>Shared code or settings were held back, because they can affect other channels.</source>
-        <translation>Gemeinsamer Code oder Einstellungen wurden zurückgehalten, weil sie andere Kanäle betreffen können.</translation>
-    </message>
-    <message>
         <source>Review</source>
-        <translation>Durchsehen</translation>
+        <translation>Prüfen</translation>
     </message>
     <message>
         <source>Debug a failed message</source>
@@ -23094,10 +23994,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Replaying the pulled messages…</source>
         <translation>Die geholten Nachrichten werden nachgespielt…</translation>
-    </message>
-    <message>
-        <source>Unsaved changes were not included.</source>
-        <translation>Ungespeicherte Änderungen wurden nicht berücksichtigt.</translation>
     </message>
     <message>
         <source>Save report…</source>
@@ -23120,10 +24016,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine der geholten Nachrichten ist fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>The messages can&apos;t be read.</source>
-        <translation>Die Nachrichten können nicht gelesen werden.</translation>
-    </message>
-    <message>
         <source>Push…</source>
         <translation>Übertragen…</translation>
     </message>
@@ -23138,10 +24030,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Reprocess…</source>
         <translation>Neu verarbeiten…</translation>
-    </message>
-    <message>
-        <source>%1 or its shared code has unsaved changes.</source>
-        <translation>%1 oder sein gemeinsamer Code hat ungespeicherte Änderungen.</translation>
     </message>
     <message>
         <source>Save them first.</source>
@@ -23216,12 +24104,60 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Abweichende Nachschlagetabellen: %1</translation>
     </message>
     <message>
-        <source>Read from the real peers…</source>
-        <translation>Von den echten Gegenstellen lesen…</translation>
+        <source>No servers yet</source>
+        <translation>Noch keine Server</translation>
     </message>
     <message>
-        <source>Equal channels: %1. Would pass: %2. Different: %3. Others: %4.</source>
-        <translation>Gleiche Kanäle: %1. Würden bestehen: %2. Verschieden: %3. Andere: %4.</translation>
+        <source>Pull the channels of an OIE or Mirth Connect server, test them here with its messages, and push them back. Nothing on the server changes until you allow it.</source>
+        <translation>Die Kanäle eines OIE- oder Mirth-Connect-Servers holen, hier mit seinen Nachrichten testen und zurück übertragen. Ohne Erlaubnis ändert sich auf dem Server nichts.</translation>
+    </message>
+    <message>
+        <source>The servers cannot be listed.</source>
+        <translation>Die Server können nicht aufgelistet werden.</translation>
+    </message>
+    <message>
+        <source>The server cannot be read.</source>
+        <translation>Der Server kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 was not issued by a trusted authority.</source>
+        <translation>Das Zertifikat von %1 stammt nicht von einer vertrauenswürdigen Zertifizierungsstelle.</translation>
+    </message>
+    <message>
+        <source>The operation did not finish.</source>
+        <translation>Der Vorgang wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Some items were not pulled; see below.</source>
+        <translation>Einiges wurde nicht geholt; siehe unten.</translation>
+    </message>
+    <message>
+        <source>Changes to shared code or settings were not applied, because they can affect other channels.</source>
+        <translation>Änderungen an gemeinsamem Code oder Einstellungen wurden nicht übernommen, weil sie andere Kanäle betreffen können.</translation>
+    </message>
+    <message>
+        <source>Show the changes</source>
+        <translation>Änderungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Read from the real systems…</source>
+        <translation>Von den echten Systemen lesen…</translation>
+    </message>
+    <message>
+        <source>Channels with equal results: %1. Would pass: %2. Different: %3. Others: %4.</source>
+        <translation>Kanäle mit gleichen Ergebnissen: %1. Würden bestehen: %2. Verschieden: %3. Andere: %4.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits were not included.</source>
+        <translation>Ungespeicherte Änderungen wurden nicht berücksichtigt.</translation>
+    </message>
+    <message>
+        <source>The messages cannot be read.</source>
+        <translation>Die Nachrichten können nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>%1 or its shared code has unsaved edits.</source>
+        <translation>%1 oder sein gemeinsamer Code hat ungespeicherte Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -23343,16 +24279,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Sicherung</translation>
     </message>
     <message>
-        <source>Exports what OIE&apos;s server configuration has to one file, for another workspace or OIE. It is no backup: it lacks messages, certificates, tests, and the broker&apos;s and AS4&apos;s configuration.</source>
-        <translation>Exportiert, was die Serverkonfiguration von OIE enthält, in eine Datei für einen anderen Arbeitsbereich oder OIE. Das ist keine Sicherung: Nachrichten, Zertifikate, Tests und die Konfiguration von Broker und AS4 fehlen.</translation>
-    </message>
-    <message>
         <source>Export workspace…</source>
         <translation>Arbeitsbereich exportieren…</translation>
-    </message>
-    <message>
-        <source>The Data Pruner&apos;s settings can&apos;t be read.</source>
-        <translation>Die Einstellungen des Data Pruner lassen sich nicht lesen.</translation>
     </message>
     <message>
         <source>The Data Pruner&apos;s settings were not saved.</source>
@@ -23511,10 +24439,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Umgebung</translation>
     </message>
     <message>
-        <source>A name and color at the top of the window tell this workspace from others.</source>
-        <translation>Name und Farbe oben im Fenster unterscheiden diesen Arbeitsbereich von anderen.</translation>
-    </message>
-    <message>
         <source>Environment name</source>
         <translation>Name der Umgebung</translation>
     </message>
@@ -23598,6 +24522,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Warning levels</source>
         <translation>Warnstufen</translation>
     </message>
+    <message>
+        <source>A name and color at the top of the window distinguish this workspace from others.</source>
+        <translation>Name und Farbe oben im Fenster unterscheiden diesen Arbeitsbereich von anderen.</translation>
+    </message>
+    <message>
+        <source>Exports channels, code and settings to one file, like OIE&apos;s server configuration, for another workspace or OIE. It is not a backup: it lacks messages, certificates, tests, and the configuration of the broker and AS4.</source>
+        <translation>Exportiert Kanäle, Code und Einstellungen wie die Serverkonfiguration von OIE in eine Datei, für einen anderen Arbeitsbereich oder OIE. Das ist keine Sicherung: Nachrichten, Zertifikate, Tests und die Konfiguration von Broker und AS4 fehlen.</translation>
+    </message>
+    <message>
+        <source>The Data Pruner&apos;s settings cannot be read.</source>
+        <translation>Die Einstellungen des Data Pruner lassen sich nicht lesen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SeveralPeopleLabel</name>
@@ -23610,10 +24546,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Patienten konnten nicht gelesen werden: %1</translation>
     </message>
     <message>
-        <source>These messages concern %1 patients.</source>
-        <translation>Diese Nachrichten betreffen %1 Patienten.</translation>
-    </message>
-    <message>
         <source>1 message also names another patient.</source>
         <translation>1 Nachricht nennt auch einen anderen Patienten.</translation>
     </message>
@@ -23624,6 +24556,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>These messages are not limited to the patient that you searched for.</source>
         <translation>Diese Nachrichten sind nicht auf den gesuchten Patienten beschränkt.</translation>
+    </message>
+    <message>
+        <source>These messages may concern several patients: they share no identifier.</source>
+        <translation>Diese Nachrichten können mehrere Patienten betreffen: Sie haben keine gemeinsame Kennung.</translation>
+    </message>
+    <message>
+        <source>These messages may concern several patients: their given names differ.</source>
+        <translation>Diese Nachrichten können mehrere Patienten betreffen: Die Vornamen weichen ab.</translation>
+    </message>
+    <message>
+        <source>These messages may concern several patients: their birth dates differ.</source>
+        <translation>Diese Nachrichten können mehrere Patienten betreffen: Die Geburtsdaten weichen ab.</translation>
     </message>
 </context>
 <context>
@@ -23758,10 +24702,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Dieser Arbeitsbereich</translation>
     </message>
     <message>
-        <source>Directory</source>
-        <translation>Ordner</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -23874,10 +24814,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>HL7 zu FHIR</translation>
     </message>
     <message>
-        <source>HL7 into a database</source>
-        <translation>HL7 in eine Datenbank</translation>
-    </message>
-    <message>
         <source>Broker</source>
         <translation>Broker</translation>
     </message>
@@ -23905,6 +24841,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Nothing runs in this workspace until you release it.</source>
         <translation>In diesem Arbeitsbereich läuft nichts, bis er freigegeben wird.</translation>
     </message>
+    <message>
+        <source>HL7 to Database</source>
+        <translation>HL7 in Datenbank</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StatePanel</name>
@@ -23925,10 +24869,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>%1 failed</source>
         <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Unresolved failures, including dead messages, parked documents and AS4 transfers</source>
-        <translation>Nicht erledigte Fehlschläge, auch unzustellbare Nachrichten, geparkte Dokumente und AS4-Übertragungen</translation>
     </message>
     <message>
         <source>Show the messages with warnings</source>
@@ -23969,6 +24909,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Reprocess…</source>
         <translation>Neu verarbeiten…</translation>
+    </message>
+    <message>
+        <source>Unresolved failures, including dead messages, failed documents and failed AS4 transfers</source>
+        <translation>Offene Fehlschläge, auch unzustellbare Nachrichten, fehlgeschlagene Dokumente und fehlgeschlagene AS4-Übertragungen</translation>
     </message>
 </context>
 <context>
@@ -24017,10 +24961,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Der Schritt, wie ihn die Datei des Kanals enthält</translation>
     </message>
     <message>
-        <source>This step type requires an unavailable plugin. The step is preserved, but the channel can&apos;t be deployed while it is enabled.</source>
-        <translation>Schritte dieser Art kommen von einem Plugin, das es hier nicht gibt. Er bleibt, wie er ist; ist er aktiviert, lässt sich ein Kanal damit nicht bereitstellen.</translation>
-    </message>
-    <message>
         <source>Change %1</source>
         <translation>%1 ändern</translation>
     </message>
@@ -24037,12 +24977,24 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 enthält einen undefinierten Namen. Text braucht Anführungszeichen.</translation>
     </message>
     <message>
-        <source>%1 is one component, so it never contains ^ or ~. Test each component by itself.</source>
-        <translation>%1 ist eine einzelne Komponente und enthält daher nie ^ oder ~. Prüfen Sie jede Komponente für sich.</translation>
+        <source>Find the messages that match</source>
+        <translation>Passende Nachrichten suchen</translation>
     </message>
     <message>
-        <source>The same %1?</source>
-        <translation>Dasselbe %1?</translation>
+        <source>Search the stored Raw content for this condition, ignoring case</source>
+        <translation>Die gespeicherten Rohdaten nach dieser Bedingung durchsuchen, ohne Groß-/Kleinschreibung zu beachten</translation>
+    </message>
+    <message>
+        <source>Test the same %1?</source>
+        <translation>Dasselbe %1 prüfen?</translation>
+    </message>
+    <message>
+        <source>This step type requires an unavailable plugin. The step is preserved, but the channel cannot be deployed while it is enabled.</source>
+        <translation>Dieser Schritttyp braucht ein Plugin, das nicht verfügbar ist. Der Schritt bleibt erhalten, aber solange er aktiviert ist, lässt sich der Kanal nicht bereitstellen.</translation>
+    </message>
+    <message>
+        <source>%1 is one component, so it never contains ^ or ~. Test the whole field instead.</source>
+        <translation>%1 ist eine einzelne Komponente und enthält daher nie ^ oder ~. Stattdessen das ganze Feld prüfen.</translation>
     </message>
 </context>
 <context>
@@ -24244,10 +25196,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Schritte: Die ausgehende Vorlage ersetzt die Nachricht.</translation>
     </message>
     <message>
-        <source>No steps: data types alone do not convert to or from JSON.</source>
-        <translation>Keine Schritte: Datentypen allein wandeln nicht in oder aus JSON um.</translation>
-    </message>
-    <message>
         <source>No steps, but the message is read as %1 and written as %2.</source>
         <translation>Keine Schritte, aber die Nachricht wird als %1 gelesen und als %2 geschrieben.</translation>
     </message>
@@ -24280,24 +25228,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Als Skript bearbeiten</translation>
     </message>
     <message>
-        <source>Field</source>
-        <translation>Feld</translation>
-    </message>
-    <message>
-        <source>Loop</source>
-        <translation>Schleife</translation>
-    </message>
-    <message>
         <source>Store the value as text, even if it is a number or an object</source>
         <translation>Den Wert als Text speichern, auch wenn er eine Zahl oder ein Objekt ist</translation>
     </message>
     <message>
         <source>Source of %1</source>
         <translation>Quelle von %1</translation>
-    </message>
-    <message>
-        <source>OIE step</source>
-        <translation>OIE-Schritt</translation>
     </message>
     <message>
         <source>The template has no %1.</source>
@@ -24340,10 +25276,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>JavaScript-Schritt hinzufügen</translation>
     </message>
     <message>
-        <source>This edit turns the OIE step into a row of the table. Apply it?</source>
-        <translation>Diese Änderung macht aus dem OIE-Schritt eine Zeile der Tabelle. Übernehmen?</translation>
-    </message>
-    <message>
         <source>Source or value, &quot;&quot; to clear it, or Remove</source>
         <translation>Quelle oder Wert, &quot;&quot; zum Leeren, oder Entfernen</translation>
     </message>
@@ -24352,16 +25284,36 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>In Anführungszeichen setzen</translation>
     </message>
     <message>
-        <source>There are several. Which do you mean?</source>
-        <translation>Es gibt mehrere. Welches meinen Sie?</translation>
-    </message>
-    <message>
         <source>For each %1</source>
         <translation>Für jedes %1</translation>
     </message>
     <message>
         <source>Only this one: %1</source>
         <translation>Nur dieses: %1</translation>
+    </message>
+    <message>
+        <source>No steps: a conversion to or from JSON needs steps.</source>
+        <translation>Keine Schritte: Eine Umwandlung in oder aus JSON braucht Schritte.</translation>
+    </message>
+    <message>
+        <source>Other step types</source>
+        <translation>Weitere Schritttypen</translation>
+    </message>
+    <message>
+        <source>Set a field</source>
+        <translation>Feld setzen</translation>
+    </message>
+    <message>
+        <source>Loop over segments or items</source>
+        <translation>Schleife über Segmente oder Elemente</translation>
+    </message>
+    <message>
+        <source>This edit converts the Mapper or Message Builder step into a row of the mapping table. Apply it?</source>
+        <translation>Diese Änderung macht aus dem Mapper- oder Message-Builder-Schritt eine Zeile der Zuordnungstabelle. Übernehmen?</translation>
+    </message>
+    <message>
+        <source>This element repeats. Which one do you mean?</source>
+        <translation>Dieses Element wiederholt sich. Welches ist gemeint?</translation>
     </message>
 </context>
 <context>
@@ -24373,10 +25325,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Change to %1</source>
         <translation>In %1 ändern</translation>
-    </message>
-    <message>
-        <source>The script can&apos;t be generated: %1.</source>
-        <translation>Es lässt sich nichts erzeugen: %1.</translation>
     </message>
     <message>
         <source>Showing the script of the enclosing Iterator.</source>
@@ -24397,6 +25345,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Read-only</source>
         <translation>Schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>The script cannot be generated: %1.</source>
+        <translation>Das Skript lässt sich nicht erzeugen: %1.</translation>
     </message>
 </context>
 <context>
@@ -24534,10 +25486,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Transformed: source, destinations</source>
         <translation>Transformiert: Quelle, Ziele</translation>
-    </message>
-    <message>
-        <source>Encoded source = destination raw</source>
-        <translation>Kodiert (Quelle) = Rohdaten (Ziel)</translation>
     </message>
     <message>
         <source>Encoded, sent, response, reply</source>
@@ -24742,6 +25690,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Attachments are not removed.</source>
         <translation>Anhänge werden nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>Source&apos;s Encoded (destinations&apos; Raw)</source>
+        <translation>Kodiert: Quelle (Rohdaten der Ziele)</translation>
     </message>
 </context>
 <context>
@@ -25120,14 +26072,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Ausgewählte Felder zuordnen</translation>
     </message>
     <message>
-        <source>The outbound field has parts. Choose one of them.</source>
-        <translation>Das ausgehende Feld hat Teile. Einen davon wählen.</translation>
-    </message>
-    <message>
-        <source>The inbound field has parts. Choose one of them.</source>
-        <translation>Das eingehende Feld hat Teile. Einen davon wählen.</translation>
-    </message>
-    <message>
         <source>Replace with %1</source>
         <translation>Durch %1 ersetzen</translation>
     </message>
@@ -25168,20 +26112,8 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Das Ziel ist bereits zugeordnet. Überschreiben?</translation>
     </message>
     <message>
-        <source>There can be several. Which do you mean?</source>
-        <translation>Es kann mehrere geben. Was ist gemeint?</translation>
-    </message>
-    <message>
         <source>Remove %1 from the message</source>
         <translation>%1 aus der Nachricht entfernen</translation>
-    </message>
-    <message>
-        <source>Remove the notes of %1 too?</source>
-        <translation>Auch die Notizen zu %1 entfernen?</translation>
-    </message>
-    <message>
-        <source>%1 with its notes</source>
-        <translation>%1 mit seinen Notizen</translation>
     </message>
     <message>
         <source>Only %1</source>
@@ -25219,12 +26151,32 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The text %1</source>
         <translation>Der Text %1</translation>
     </message>
+    <message>
+        <source>The outbound field has components. Choose one of them.</source>
+        <translation>Das ausgehende Feld hat Komponenten. Eine davon wählen.</translation>
+    </message>
+    <message>
+        <source>The inbound field has components. Choose one of them.</source>
+        <translation>Das eingehende Feld hat Komponenten. Eine davon wählen.</translation>
+    </message>
+    <message>
+        <source>Also remove the NTE segments that follow %1?</source>
+        <translation>Auch die NTE-Segmente nach %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>%1 with its NTE segments</source>
+        <translation>%1 mit seinen NTE-Segmenten</translation>
+    </message>
+    <message>
+        <source>This can repeat. Which one do you mean?</source>
+        <translation>Dies kann sich wiederholen. Welches ist gemeint?</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TableEdits</name>
     <message>
-        <source>The row uses the item of a loop. Put it at the depth that it came from, and then drag it here.</source>
-        <translation>Die Zeile verwendet das Element einer Schleife. Sie in der Tiefe einfügen, aus der sie stammt, und dann hierher ziehen.</translation>
+        <source>This row reads the current item of a loop. Put it into a loop that is nested as deeply as the original one, and then drag it here.</source>
+        <translation>Diese Zeile liest das aktuelle Element einer Schleife. Sie in eine Schleife einfügen, die so tief verschachtelt ist wie die ursprüngliche, und dann hierher ziehen.</translation>
     </message>
 </context>
 <context>
@@ -25285,16 +26237,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Neuer Tag %1</translation>
     </message>
     <message>
-        <source>There are no tags yet. Use tags to label and filter channels.</source>
-        <translation>Es gibt noch keine Tags. An ihnen findet und unterscheidet man Kanäle.</translation>
-    </message>
-    <message>
         <source>Overwrite</source>
         <translation>Überschreiben</translation>
     </message>
     <message>
         <source>This was changed elsewhere. Overwrite that change, or cancel to keep it.</source>
         <translation>Dies wurde an anderer Stelle geändert. Überschreiben ersetzt diese Änderung, Abbrechen behält sie.</translation>
+    </message>
+    <message>
+        <source>There are no tags yet.
+Use tags to label and filter channels.</source>
+        <translation>Es gibt noch keine Tags.
+Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     </message>
 </context>
 <context>
@@ -25398,10 +26352,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 als Vorlage laden</translation>
     </message>
     <message>
-        <source>%1 can&apos;t be read.</source>
-        <translation>%1 lässt sich nicht lesen.</translation>
-    </message>
-    <message>
         <source>Edit the template as text</source>
         <translation>Vorlage als Text bearbeiten</translation>
     </message>
@@ -25453,6 +26403,10 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Change to %1</source>
         <translation>In %1 ändern</translation>
     </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>%1 lässt sich nicht lesen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TestDialog</name>
@@ -25463,10 +26417,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Time zone</source>
         <translation>Zeitzone</translation>
-    </message>
-    <message>
-        <source>The expected results rest on this:</source>
-        <translation>Die erwarteten Ergebnisse beruhen auf Folgendem:</translation>
     </message>
     <message>
         <source>And %1 more.</source>
@@ -25537,14 +26487,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Nachricht %1</translation>
     </message>
     <message>
-        <source>The message can&apos;t be used.</source>
-        <translation>Die Nachricht kann nicht verwendet werden.</translation>
-    </message>
-    <message>
-        <source>A test is not pruned, and can be kept in git.</source>
-        <translation>Ein Test wird nicht bereinigt und kann in git liegen.</translation>
-    </message>
-    <message>
         <source>De-identify a message that is about a real patient.</source>
         <translation>Nachrichten zu echten Patienten sollten anonymisiert werden.</translation>
     </message>
@@ -25563,10 +26505,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>The message was not de-identified.</source>
         <translation>Die Nachricht wurde nicht anonymisiert.</translation>
-    </message>
-    <message>
-        <source>The channel can&apos;t be run.</source>
-        <translation>Der Kanal kann nicht ausgeführt werden.</translation>
     </message>
     <message>
         <source>A deploy script was restricted.</source>
@@ -25628,6 +26566,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Overwrite</source>
         <translation>Überschreiben</translation>
     </message>
+    <message>
+        <source>The message cannot be used.</source>
+        <translation>Die Nachricht kann nicht verwendet werden.</translation>
+    </message>
+    <message>
+        <source>A test is kept until you delete it, and can end up in git.</source>
+        <translation>Ein Test bleibt erhalten, bis er gelöscht wird, und kann in git landen.</translation>
+    </message>
+    <message>
+        <source>The channel cannot be run.</source>
+        <translation>Der Kanal kann nicht ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>The expected results are affected by this:</source>
+        <translation>Folgendes beeinflusst die erwarteten Ergebnisse:</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TestPeerPage</name>
@@ -25647,18 +26601,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Tests ausführen</translation>
     </message>
     <message>
-        <source>Run the saved tests of the channel, with its unsaved changes</source>
-        <translation>Die gespeicherten Tests des Kanals samt ungespeicherten Änderungen ausführen</translation>
-    </message>
-    <message>
-        <source>Check against history</source>
-        <translation>Am Verlauf prüfen</translation>
-    </message>
-    <message>
-        <source>Run the channel over its stored messages and show what changes</source>
-        <translation>Den Kanal mit seinen gespeicherten Nachrichten ausführen und die Änderungen zeigen</translation>
-    </message>
-    <message>
         <source>The test was saved.</source>
         <translation>Der Test wurde gespeichert.</translation>
     </message>
@@ -25671,8 +26613,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>%1 · Tests</translation>
     </message>
     <message>
-        <source>Tests use the unsaved changes</source>
+        <source>Tests include the unsaved edits</source>
         <translation>Tests verwenden die ungespeicherten Änderungen</translation>
+    </message>
+    <message>
+        <source>Run the saved tests of the channel, with its unsaved edits</source>
+        <translation>Die gespeicherten Tests des Kanals samt ungespeicherten Änderungen ausführen</translation>
+    </message>
+    <message>
+        <source>Review stored messages</source>
+        <translation>Gespeicherte Nachrichten prüfen</translation>
+    </message>
+    <message>
+        <source>Run the channel on its stored messages, and show what would change</source>
+        <translation>Den Kanal mit seinen gespeicherten Nachrichten ausführen und zeigen, was sich ändern würde</translation>
     </message>
 </context>
 <context>
@@ -25688,10 +26642,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Channel</source>
         <translation>Kanal</translation>
-    </message>
-    <message>
-        <source>No channel is deployed.</source>
-        <translation>Kein Kanal ist bereitgestellt.</translation>
     </message>
     <message>
         <source>Connector</source>
@@ -25769,16 +26719,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Idle</source>
         <translation>Untätig</translation>
     </message>
+    <message>
+        <source>No channel is deployed</source>
+        <translation>Kein Kanal ist bereitgestellt</translation>
+    </message>
+    <message>
+        <source>This page shows what each thread of a deployed channel is doing.</source>
+        <translation>Diese Seite zeigt, was jeder Thread eines bereitgestellten Kanals gerade tut.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TimingsPanel</name>
     <message>
         <source>Timings</source>
         <translation>Zeiten</translation>
-    </message>
-    <message>
-        <source>No channel has processed a message since it was deployed.</source>
-        <translation>Kein Kanal hat seit seiner Bereitstellung eine Nachricht verarbeitet.</translation>
     </message>
     <message>
         <source>Channel</source>
@@ -25852,6 +26806,14 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Slowest first</source>
         <translation>Langsamste zuerst</translation>
     </message>
+    <message>
+        <source>No timings yet</source>
+        <translation>Noch keine Zeiten</translation>
+    </message>
+    <message>
+        <source>When a deployed channel processes a message, this page shows how long each stage and step takes.</source>
+        <translation>Wenn ein bereitgestellter Kanal eine Nachricht verarbeitet, zeigt diese Seite, wie lange jede Stufe und jeder Schritt dauert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TracePage</name>
@@ -25877,10 +26839,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>another channel</source>
         <translation>einen anderen Kanal</translation>
-    </message>
-    <message>
-        <source>Sent by %1, whose storage mode is Disabled or whose script had no message.</source>
-        <translation>Gesendet durch %1, dessen Speichermodus Disabled ist oder dessen Skript keine Nachricht hatte.</translation>
     </message>
     <message>
         <source>Sent by a message of %1 that has been pruned or removed.</source>
@@ -25954,28 +26912,9 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>A trace does not follow messages through an AS4 transfer.</source>
         <translation>Nachrichten werden nicht durch eine AS4-Übertragung verfolgt.</translation>
     </message>
-</context>
-<context>
-    <name>millrace::ui::TrafficChart</name>
     <message>
-        <source>Depth</source>
-        <translation>Füllstand</translation>
-    </message>
-    <message>
-        <source>Rate</source>
-        <translation>Rate</translation>
-    </message>
-    <message>
-        <source>In %1/s</source>
-        <translation>Ein %1/s</translation>
-    </message>
-    <message>
-        <source>Out %1/s</source>
-        <translation>Aus %1/s</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>jetzt</translation>
+        <source>Sent by %1, either from a script that ran without a message, or with the storage mode Disabled.</source>
+        <translation>Von %1 gesendet, entweder aus einem Skript, das ohne Nachricht lief, oder mit dem Speichermodus Disabled.</translation>
     </message>
 </context>
 <context>
@@ -26029,10 +26968,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Quellnachricht exportieren: Es ist keine gespeichert. Siehe AS4-Einstellungen.</translation>
     </message>
     <message>
-        <source>Source SHA-256: %1</source>
-        <translation>SHA-256 der Quelle: %1</translation>
-    </message>
-    <message>
         <source>Payload: %1, %2</source>
         <translation>Nutzdaten: %1, %2</translation>
     </message>
@@ -26076,16 +27011,20 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>The source message was not exported.</source>
         <translation>Die Quellnachricht wurde nicht exportiert.</translation>
     </message>
+    <message>
+        <source>Edit the profile</source>
+        <translation>Profil bearbeiten</translation>
+    </message>
+    <message>
+        <source>SHA-256 of the MIME message: %1</source>
+        <translation>SHA-256 der MIME-Nachricht: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TransfersTab</name>
     <message>
         <source>Direction</source>
         <translation>Richtung</translation>
-    </message>
-    <message>
-        <source>Both directions</source>
-        <translation>Ein und aus</translation>
     </message>
     <message>
         <source>State</source>
@@ -26164,10 +27103,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Keine Übertragung passt zu den Filtern.</translation>
     </message>
     <message>
-        <source>There are no transfers. Create a conformance policy and an exchange profile, or open the AS4 example on the start page.</source>
-        <translation>Es gibt keine Übertragungen. Eine Konformitätsrichtlinie und ein Austauschprofil anlegen oder das AS4-Beispiel auf der Startseite öffnen.</translation>
-    </message>
-    <message>
         <source>The transfer was not resubmitted.</source>
         <translation>Die Übertragung wurde nicht erneut eingereicht.</translation>
     </message>
@@ -26212,10 +27147,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Die Übertragung wurde nicht entfernt.</translation>
     </message>
     <message>
-        <source>There are no transfers. They appear when a channel sends or receives an AS4 message.</source>
-        <translation>Es gibt keine Übertragungen. Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt.</translation>
-    </message>
-    <message>
         <source>Resubmit all…</source>
         <translation>Alle erneut einreichen…</translation>
     </message>
@@ -26247,6 +27178,30 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <source>Transfers resubmitted: %1</source>
         <translation>Erneut eingereichte Übertragungen: %1</translation>
     </message>
+    <message>
+        <source>In and out</source>
+        <translation>Ein und aus</translation>
+    </message>
+    <message>
+        <source>No transfers yet</source>
+        <translation>Noch keine Übertragungen</translation>
+    </message>
+    <message>
+        <source>AS4 exchanges signed files of any size with a partner. An exchange profile describes what goes to or comes from one partner.</source>
+        <translation>AS4 tauscht signierte Dateien jeder Größe mit einem Partner aus. Ein Austauschprofil beschreibt, was an einen Partner geht oder von ihm kommt.</translation>
+    </message>
+    <message>
+        <source>New exchange profile…</source>
+        <translation>Neues Austauschprofil…</translation>
+    </message>
+    <message>
+        <source>They appear when a channel sends or receives an AS4 message. A message that matches no profile, or a partner that cannot be reached for a pull, appears only in the log.</source>
+        <translation>Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt. Eine Nachricht, die zu keinem Profil passt, oder ein Partner, der für einen Pull nicht erreichbar ist, erscheint nur im Log.</translation>
+    </message>
+    <message>
+        <source>Pull now</source>
+        <translation>Jetzt abholen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TreePage</name>
@@ -26264,14 +27219,150 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     </message>
 </context>
 <context>
-    <name>millrace::ui::TypedValues</name>
+    <name>millrace::ui::TypeChannels</name>
     <message>
-        <source>This condition compares only with text. If %1 is text, put it in quotation marks.</source>
-        <translation>Diese Bedingung vergleicht nur mit Text. Falls %1 Text ist, in Anführungszeichen setzen.</translation>
+        <source>Publishers</source>
+        <translation>Publisher</translation>
     </message>
     <message>
-        <source>This condition takes one value. Use a loop for several, or quotation marks for a text with a comma.</source>
-        <translation>Diese Bedingung erwartet einen Wert. Für mehrere eine Schleife verwenden, für einen Text mit Komma Anführungszeichen.</translation>
+        <source>Channel</source>
+        <translation>Kanal</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>New publishing channel…</source>
+        <translation>Neuer Publisher-Kanal…</translation>
+    </message>
+    <message>
+        <source>Subscribers</source>
+        <translation>Abonnenten</translation>
+    </message>
+    <message>
+        <source>Channel or client</source>
+        <translation>Kanal oder Client</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>New subscriber…</source>
+        <translation>Neuer Abonnent…</translation>
+    </message>
+    <message>
+        <source>No publishing channel</source>
+        <translation>Kein Publisher-Kanal</translation>
+    </message>
+    <message>
+        <source>No channel has a destination for this type. Scripts can also publish.</source>
+        <translation>Kein Kanal hat ein Ziel für diesen Typ. Auch Skripte können veröffentlichen.</translation>
+    </message>
+    <message>
+        <source>Double-click a channel to open it.</source>
+        <translation>Ein Doppelklick öffnet einen Kanal.</translation>
+    </message>
+    <message>
+        <source>Documents of the type %1 go to the topic %2.</source>
+        <translation>Dokumente des Typs %1 gehen an das Topic %2.</translation>
+    </message>
+    <message>
+        <source>Documents of the type %1 go to the topic %2 on the broker %3.</source>
+        <translation>Dokumente des Typs %1 gehen an das Topic %2 im Broker %3.</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>Verbunden</translation>
+    </message>
+    <message>
+        <source>Not connected</source>
+        <translation>Nicht verbunden</translation>
+    </message>
+    <message>
+        <source>On another broker</source>
+        <translation>In einem anderen Broker</translation>
+    </message>
+    <message>
+        <source>Only %1 knows the subscribers.</source>
+        <translation>Nur %1 kennt die Abonnenten.</translation>
+    </message>
+    <message>
+        <source>No subscribing channel</source>
+        <translation>Kein abonnierender Kanal</translation>
+    </message>
+    <message>
+        <source>The broker discards a document that has no subscriber.</source>
+        <translation>Der Broker verwirft ein Dokument, das keinen Abonnenten hat.</translation>
+    </message>
+    <message>
+        <source>No subscribers</source>
+        <translation>Keine Abonnenten</translation>
+    </message>
+    <message>
+        <source>The broker discards each document of this type.</source>
+        <translation>Der Broker verwirft jedes Dokument dieses Typs.</translation>
+    </message>
+    <message>
+        <source>not durable, so it misses documents while it is stopped</source>
+        <translation>nicht dauerhaft, verpasst daher Dokumente, solange er angehalten ist</translation>
+    </message>
+    <message>
+        <source>not subscribed yet</source>
+        <translation>noch nicht abonniert</translation>
+    </message>
+    <message>
+        <source>Gets nothing: its source reads the topic %1</source>
+        <translation>Erhält nichts: Seine Quelle liest das Topic %1</translation>
+    </message>
+    <message>
+        <source>Gets nothing: its source reads the queue %1</source>
+        <translation>Erhält nichts: Seine Quelle liest die Warteschlange %1</translation>
+    </message>
+    <message>
+        <source>New publishing channel</source>
+        <translation>Neuer Publisher-Kanal</translation>
+    </message>
+    <message>
+        <source>The channel publishes each message that it is sent as a document of the type %1. You can give it another source afterward.</source>
+        <translation>Der Kanal veröffentlicht jede an ihn gesendete Nachricht als Dokument des Typs %1. Seine Quelle lässt sich später ändern.</translation>
+    </message>
+    <message>
+        <source>Publish %1</source>
+        <translation>%1 veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Send a message</source>
+        <translation>Nachricht senden</translation>
+    </message>
+    <message>
+        <source>New subscriber</source>
+        <translation>Neuer Abonnent</translation>
+    </message>
+    <message>
+        <source>The channel writes each document of the type %1 to a file. While it is stopped, the broker keeps the documents under its client ID.</source>
+        <translation>Der Kanal schreibt jedes Dokument des Typs %1 in eine Datei. Solange er angehalten ist, bewahrt der Broker die Dokumente unter seiner Client-ID auf.</translation>
+    </message>
+    <message>
+        <source>Receive %1</source>
+        <translation>%1 empfangen</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Open the channel</source>
+        <translation>Kanal öffnen</translation>
+    </message>
+    <message>
+        <source>%1 was created.</source>
+        <translation>%1 wurde angelegt.</translation>
     </message>
 </context>
 <context>
@@ -26366,24 +27457,12 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
 <context>
     <name>millrace::ui::ValueChoices</name>
     <message>
-        <source>Warn if there are only other values</source>
-        <translation>Warnen, wenn es nur andere Werte gibt</translation>
-    </message>
-    <message>
         <source>Take the one where</source>
         <translation>Eintrag wählen, dessen Feld</translation>
     </message>
     <message>
-        <source>has the value</source>
-        <translation>diesen Wert hat</translation>
-    </message>
-    <message>
         <source>If %1 has several values:</source>
         <translation>Wenn %1 mehrere Werte hat:</translation>
-    </message>
-    <message>
-        <source>Warn if they do not fit</source>
-        <translation>Warnen, wenn sie nicht passen</translation>
     </message>
     <message>
         <source>Take the first</source>
@@ -26400,6 +27479,22 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Read only %1</source>
         <translation>Nur %1 lesen</translation>
+    </message>
+    <message>
+        <source>Warn if the field has values, but none matches</source>
+        <translation>Warnen, wenn das Feld Werte hat, aber keiner passt</translation>
+    </message>
+    <message>
+        <source>Condition</source>
+        <translation>Bedingung</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Warn unless the target can hold them all</source>
+        <translation>Warnen, wenn das Ziel nicht alle aufnehmen kann</translation>
     </message>
 </context>
 <context>
@@ -26721,10 +27816,6 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
         <translation>Gruppe exportieren…</translation>
     </message>
     <message>
-        <source>Delete group, keep its channels</source>
-        <translation>Gruppe löschen, Kanäle behalten</translation>
-    </message>
-    <message>
         <source>Move to group</source>
         <translation>In Gruppe verschieben</translation>
     </message>
@@ -26767,6 +27858,18 @@ Freie Software unter der GNU General Public License, Version 3 oder später.</tr
     <message>
         <source>Group name:</source>
         <translation>Gruppenname:</translation>
+    </message>
+    <message>
+        <source>Delete group…</source>
+        <translation>Gruppe löschen…</translation>
+    </message>
+    <message>
+        <source>Delete group</source>
+        <translation>Gruppe löschen</translation>
+    </message>
+    <message>
+        <source>Delete the group “%1”? Its channels are kept.</source>
+        <translation>Die Gruppe „%1“ löschen? Ihre Kanäle bleiben erhalten.</translation>
     </message>
 </context>
 <context>

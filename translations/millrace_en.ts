@@ -82,10 +82,10 @@
 <context>
     <name>millrace::ui::ContentViews</name>
     <message numerus="yes">
-        <source>%1, %n more hits not shown</source>
+        <source>%1, %n more matches not shown</source>
         <translation>
-            <numerusform>%1, %n more hit not shown</numerusform>
-            <numerusform>%1, %n more hits not shown</numerusform>
+            <numerusform>%1, %n more match not shown</numerusform>
+            <numerusform>%1, %n more matches not shown</numerusform>
         </translation>
     </message>
 </context>
@@ -218,13 +218,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n saved test(s) expect another value of %1.</source>
-        <translation>
-            <numerusform>%n saved test expects another value of %1.</numerusform>
-            <numerusform>%n saved tests expect another value of %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n message(s) not checked</source>
         <translation>
             <numerusform>%n message not checked</numerusform>
@@ -239,17 +232,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n test(s) expect another result</source>
-        <translation>
-            <numerusform>%n test expects another result</numerusform>
-            <numerusform>%n tests expect another result</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n edit(s) not checked</source>
         <translation>
             <numerusform>%n edit not checked</numerusform>
             <numerusform>%n edits not checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n saved test(s) expect a different value of %1.</source>
+        <translation>
+            <numerusform>%n saved test expects a different value of %1.</numerusform>
+            <numerusform>%n saved tests expect a different value of %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect a different result</source>
+        <translation>
+            <numerusform>%n test expects a different result</numerusform>
+            <numerusform>%n tests expect a different result</numerusform>
         </translation>
     </message>
 </context>
@@ -313,20 +313,6 @@
 <context>
     <name>millrace::ui::SampleStatus</name>
     <message numerus="yes">
-        <source>%1 of %n sample(s) ran</source>
-        <translation>
-            <numerusform>%1 of %n sample ran</numerusform>
-            <numerusform>%1 of %n samples ran</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n test(s) expect another result</source>
-        <translation>
-            <numerusform>%n test expects another result</numerusform>
-            <numerusform>%n tests expect another result</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n of %1 would fail</source>
         <translation>
             <numerusform>%n of %1 would fail</numerusform>
@@ -338,6 +324,13 @@
         <translation>
             <numerusform>%n of %1 would warn</numerusform>
             <numerusform>%n of %1 would warn</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n test(s) expect a different result</source>
+        <translation>
+            <numerusform>%n test expects a different result</numerusform>
+            <numerusform>%n tests expect a different result</numerusform>
         </translation>
     </message>
 </context>
