@@ -34,7 +34,7 @@ take review review-changed stories_tests tst_try_all_samples theEffectIsShownBef
 take test_failure tests-4-failed stories_tests tst_test_a_channel savesAMessageAsATestAndRunsIt
 
 # The animation has a frame for each screen of the story, below a caption.
-MILLRACE_WINDOW_WIDTH=1280 MILLRACE_WINDOW_HEIGHT=720 "$programs/stories_tests" tst_readme_tour -silent
+MILLRACE_WINDOW_WIDTH=1360 MILLRACE_WINDOW_HEIGHT=820 "$programs/stories_tests" tst_readme_tour -silent
 frames=()
 for screen in "$MILLRACE_SCREENSHOTS"/tour-*.png; do
     case $screen in

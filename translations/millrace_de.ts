@@ -21300,10 +21300,10 @@ XML: //id/@extension</translation>
         <translation>%1 würde sich ändern</translation>
     </message>
     <message numerus="yes">
-        <source>%n test(s) expect a different result</source>
+        <source>%n test(s) would fail</source>
         <translation>
-            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
-            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
+            <numerusform>%n Test würde fehlschlagen</numerusform>
+            <numerusform>%n Tests würden fehlschlagen</numerusform>
         </translation>
     </message>
 </context>
@@ -22387,10 +22387,10 @@ XML: //id/@extension</translation>
         <translation>%1 von %2 nicht geprüft</translation>
     </message>
     <message numerus="yes">
-        <source>%n test(s) expect a different result</source>
+        <source>%n test(s) would fail</source>
         <translation>
-            <numerusform>%n Test erwartet ein anderes Ergebnis</numerusform>
-            <numerusform>%n Tests erwarten ein anderes Ergebnis</numerusform>
+            <numerusform>%n Test würde fehlschlagen</numerusform>
+            <numerusform>%n Tests würden fehlschlagen</numerusform>
         </translation>
     </message>
 </context>

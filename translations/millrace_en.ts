@@ -246,10 +246,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n test(s) expect a different result</source>
+        <source>%n test(s) would fail</source>
         <translation>
-            <numerusform>%n test expects a different result</numerusform>
-            <numerusform>%n tests expect a different result</numerusform>
+            <numerusform>%n test would fail</numerusform>
+            <numerusform>%n tests would fail</numerusform>
         </translation>
     </message>
 </context>
@@ -327,10 +327,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n test(s) expect a different result</source>
+        <source>%n test(s) would fail</source>
         <translation>
-            <numerusform>%n test expects a different result</numerusform>
-            <numerusform>%n tests expect a different result</numerusform>
+            <numerusform>%n test would fail</numerusform>
+            <numerusform>%n tests would fail</numerusform>
         </translation>
     </message>
 </context>

@@ -167,9 +167,9 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
 
     // Only "Probanda" is short enough.
     breakTheStep();
-    QTRY_COMPARE_WITH_TIMEOUT(
-        m_user->see<QAbstractButton>("reviewCount")->text(),
-        u"PID-5.1 would change in 2 of 5 · 3 tests expect a different result"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("reviewCount")->text(),
+                              u"PID-5.1 would change in 2 of 5 · 3 tests would fail"_s,
+                              pollTimeoutMs);
     m_user->press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
     QCOMPARE(summary(), u"1 passed, 3 failed"_s);
     auto *list = m_user->see<QTreeWidget>("testList");

@@ -526,7 +526,7 @@ private Q_SLOTS:
         start(channelWith({scriptStep("Visit", "")}));
         acceptResult();
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        QCOMPARE(count(), u"1 test expects a different result"_s);
+        QCOMPARE(count(), u"1 test would fail"_s);
         VERIFY_CONTAINS(deploy(), u"1 saved test expects a different value of PID-8"_s);
         m_user->keepScreen("review-test");
         QVERIFY(m_user->click("review.accept.button") && !isDeployed());

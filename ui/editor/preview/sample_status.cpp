@@ -187,7 +187,7 @@ void SampleStatus::showSamples()
     } else {
         isToldByCount = !m_count->isHidden();
         if (expectingOther > 0) {
-            text = tr("%n test(s) expect a different result", nullptr, expectingOther);
+            text = tr("%n test(s) would fail", nullptr, expectingOther);
             color = Token::Warning;
         }
     }

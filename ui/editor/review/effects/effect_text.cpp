@@ -296,7 +296,7 @@ QString reviewCountText(const EditReview &review, ReviewOf subject)
                      EffectTr::tr("%1 would change").arg(listOfNames(settings)));
     }
     if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
-        parts << EffectTr::tr("%n test(s) expect a different result", nullptr, int(tests));
+        parts << EffectTr::tr("%n test(s) would fail", nullptr, int(tests));
 
     // "No change" alone would promise more than the messages can show.
     if (parts.size() == 1 && counted.different() == 0 && review.unreachedEdits > 0)
