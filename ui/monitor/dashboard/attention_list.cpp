@@ -64,11 +64,13 @@ QString withShareOfCause(const QString &reason, const AttentionItem &item)
         return reason;
 
     const bool areAllExamined = item.examined >= item.failed + item.affected;
-    const QString text = (areAllExamined ? AttentionList::tr("%1 of %2: %3")
-                                         : AttentionList::tr("%1 of the newest %2: %3"))
-                             .arg(grouped(item.withReason), grouped(item.examined), reason);
+    QString text = (areAllExamined ? AttentionList::tr("%1 of %2: %3")
+                                   : AttentionList::tr("%1 of the newest %2: %3"))
+                       .arg(grouped(item.withReason), grouped(item.examined), reason);
     if (item.otherCauses == 0)
         return text;
+    if (text.endsWith(u'.'))
+        text.chop(1);
     if (item.otherCauses == 1)
         return AttentionList::tr("%1, and 1 other cause").arg(text);
     return AttentionList::tr("%1, and %2 other causes").arg(text, grouped(item.otherCauses));
