@@ -71,6 +71,7 @@ private Q_SLOTS:
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "global_script.cpp: script", // Its name.
             "global_script.cpp: warning.text()", // A warning, which quotes no content.
+            "kafka_listener.cpp: record", // Only its topic, partition and offset.
             "name_values.cpp: @.arg(table)", // The name of a setting, such as "headers".
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.

@@ -204,7 +204,7 @@ private:
         // Some storage modes keep neither the value nor the source map.
         failed.error = u"%1\nThe record has %2."_s.arg(dispatched.error().message,
                                                        record.position.text());
-        return storeAsError(failed, stop);
+        return storeAsError(failed, record.position, stop);
     }
 
     Result<void> dispatch(const kafka::Record &record)
@@ -217,8 +217,7 @@ private:
         if (!content) {
             return Error{
                 ErrorCode::Invalid,
-                u"The record is not valid %1 text. Its bytes are stored as they are."_s.arg(
-                    QString::fromLatin1(m_charset->name()))};
+                u"The record is not valid %1 text."_s.arg(QString::fromLatin1(m_charset->name()))};
         }
 
         RawMessage raw = envelopeOf(record);
@@ -282,14 +281,20 @@ private:
                 "and then resolve this error."_s.arg(
                     missing.text(), QString::number(oldest),
                     oldest < missing.offset ? u", so others may be repeated"_s : QString());
-            RETURN_IF_ERROR(storeAsError(failed, stop));
+            RETURN_IF_ERROR(storeAsError(failed, missing, stop));
             RETURN_IF_ERROR(commit(consumer, {{missing.topic, missing.partition, oldest}}, stop));
         }
         return {};
     }
 
-    Result<void> storeAsError(const RawMessage &failed, const std::stop_token &stop)
+    Result<void> storeAsError(const RawMessage &failed, const kafka::Position &position,
+                              const std::stop_token &stop)
     {
+        // If storage is disabled, nothing else remains of it.
+        Log::error("connector", u"The Kafka Listener cannot process a record"_s,
+                   {{"channel", context().channelName()},
+                    {"record", position.text()},
+                    Log::confidential("reason", failed.error)});
         return outlastStore([&] { return context().storeAsError(failed); }, stop);
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a Kafka Listener makes of records. The mock cluster takes three seconds to form a group.
+#include "engine/base/log.h"
 #include "tests/engine/connectors/kafka_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -58,6 +59,21 @@ private Q_SLOTS:
             u"offset 1 in partition 0 of the topic adt"_s));
         QVERIFY(worker.source(3).processingError.contains(u"headers cannot be read"_s));
         QCOMPARE(worker.delivered(), "a");
+    }
+
+    void withoutStorageTheLogNamesTheRecord()
+    {
+        m_kafka->createTopic("unstored");
+        m_kafka->put("unstored", {"a", ""});
+        KafkaWorker worker(*m_kafka, "topics=unstored");
+        worker.pipeline.config.storageMode = StorageMode::Disabled;
+        worker.pipeline.config.destinations[0].properties.set(
+            "destinationConnectorProperties/queueEnabled", "false");
+        QVERIFY(worker.pipeline.deploy());
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "unstored"), 2, pollTimeoutMs);
+        QVERIFY(std::ranges::any_of(Log::after(0), [](const LogEntry &entry) {
+            return entry.field(u"record") == u"offset 1 in partition 0 of the topic unstored";
+        }));
     }
 
     void storesABatchThatCannotBeSplit()
