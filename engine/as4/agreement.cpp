@@ -68,7 +68,7 @@ bool Agreement::isServedBy(const Consumer &consumer) const
 
 bool Agreement::matches(const UserMessage &message) const
 {
-    return message.isTest() ? hasPartiesOf(message) : differences(message).isEmpty();
+    return message.isTest() ? hasPartiesOf(message) : differences(message).empty();
 }
 
 bool Agreement::hasPartiesOf(const UserMessage &message) const
@@ -86,12 +86,12 @@ void Agreement::selectAgreedIds(UserMessage &message) const
     message.toAliases.clear();
 }
 
-QStringList Agreement::differences(const UserMessage &message) const
+std::vector<Agreement::Difference> Agreement::differences(const UserMessage &message) const
 {
-    QStringList names;
+    std::vector<Difference> found;
     const auto require = [&](const QString &name, const QString &given, const QString &agreed) {
         if (given != agreed)
-            names << name;
+            found.push_back({name, given, agreed});
     };
 
     const auto requireIfSet = [&](const QString &name, const QString &given,
@@ -102,21 +102,50 @@ QStringList Agreement::differences(const UserMessage &message) const
 
     const Party &from = byAgreedId(message.from, message.fromAliases, profile.partner);
     const Party &to = byAgreedId(message.to, message.toAliases, profile.own);
-    require(u"partner.id"_s, from.id, profile.partner.id);
-    require(u"partner.type"_s, from.type, profile.partner.type);
-    requireIfSet(u"partner.role"_s, from.role, profile.partner.role);
-    require(u"own.id"_s, to.id, profile.own.id);
-    require(u"own.type"_s, to.type, profile.own.type);
-    requireIfSet(u"own.role"_s, to.role, profile.own.role);
-    require(u"service"_s, message.service, profile.service);
-    require(u"serviceType"_s, message.serviceType, profile.serviceType);
-    require(u"action"_s, message.action, profile.action);
+    require(u"party ID of the sender"_s, from.id, profile.partner.id);
+    require(u"party ID type of the sender"_s, from.type, profile.partner.type);
+    requireIfSet(u"role of the sender"_s, from.role, profile.partner.role);
+    require(u"party ID of the receiver"_s, to.id, profile.own.id);
+    require(u"party ID type of the receiver"_s, to.type, profile.own.type);
+    requireIfSet(u"role of the receiver"_s, to.role, profile.own.role);
+    if (!message.isTest()) { // A test has its own.
+        require(u"service"_s, message.service, profile.service);
+        require(u"service type"_s, message.serviceType, profile.serviceType);
+        require(u"action"_s, message.action, profile.action);
+    }
     require(u"agreement"_s, message.agreement, profile.agreement);
-    requireIfSet(u"agreementType"_s, message.agreementType, profile.agreementType);
+    requireIfSet(u"agreement type"_s, message.agreementType, profile.agreementType);
     if (!message.pmodeId.isEmpty())
-        requireIfSet(u"pmodeId"_s, message.pmodeId, profile.pmodeId);
-    require(u"mpc"_s, message.mpc, profile.mpc);
-    return names;
+        requireIfSet(u"P-Mode ID"_s, message.pmodeId, profile.pmodeId);
+    require(u"partition channel"_s, message.mpc, profile.mpc);
+    return found;
+}
+
+QString Agreement::namesOfDifferences(const UserMessage &message) const
+{
+    QStringList names;
+    for (const Difference &each : differences(message))
+        names << each.name;
+    return names.join(u", "_s);
+}
+
+QString Agreement::explainDifferences(const UserMessage &message) const
+{
+    const auto shown = [](const QString &value) {
+        constexpr qsizetype maxLength = 100;
+        return value.isEmpty() ? u"empty"_s : u"\"%1\""_s.arg(value.left(maxLength).simplified());
+    };
+    QStringList sentences;
+    for (const Difference &each : differences(message)) {
+        sentences << u"The %1 is %2 in the message, but %3 in the profile."_s.arg(
+            each.name, shown(each.received), shown(each.agreed));
+    }
+    return sentences.join(u' ');
+}
+
+std::pair<bool, size_t> Agreement::distanceTo(const UserMessage &message) const
+{
+    return {!hasPartiesOf(message), differences(message).size()};
 }
 
 Result<Protection> Agreement::protection(const MshOptions &options, Purpose purpose) const

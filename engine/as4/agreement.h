@@ -10,6 +10,12 @@ struct Agreement
 {
     /// The kinds of message that a policy protects differently.
     enum class Purpose { UserMessage, SourceMessage, Receipt, Error, PullRequest };
+    struct Difference
+    {
+        QString name; ///< In the words of the profile's page, such as "service type".
+        QString received;
+        QString agreed;
+    };
 
     /// Fails with Invalid if there is no such profile in that direction.
     static Result<Agreement> named(const MshOptions &options, const QString &name,
@@ -24,8 +30,14 @@ struct Agreement
     /// Where a party of an inbound message has several IDs, keeps only that of this profile. The
     /// others are mere claims, which the partner's credentials do not cover.
     void selectAgreedIds(UserMessage &message) const;
-    /// Returns the names of the settings that an inbound message does not agree with.
-    QStringList differences(const UserMessage &message) const;
+    /// Returns the settings that an inbound message does not agree with.
+    std::vector<Difference> differences(const UserMessage &message) const;
+    /// Returns the names of differences(), separated by commas. They disclose no value.
+    QString namesOfDifferences(const UserMessage &message) const;
+    /// Returns a sentence with both values for each of differences(). It is not for the partner.
+    QString explainDifferences(const UserMessage &message) const;
+    /// Returns a key by which the profile that `message` is probably meant for sorts first.
+    std::pair<bool, size_t> distanceTo(const UserMessage &message) const;
     /// Fails with NotFound for a certificate that is not in the store.
     Result<Protection> protection(const MshOptions &options, Purpose purpose) const;
     PayloadCompression compression() const;

@@ -97,7 +97,7 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
         change.note("TEST_RECEIVED");
         if (mustSendReceipt)
             m_inbound.queueReceipt(change);
-        change.finish(TransferState::Acknowledged, agreement, m_options);
+        finish(change, TransferState::Acknowledged, agreement);
         return m_table.commit(std::move(change));
     }
     const Consumer consumer = *attached;
@@ -149,11 +149,24 @@ Result<void> Deliverer::deliver(const Record &record, const Agreement &agreement
                 u"Message %1 of the channel %2"_s.arg(*delivered).arg(consumer.channelName));
     if (mustSendReceipt)
         m_inbound.queueReceipt(change);
-    change.finish(TransferState::Delivered, agreement, m_options);
+    finish(change, TransferState::Delivered, agreement);
     RETURN_IF_ERROR(m_table.commit(std::move(change)));
     lock.unlock();
     consumer.forget(record.token);
     return {};
+}
+
+// A delivery ends all errors but that of the receipt, which may have been tried first.
+void Deliverer::finish(Change &change, TransferState state, const Agreement &agreement) const
+{
+    const bool mayLackReceipt = !change.record.error.isEmpty() && change.record.receiptEvent == 0;
+    change.finish(state, agreement, m_options);
+    const auto events = mayLackReceipt ? m_table.store().events(change.record.id)
+                                       : std::vector<Event>();
+    for (const Event &event : events ? *events : std::vector<Event>()) {
+        if (event.isError && event.name.startsWith(u"RECEIPT_"))
+            change.record.error = event.detail;
+    }
 }
 
 void Deliverer::setAside(Change &change, const Agreement &agreement, const Consumer &consumer) const

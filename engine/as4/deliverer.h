@@ -28,6 +28,7 @@ public:
 private:
     Result<void> deliver(const Record &record, const Agreement &agreement,
                          const std::stop_token &stop);
+    void finish(Change &change, TransferState state, const Agreement &agreement) const;
     void setAside(Change &change, const Agreement &agreement, const Consumer &consumer) const;
 
     const MshOptions &m_options;

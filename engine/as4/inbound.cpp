@@ -14,7 +14,6 @@ namespace {
 // Anybody can cause refusals and replays, so the space that they use is limited.
 constexpr size_t maxRefusalsPerHour = 60;
 constexpr qsizetype maxRefusedEnvelopeBytes = 64 << 10;
-constexpr qint64 refusalRetention = qint64(7) * 24 * 3'600'000;
 constexpr qint64 maxDuplicateEvents = 20;
 
 Inbound::Reporting reportingOf(const Agreement &agreement)
@@ -124,7 +123,7 @@ Result<Inbound::Accepted, Fault> Inbound::accept(Incoming &incoming, const Agree
 
 // The record has no keys, so it can affect neither a group nor the detection of duplicates.
 void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement,
-                            const Fault &fault, Reporting reporting)
+                            const Fault &fault, Reporting reporting, const QString &explanation)
 {
     std::deque<Timestamp> &refusals = m_refusals[agreement.profile.name];
     const Timestamp now = m_options.now();
@@ -137,6 +136,8 @@ void Inbound::recordRefusal(const Incoming &incoming, const Agreement &agreement
     change.record.messageId = incoming.header().user->id;
     change.note("REQUEST_RECEIVED").envelope = incoming.envelope().left(maxRefusedEnvelopeBytes);
     reject(change, agreement, fault, reporting);
+    if (!explanation.isEmpty())
+        change.noteError("PROFILE_MISMATCH", faultText({fault.ebms, explanation}));
     change.record.expires = now + refusalRetention;
     (void)m_table.commit(std::move(change)); // The sender gets the error anyway.
 }

@@ -5,6 +5,9 @@
 
 namespace millrace::as4 {
 
+/// How long the record of a refused message or a failed pull request is kept, in milliseconds.
+inline constexpr qint64 refusalRetention = qint64(7) * 24 * 3'600'000;
+
 /// Verifies and stores the user messages and fragments that are pushed to us or that we pull.
 ///
 /// accept() takes the table's lock. The other methods need it.
@@ -29,6 +32,10 @@ public:
 
     /// Whether an error is for the outbox, or goes back in the HTTP response.
     enum class Reporting { Push, Response };
+    /// Records a message as a rejected transfer, without its content, unless there are too many.
+    /// An `explanation` replaces the text of `fault` in the record, and is never sent.
+    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault,
+                       Reporting reporting, const QString &explanation = {});
     /// Ends a transfer with `fault`. Its fragments are then deleted.
     void reject(Change &change, const Agreement &agreement, const Fault &fault,
                 Reporting reporting) const;
@@ -49,8 +56,6 @@ private:
                                            const Agreement &agreement);
     Result<bool, Fault> addFragment(Change &change, const Message &message, const QString &identity,
                                     const Agreement &agreement);
-    void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault,
-                       Reporting reporting);
 
     const MshOptions &m_options;
     TransferTable &m_table;

@@ -154,9 +154,44 @@ struct Msh::Components
             if (std::optional<Agreement> tested = testedProfile(incoming, agreements))
                 return tested;
         }
-        return std::ranges::min(agreements, {}, [&](const Agreement &each) {
-            return std::pair(!each.hasPartiesOf(message), each.differences(message).size());
+        return std::ranges::min(agreements, {},
+                                [&](const Agreement &each) { return each.distanceTo(message); });
+    }
+
+    // Shows the user how a pushed message differs from the nearest profile of its sender, which may
+    // have another direction or channel. A stranger's message is not recorded.
+    void recordMismatch(const Incoming &incoming, const Consumer &consumer, const Fault &fault)
+    {
+        const UserMessage &message = *incoming.header().user;
+        std::vector<Agreement> agreements = Agreement::all(options, Direction::Inbound);
+        std::ranges::move(Agreement::all(options, Direction::Outbound),
+                          std::back_inserter(agreements));
+        std::erase_if(agreements, [&](const Agreement &each) {
+            const auto demanded = each.protection(options, Agreement::Purpose::UserMessage);
+            // Without a signature, only the party ID tells the partner from a stranger.
+            const bool isClaimed = message.from.id == each.profile.partner.id
+                || message.to.id == each.profile.own.id;
+            return !demanded || !incoming.hasSender(*demanded)
+                || !(each.policy.security.signs || isClaimed);
         });
+        if (agreements.empty())
+            return;
+
+        const Agreement nearest = std::ranges::min(
+            agreements, {}, [&](const Agreement &each) { return each.distanceTo(message); });
+        QString explanation;
+        if (nearest.profile.direction == Direction::Outbound)
+            explanation = u"The partner has pushed a message, but the profile's direction is to "
+                          "send. "_s;
+        else if (nearest.profile.binding == Binding::Pull)
+            explanation = u"The partner has pushed the message, but the profile's direction is to "
+                          "receive by pull. "_s;
+        else if (!nearest.isServedBy(consumer))
+            explanation = u"The message came to the channel %1, which is not the profile's "
+                          "listening channel. "_s.arg(consumer.channelName);
+        const TransferTable::Lock lock = table.lock();
+        inbound.recordRefusal(incoming, nearest, fault, Inbound::Reporting::Response,
+                              explanation + nearest.explainDifferences(message));
     }
 
     // Responds, unless it returns a fault.
@@ -175,12 +210,15 @@ struct Msh::Components
             if (agreement && !agreement->matches(*header.user)) {
                 Log::warning("as4", u"A message differs from the nearest exchange profile"_s,
                              {{"profile", agreement->profile.name},
-                              {"settings", agreement->differences(*header.user).join(u',')}});
+                              {"settings", agreement->namesOfDifferences(*header.user)}});
             }
-            if (!agreement || !agreement->matches(*header.user))
-                return Fault(EbmsCode::ProcessingModeMismatch,
-                             u"No exchange profile has these parties, this service, action, "
-                             "agreement and message partition channel"_s);
+            if (!agreement || !agreement->matches(*header.user)) {
+                const Fault fault(
+                    EbmsCode::ProcessingModeMismatch,
+                    u"No exchange profile receives such a message by push at this URL"_s);
+                recordMismatch(incoming, consumer, fault);
+                return fault;
+            }
             ASSIGN_OR_RETURN(const auto accepted, inbound.accept(incoming, *agreement, consumer));
             response = accepted.response;
         }
@@ -209,7 +247,7 @@ struct Msh::Components
             return refusal(fault, message.id);
         if (isMismatch)
             fault.message += u". The nearest differs in "_s
-                + agreement->differences(message).join(u", "_s);
+                + agreement->namesOfDifferences(message);
         return refusal(fault, message.id, *own);
     }
 
@@ -326,13 +364,18 @@ void Msh::handle(const Request &request)
 
 Result<std::vector<Transfer>> Msh::transfers(const TransferQuery &query) const
 {
-    return d->table.store().transfers(query);
+    ASSIGN_OR_RETURN(std::vector<Transfer> found, d->table.store().transfers(query));
+    const TransferTable::Lock lock = d->table.lock();
+    for (Transfer &transfer : found)
+        d->outbox.setDueOfReceipt(transfer);
+    return found;
 }
 
 Result<TransferDetail> Msh::transfer(TransferId id) const
 {
     TransferTable::Lock lock = d->table.lock();
-    ASSIGN_OR_RETURN(const Record record, d->table.get(id));
+    ASSIGN_OR_RETURN(Record record, d->table.get(id));
+    d->outbox.setDueOfReceipt(record);
     const TransferTable::Active *active = d->table.active(id);
     const Result<Fragments> fragments = active ? active->fragments : d->table.store().fragments(id);
     lock.unlock();
@@ -427,18 +470,28 @@ Result<Package> Msh::sourceMessage(TransferId id) const
     return Package{record.sourceType, body};
 }
 
-bool Msh::hasUnfinishedTransfers(const QString &profile) const
+Result<void> Msh::checkIdle(const QString &profile) const
 {
+    const auto busy = [&profile](const QString &reason) {
+        return Error{ErrorCode::Busy, u"The profile \"%1\" %2"_s.arg(profile, reason)};
+    };
     const TransferTable::Lock lock = d->table.lock();
+    if (d->table.lanes(Direction::Outbound).contains(profile))
+        return busy(u"has unfinished outbound transfers. Wait for them, or cancel them"_s);
+    if (d->table.lanes(Direction::Inbound).contains(profile))
+        return busy(u"has unfinished inbound transfers. Start its channel and wait for them"_s);
+    if (d->table.outbox().contains({OutboxItem::Kind::Receipt, profile}))
+        return busy(u"still has receipts to send. Check the partner's URL, and retry them"_s);
+
     // The partner has a receipt for these, so they are the only copies.
-    const auto undelivered = d->table.store().transfers({.direction = Direction::Inbound,
-                                                         .state = TransferState::Failed,
-                                                         .profile = profile,
-                                                         .limit = 1});
-    return !undelivered || !undelivered->empty()
-        || d->table.lanes(Direction::Outbound).contains(profile)
-        || d->table.lanes(Direction::Inbound).contains(profile)
-        || d->table.outbox().contains({OutboxItem::Kind::Receipt, profile});
+    ASSIGN_OR_RETURN(const auto undelivered,
+                     d->table.store().transfers({.direction = Direction::Inbound,
+                                                 .state = TransferState::Failed,
+                                                 .profile = profile,
+                                                 .limit = 1}));
+    if (!undelivered.empty())
+        return busy(u"has failed inbound transfers. Resubmit or remove them"_s);
+    return {};
 }
 
 } // namespace millrace::as4

@@ -50,8 +50,9 @@ public:
     void retryNow();
     /// Fails with NotFound unless Settings::writesSourceMessage was on when the message was split.
     Result<Package> sourceMessage(TransferId id) const;
-    /// Failed inbound transfers count too. Returns true if the store cannot be read.
-    bool hasUnfinishedTransfers(const QString &profile) const;
+    /// Fails with Busy, saying what to do, while the profile has unfinished transfers, failed
+    /// inbound ones, or receipts to send.
+    Result<void> checkIdle(const QString &profile) const;
 
 private:
     struct Components;

@@ -17,6 +17,13 @@ std::optional<qint64> retryUnless(const Result<void> &done)
     return done ? std::nullopt : std::optional(localRetryDelay);
 }
 
+// For such an inbound transfer, only the receipt can still fail.
+bool hasArrived(const Transfer &transfer)
+{
+    return transfer.state == TransferState::Delivered || transfer.state == TransferState::Duplicate
+        || transfer.state == TransferState::Acknowledged;
+}
+
 } // namespace
 
 void Outbox::plan(Jobs &jobs)
@@ -32,6 +39,16 @@ void Outbox::retryNow()
 {
     for (auto &[lane, attempts] : m_attempts)
         attempts.due = 0;
+}
+
+void Outbox::setDueOfReceipt(Transfer &transfer) const
+{
+    const TransferTable::OutboxLane lane{OutboxItem::Kind::Receipt, transfer.profile};
+    const auto items = m_table.outbox().find(lane);
+    const auto attempts = m_attempts.find(lane);
+    if (hasArrived(transfer) && items != m_table.outbox().end() && attempts != m_attempts.end()
+        && std::ranges::count(items->second, transfer.id, &OutboxItem::transfer) > 0)
+        transfer.due = attempts->second.due;
 }
 
 void Outbox::run(const OutboxItem &item, qint64 failures, const std::stop_token &stop)
@@ -108,7 +125,7 @@ std::optional<qint64> Outbox::sendSignal(const OutboxItem &item, qint64 failures
         change.note(isReceipt ? "RECEIPT_SENT" : "ERROR_SENT").envelope = packed->envelope;
         if (isReceipt) {
             change.events.back().isReceipt = true;
-            if (record->state == TransferState::Delivered)
+            if (hasArrived(*record))
                 change.record.error.clear();
             change.notify(*agreement, &Policy::Notify::receipt);
         }

@@ -17,6 +17,8 @@ public:
 
     void plan(Jobs &jobs);
     void retryNow();
+    /// If `transfer` has ended but its receipt waits for a retry, sets the time of that as `due`.
+    void setDueOfReceipt(Transfer &transfer) const;
 
 private:
     struct Attempts

@@ -90,8 +90,9 @@ Result<PullResponder::Authorization, Fault> PullResponder::authorize(Incoming &i
     const Signal &signal = *incoming.header().signal;
     Authorization authorized{
         .singleUseIds = {signal.id}, .created = signal.timestamp, .latest = signal.timestamp};
-    Fault refusal(EbmsCode::ProcessingModeMismatch,
-                  u"No exchange profile offers this message partition channel"_s);
+    Fault refusal(
+        EbmsCode::ProcessingModeMismatch,
+        u"No exchange profile lets a partner pull from this partition channel at this URL"_s);
     for (const Agreement &agreement : Agreement::all(m_options, Direction::Outbound)) {
         if (agreement.profile.binding != Binding::Pull || !agreement.isServedBy(consumer)
             || agreement.profile.mpc != signal.pull->mpc)

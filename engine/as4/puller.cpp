@@ -111,6 +111,40 @@ void Puller::recordRefusal(const Agreement &agreement, const QString &reason)
     (void)m_table.commit(std::move(change)); // The log has it too.
 }
 
+// Records one transfer for each outage. A single lost response is none, unless the URL is new and
+// so may be wrong. An empty `problem` ends the outage.
+void Puller::countFailure(const Agreement &agreement, const QString &problem)
+{
+    const TransferTable::Lock lock = m_table.lock();
+    Progress &progress = m_progress[agreement.profile.name];
+    if (std::exchange(progress.url, agreement.profile.url) != agreement.profile.url)
+        progress.failures = 1;
+    progress.failures = problem.isEmpty() ? 0 : progress.failures + 1;
+    if (progress.failures != 2)
+        return;
+
+    Change change{m_table.newRecord(Direction::Inbound, agreement.profile.name)};
+    change.noteError("PULL_REQUEST_FAILED", problem);
+    change.finish(TransferState::Rejected, agreement, m_options);
+    change.record.expires = m_options.now() + refusalRetention;
+    (void)m_table.commit(std::move(change)); // The log has it too.
+}
+
+// The partner would otherwise wait for a receipt. Only its own message may cause a signed error.
+Error Puller::rejectMismatch(Incoming &incoming, const Agreement &nearest)
+{
+    const Fault fault(EbmsCode::ProcessingModeMismatch,
+                      u"No exchange profile matches the pulled message. The nearest differs in "_s
+                          + nearest.namesOfDifferences(*incoming.header().user));
+    const auto demanded = nearest.protection(m_options, Agreement::Purpose::UserMessage);
+    const bool isAuthentic = demanded && incoming.verify(*demanded);
+    const TransferTable::Lock lock = m_table.lock();
+    m_inbound.recordRefusal(incoming, nearest, fault,
+                            isAuthentic ? Inbound::Reporting::Push : Inbound::Reporting::Response,
+                            nearest.explainDifferences(*incoming.header().user));
+    return {ErrorCode::Invalid, faultText(fault)};
+}
+
 Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullRequest &request,
                                     const std::stop_token &stop)
 {
@@ -119,9 +153,12 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
     const Result<Answer> answer = packed
         ? Answer::to(packed->package, agreement.maxBodyBytes(), agreement, m_options, stop)
         : packed.error();
+    const bool isRefused = answer && answer->kind == Answer::Kind::Refused;
+    if (!isRefused && !stop.stop_requested())
+        countFailure(agreement, answer ? answer->problem : answer.error().message);
     if (!answer)
         return answer.error();
-    if (answer->kind == Answer::Kind::Refused)
+    if (isRefused)
         return Pulled{.refusal = answer->problem};
 
     if (answer->kind == Answer::Kind::Unavailable) {
@@ -136,10 +173,15 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         return Pulled{.isEmpty = true};
 
     // One partition channel can carry the messages of several profiles.
+    const UserMessage &message = *answer->message->header().user;
+    Agreement nearest = agreement;
     for (const Agreement &candidate : Agreement::all(m_options, Direction::Inbound)) {
         if (candidate.profile.binding != Binding::Pull
-            || candidate.profile.url != agreement.profile.url
-            || !candidate.matches(*answer->message->header().user))
+            || candidate.profile.url != agreement.profile.url)
+            continue;
+        if (candidate.distanceTo(message) < nearest.distanceTo(message))
+            nearest = candidate;
+        if (!candidate.matches(message))
             continue;
         TransferTable::Lock lock = m_table.lock();
         const Consumer *attached = m_deliverer.consumerOf(candidate);
@@ -152,9 +194,10 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
         return Pulled{.accepted = *accepted};
     }
 
-    return Error{ErrorCode::Invalid,
-                 faultText({EbmsCode::ProcessingModeMismatch,
-                            u"No exchange profile matches the pulled message"_s})};
+    // The profile has been changed during the request, so the message is left to be pulled again.
+    if (nearest.matches(message))
+        return Error{ErrorCode::Stopped, u"The exchange profile has been changed"_s};
+    return rejectMismatch(*answer->message, nearest);
 }
 
 } // namespace millrace::as4

@@ -33,6 +33,8 @@ private:
         /// The group that is being pulled. If its ID is 0, the request is not selective.
         Transfer group = {};
         QString problem = {};
+        QString url = {}; ///< Of the last request.
+        qint64 failures = 0; ///< Consecutive requests without a valid answer.
     };
     struct Pulled
     {
@@ -45,6 +47,8 @@ private:
     PullRequest requestFor(const Profile &profile, const Transfer &group);
     void run(const Agreement &agreement, const PullRequest &request, const std::stop_token &stop);
     void recordRefusal(const Agreement &agreement, const QString &reason);
+    void countFailure(const Agreement &agreement, const QString &problem);
+    Error rejectMismatch(Incoming &incoming, const Agreement &nearest);
     Result<Pulled> pull(const Agreement &agreement, const PullRequest &request,
                         const std::stop_token &stop);
 

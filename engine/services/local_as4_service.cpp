@@ -97,9 +97,9 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
             if (next == profiles.end()
                 || (next->direction == old.direction && next->binding == old.binding))
                 continue;
-            if (Result<void> idle = checkIdle(old.name); !idle)
+            if (Result<void> idle = m_as4.msh().checkIdle(old.name); !idle)
                 return Error{idle.error().code,
-                             idle.error().message + u", so its direction and binding are fixed"_s};
+                             u"The direction cannot be changed yet. "_s + idle.error().message};
         }
         RETURN_IF_ERROR(m_as4.configuration().save(policies, profiles));
         for (const as4::Profile &profile : profiles) {
@@ -152,7 +152,7 @@ QFuture<Result<void>> LocalAs4Service::removeProfile(const QString &name,
                                RETURN_IF_ERROR(checkAs4Originals(original, shownConfiguration(),
                                                                  &as4::Configuration::profiles,
                                                                  named));
-                               const Result<void> idle = checkIdle(name);
+                               const Result<void> idle = m_as4.msh().checkIdle(name);
                                return idle ? m_as4.configuration().removeProfile(name) : idle;
                            });
 }
@@ -225,14 +225,6 @@ QFuture<Result<void>> LocalAs4Service::retryNow()
         m_as4.msh().retryNow();
         return Result<void>();
     });
-}
-
-Result<void> LocalAs4Service::checkIdle(const QString &profile) const
-{
-    if (!m_as4.msh().hasUnfinishedTransfers(profile))
-        return {};
-    return Error{ErrorCode::Busy,
-                 u"The profile \"%1\" has unfinished or undelivered transfers"_s.arg(profile)};
 }
 
 } // namespace millrace

@@ -44,7 +44,6 @@ public:
 
 private:
     as4::Configuration shownConfiguration() const;
-    Result<void> checkIdle(const QString &profile) const;
 
     RequestRunner &m_runner;
     WorkspaceAs4 &m_as4;

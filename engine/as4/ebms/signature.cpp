@@ -307,7 +307,7 @@ Refusal authenticate(Element signature, const IdIndex &ids, const Protection &pr
         return notAuthentic(signers.error().message);
 
     const QByteArray value = signature.child(ns::ds, "SignatureValue").binary();
-    QString reason = u"the signer's certificate is not one of the partner's"_s;
+    QString reason = u"the signer's certificate is not the one that the recipient has for it"_s;
     for (const X509Token &signer : *signers) {
         if (!TransformChain(canonicalization).verify(signedInfo, signer.publicKey(), value))
             reason = u"the signature is wrong"_s;

@@ -522,10 +522,15 @@ Result<void> validate(const Configuration &configuration)
                 return invalid(u"The profiles \"%1\" and \"%2\" would match the same %3"_s.arg(
                     other->name, profile.name, text));
             };
+            if (matchSameMessage(*other, profile) && other->binding != profile.binding)
+                return both(u"message. To switch between push and pull, change the direction of "
+                            "the existing profile instead of adding one"_s);
             if (matchSameMessage(*other, profile))
-                return both(u"message. Change a party, the service, action, agreement or MPC"_s);
+                return both(
+                    u"message. Change a party, the service, action, agreement or partition channel"_s);
             if (matchSamePullRequest(*other, *policies[other->policy], profile, *policy))
-                return both(u"pull request. Change the MPC, pull user or partner certificate"_s);
+                return both(
+                    u"pull request. Change the partition channel, pull user or partner certificate"_s);
         }
     }
     return validate(configuration.settings);

@@ -148,11 +148,8 @@ Result<void> MessagingItems::replaceAs4(const PropertyTree &document) const
         const auto next = findItemBy(wanted.profiles, &as4::Profile::name, old.name);
         const bool mustBeIdle = !next || next->direction != old.direction
             || next->binding != old.binding;
-        if (mustBeIdle && m_msh.hasUnfinishedTransfers(old.name)) {
-            return Error{
-                ErrorCode::Busy,
-                u"The profile \"%1\" has unfinished or undelivered transfers"_s.arg(old.name)};
-        }
+        if (mustBeIdle)
+            RETURN_IF_ERROR(m_msh.checkIdle(old.name));
     }
 
     for (as4::Profile &profile : wanted.profiles) {

@@ -237,14 +237,66 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.transferCount(), 60u);
     }
 
-    void storesNothingForAnUnknownProfile() // Walk-through I
+    void explainsAMismatchOnlyToItsOwnUser_data()
+    {
+        using Edit = std::function<void(Profile &)>;
+        QTest::addColumn<Edit>("edit");
+        QTest::addColumn<bool>("isTest");
+        QTest::addColumn<QString>("explanation");
+        QTest::newRow("action") << Edit([](Profile &p) {
+            p.action = u"secret"_s;
+        }) << false << uR"(The action is "Deliver" in the message, but "secret" in the profile.)"_s;
+        QTest::newRow("party of a test")
+            << Edit([](Profile &p) { p.own.id = u"secret"_s; }) << true
+            << uR"(The party ID of the receiver is "buyer" in the message, but "secret" in the profile.)"_s;
+        QTest::newRow("pull")
+            << Edit([](Profile &p) { p.binding = Binding::Pull; }) << true
+            << u"The partner has pushed the message, but the profile's direction is to receive by pull."_s;
+        QTest::newRow("both send")
+            << Edit([](Profile &p) { p.direction = Direction::Outbound; }) << false
+            << u"The partner has pushed a message, but the profile's direction is to send."_s;
+        QTest::newRow("channel")
+            << Edit([](Profile &p) { p.channel = u"secret"_s; }) << false
+            << u"The message came to the channel channel, which is not the profile's listening channel."_s;
+    }
+    void explainsAMismatchOnlyToItsOwnUser()
+    {
+        QFETCH(std::function<void(Profile &)>, edit);
+        QFETCH(bool, isTest);
+        QFETCH(QString, explanation);
+        Partners p;
+        edit(p.receiver.profile());
+        QVERIFY(isTest ? p.sender.msh->submitTest(u"orders"_s) : p.trySubmit({"text"}));
+        p.sender.work();
+        QCOMPARE(p.receiver.transfer().state, State::Rejected);
+        QCOMPARE(p.receiver.transfer().error,
+                 u"EBMS:0010 ProcessingModeMismatch: "_s + explanation);
+        QVERIFY(p.sender.transfer().error.startsWith(u"EBMS:0010"));
+        QVERIFY(!p.sender.transfer().error.contains(u"secret"));
+    }
+
+    void recordsNoMismatchOfAStrangerAndFewOfThePartner()
+    {
+        Partners p;
+        Message fragment = fragmentsOf(p).front();
+        fragment.user->action = u"Other"_s;
+        QCOMPARE(p.outcomeOf(p.receiver.handle(p.packAs(u"stranger"_s, u"buyer"_s, fragment))),
+                 u"EBMS:0010");
+        QCOMPARE(p.receiver.transferCount(), 0u);
+        const Package replayed = p.packAs(u"supplier"_s, u"buyer"_s, fragment);
+        for (int i = 0; i < 70; ++i)
+            QCOMPARE(p.outcomeOf(p.receiver.handle(replayed)), u"EBMS:0010");
+        QCOMPARE(p.receiver.transferCount(), 60u);
+    }
+
+    void storesNoContentForAnUnknownProfile() // Walk-through I
     {
         Partners p;
         p.sender.profile().action = u"Other"_s;
         p.submit(large);
         p.settle();
         QVERIFY(p.sender.transfer().error.startsWith(u"EBMS:0010"));
-        QCOMPARE(p.receiver.transferCount(), 0u);
+        QCOMPARE(p.receiver.transfer().state, State::Rejected);
         QCOMPARE(p.receiver.files(), QStringList());
 
         // Nor does a listener serve the profiles of another channel.
@@ -459,10 +511,10 @@ private Q_SLOTS:
         p.receiver.restart();
         p.submit("next");
         p.settle(3600);
-        QVERIFY(p.receiver.msh->hasUnfinishedTransfers(u"orders"_s));
+        QVERIFY(!p.receiver.msh->checkIdle(u"orders"_s).ok());
         QCOMPARE(required(p.receiver.msh->resubmitFailed(u"orders"_s)), 2);
         p.settle();
-        QVERIFY(!p.receiver.msh->hasUnfinishedTransfers(u"orders"_s));
+        QVERIFY(p.receiver.msh->checkIdle(u"orders"_s).ok());
         QCOMPARE(p.receiver.delivered, (QByteArrayList{"next", "small", large}));
         QCOMPARE(p.receiver.notifications.count(u"RECEIPT_SENT"_s), 3);
         QCOMPARE(p.receiver.files(), QStringList());
@@ -514,8 +566,7 @@ private Q_SLOTS:
             p.receiver.work();
             p.sender.work();
             victim.crashCountdown = -1;
-            for (int round = 0; round < 5 && p.sender.msh->hasUnfinishedTransfers(u"orders"_s);
-                 ++round)
+            for (int round = 0; round < 5 && !p.sender.msh->checkIdle(u"orders"_s).ok(); ++round)
                 p.settle(round < 2 ? 120 : 7200);
             p.settle(3600);
             const QByteArray where = QByteArray::number(step) + ' '

@@ -263,6 +263,59 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
 
+    void rejectsAPulledMessageWithoutAProfile_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::newRow("whole") << QByteArray("small");
+        QTest::newRow("split") << large;
+    }
+    void rejectsAPulledMessageWithoutAProfile()
+    {
+        QFETCH(QByteArray, content);
+        Partners p(Binding::Pull);
+        p.receiver.profile().action = u"Fetch"_s;
+        p.submit(content);
+        p.settle();
+        QCOMPARE(p.receiver.transfer().state, State::Rejected);
+        QVERIFY(p.receiver.transfer().error.endsWith(
+            uR"(The action is "Deliver" in the message, but "Fetch" in the profile.)"));
+        QCOMPARE(p.sender.transfer().state, State::Failed);
+        QVERIFY(p.sender.transfer().error.endsWith(u"differs in action"));
+
+        p.receiver.profile().action = u"Deliver"_s;
+        QVERIFY(p.sender.msh->resubmit(1, Resubmission::SameMessageId));
+        p.settle(60);
+        QCOMPARE(p.receiver.delivered, QByteArrayList{content});
+    }
+
+    void signsNoErrorForAPulledMessageOfAStranger()
+    {
+        Partners p(Binding::Pull);
+        p.receiver.profile().action = u"Fetch"_s;
+        p.sender.profile().ownCertificates = {u"stranger"_s};
+        p.submit("small");
+        p.settle();
+        QCOMPARE(p.receiver.events(), u"REQUEST_RECEIVED TRANSFER_REJECTED PROFILE_MISMATCH");
+    }
+
+    void recordsEachOutageOnce()
+    {
+        Partners p(Binding::Pull);
+        p.receiver.post = Partners::unreachable;
+        p.settle();
+        QCOMPARE(p.receiver.events(), u"PULL_REQUEST_FAILED");
+        QVERIFY(p.receiver.transfer().error.startsWith(u"EBMS:0005"));
+        p.settle(60);
+        p.settle(60);
+        p.connect();
+        p.settle(60);
+        p.receiver.post = Partners::unreachable;
+        p.settle(60);
+        QCOMPARE(p.receiver.transferCount(), 1u);
+        p.settle(60);
+        QCOMPARE(p.receiver.transferCount(), 2u);
+    }
+
     void reportsAnErrorInAPulledMessage()
     {
         Partners p(Binding::Pull);

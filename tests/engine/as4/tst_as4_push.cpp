@@ -190,7 +190,7 @@ private Q_SLOTS:
         Message wrong = valid;
         wrong.user->action = u"Other"_s;
         wrong.user->agreementType.clear();
-        QCOMPARE(answer(u"supplier"_s, wrong), u"EBMS:0010 signed action, agreementType");
+        QCOMPARE(answer(u"supplier"_s, wrong), u"EBMS:0010 signed action, agreement type");
         QCOMPARE(answer(u"stranger"_s, wrong), u"EBMS:0010");
         QCOMPARE(answer(u"stranger"_s, valid), u"EBMS:0101");
         p.receiver.policy().fileSize.maxMessageSize = 1;
@@ -537,6 +537,41 @@ private Q_SLOTS:
         QCOMPARE(p.sender.transfer().state, State::Acknowledged);
     }
 
+    void showsAFailedReceiptAfterTheDelivery_data()
+    {
+        QTest::addColumn<bool>("isRetried");
+        QTest::newRow("wrong port") << true;
+        QTest::newRow("wrong path") << false;
+    }
+    void showsAFailedReceiptAfterTheDelivery()
+    {
+        QFETCH(bool, isRetried);
+        Partners p;
+        p.receiver.post = [&](const Package &package) {
+            return isRetried ? Partners::unreachable(package) : Reply{404};
+        };
+        p.receiver.channelError = Error{ErrorCode::Stopped, u"stopped"_s};
+        p.submit("first");
+        p.settle();
+        p.receiver.channelError.reset();
+        p.settle(10);
+        QCOMPARE(p.receiver.transfer().state, State::Delivered);
+        QVERIFY(
+            p.receiver.transfer().error.contains(isRetried ? u"Connection refused"_s : u"404"_s));
+        QCOMPARE(p.receiver.transfer().due, isRetried ? p.now + 50'000 : 0);
+        if (!isRetried)
+            return;
+
+        QCOMPARE(required(p.receiver.msh->transfers({})).front().due, p.now + 50'000);
+        QVERIFY(
+            p.receiver.msh->checkIdle(u"orders"_s).error().message.contains(u"receipts to send"));
+        p.connect();
+        p.receiver.msh->retryNow();
+        p.settle();
+        QCOMPARE(p.receiver.transfer().error, QString());
+        QCOMPARE(p.receiver.transfer().due, 0);
+    }
+
     void expiresAnIncompleteGroup_data()
     {
         QTest::addColumn<bool>("receiverSplits");
@@ -582,7 +617,7 @@ private Q_SLOTS:
         p.settle(60);
         QCOMPARE(p.receiver.events(), u"MESSAGE_RECEIVED POSTPONED RECEIPT_SENT");
         QCOMPARE(p.sender.transfer(2).state, State::WaitingForReceipt);
-        QVERIFY(p.receiver.msh->hasUnfinishedTransfers(u"orders"_s));
+        QVERIFY(!p.receiver.msh->checkIdle(u"orders"_s).ok());
         p.receiver.channelError.reset();
         p.settle(10);
         QCOMPARE(p.receiver.delivered, contents);
@@ -636,8 +671,8 @@ private Q_SLOTS:
         for (const QByteArray &content : contents)
             p.submit(content);
         const auto isDone = [&] {
-            return !p.sender.msh->hasUnfinishedTransfers(u"orders"_s)
-                && !p.receiver.msh->hasUnfinishedTransfers(u"orders"_s);
+            return p.sender.msh->checkIdle(u"orders"_s).ok()
+                && p.receiver.msh->checkIdle(u"orders"_s).ok();
         };
         const bool hasFinished = QTest::qWaitFor(isDone, 600'000);
         p.sender.msh->stop();
