@@ -112,7 +112,10 @@ void AdminPage::save()
         if (!tab->form() || !tab->form()->isEdited())
             continue;
         goTo({m_page, {}, TabPlace{id}}); // The form shows why it cannot be saved.
-        tab->form()->submit();
+        if (tab->form()->wouldOverwrite()) // Only its own button may do that.
+            Q_EMIT saveRefused();
+        else
+            tab->form()->submit();
     }
 }
 

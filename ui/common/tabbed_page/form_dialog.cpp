@@ -380,6 +380,14 @@ QLineEdit *FormDialog::addNumberField(const QString &label, qint64 value, Unit u
     addRow(label, field);
     field->setMaximumWidth(scaled(formNumberWidth, this));
     m_rows.at(field).check = problem;
+    // Whoever replaces "1 d" with "2" must see that it means seconds before pressing Enter.
+    if (unit != Unit::Count) {
+        addNote(field, [field, unit] {
+            const qint64 bare = field->text().toLongLong();
+            return bare > 0 ? tr("Without a unit, this means %1.").arg(quantityText(bare, unit))
+                            : QString();
+        });
+    }
     return field;
 }
 
@@ -677,6 +685,7 @@ void FormDialog::showConflict(Conflict conflict)
 {
     if (conflict == Conflict::NameInUse)
         return showError(tr("The name is already in use."));
+    m_wouldOverwrite = true;
     m_submit->setText(tr("Overwrite"));
     showError(tr("This was changed elsewhere. Overwrite that change, or cancel to keep it."));
 }

@@ -123,6 +123,8 @@ public:
     void require(QLineEdit *field);
     /// Notes an edit that was made to the value instead of a field, and calls refresh().
     void markEdited();
+    /// Returns whether submitting would overwrite someone else's change, as the form then says.
+    bool wouldOverwrite() const { return m_wouldOverwrite; }
 
     /// Shows the row of `field` only while `applies` returns true.
     void showIf(QWidget *field, const std::function<bool()> &applies);
@@ -252,6 +254,7 @@ private:
     std::function<void()> m_checkVersion; ///< Calls m_request.
     std::function<void()> m_request;
     bool m_wasSubmitted = false;
+    bool m_wouldOverwrite = false;
     ErrorLine *m_error;
     QPushButton *m_submit = nullptr;
 };
