@@ -386,6 +386,11 @@ private Q_SLOTS:
         setScript(ifNamed("Miller", "msg['PID']['PID.8']['PID.8.1'] = 'F'")
                   + "msg['PID']['PID.7']['PID.7.1'] = '19440011';");
         QCOMPARE(count(), u"PID-7 and PID-8 would change in 3 of 3"_s);
+
+        countAfter(settings + "outputPattern", "new.hl7");
+        QCOMPARE(deploy(), QString());
+        VERIFY_CONTAINS(m_user->see<MessageBar>("statusSuccess")->text(),
+                        u"is deployed. File name changed."_s);
     }
 
     void aFixLeadsToReprocess()

@@ -318,7 +318,8 @@ DeployedEffect effectOfDeployment(Previews &previews, const std::vector<ChannelI
                              [](const EffectGroup &group) { return group.effect.kind; });
     if (ids.size() == 1) // Its connectors have the labels of the settings.
         all.edited = worst->edited;
-    DeployedEffect effect{reviewCountText(all) + u'.', {PageId::Review, worst->edited.channel.id}};
+    DeployedEffect effect{reviewCountText(all, ReviewOf::DeployedEdit) + u'.',
+                          {PageId::Review, worst->edited.channel.id}};
     effect.isUnchecked = (all.effect.total > 0 && all.effect.compared() == 0)
         || all.effect.isPartlyChecked();
     if (!passing.empty()) {

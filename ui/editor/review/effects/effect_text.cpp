@@ -135,7 +135,7 @@ EditEffect countedEffect(const EditEffect &effect, ReviewOf subject)
     EditEffect counted{effect.total, effect.groups};
     for (EffectGroup &group : counted.groups) {
         if (isChangeOfSetting(group.effect)
-            || (group.effect.kind == NotReproduced && subject == ReviewOf::Edit))
+            || (group.effect.kind == NotReproduced && subject != ReviewOf::UneditedChannel))
             group.effect = {Same};
     }
     std::ranges::stable_sort(counted.groups, {}, [](const EffectGroup &group) {
@@ -293,7 +293,9 @@ QString reviewCountText(const EditReview &review, ReviewOf subject)
         parts << EffectTr::tr("%n message(s) not checked", nullptr, int(counted.total - same));
     if (!settings.isEmpty()) {
         parts.insert(counted.different() > 0 ? parts.size() : 0,
-                     EffectTr::tr("%1 would change").arg(listOfNames(settings)));
+                     (subject == ReviewOf::DeployedEdit ? EffectTr::tr("%1 changed")
+                                                        : EffectTr::tr("%1 would change"))
+                         .arg(listOfNames(settings)));
     }
     if (const qint64 tests = review.effect.countOf(MessageEffect::Kind::TestDiffers))
         parts << EffectTr::tr("%n test(s) would fail", nullptr, int(tests));

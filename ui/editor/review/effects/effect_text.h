@@ -26,7 +26,7 @@ Token effectColor(MessageEffect::Kind kind);
 QString uncheckedReasonText(const UncheckedMessages &unchecked);
 
 /// What a review compares with the stored messages or the deployed version.
-enum class ReviewOf { Edit, UneditedChannel };
+enum class ReviewOf { Edit, DeployedEdit, UneditedChannel };
 /// Returns text such as "12 of 200 messages would now fail, 151 would change" or "PID-7 would
 /// change in 48 of 64". Settings are named without a count.
 QString reviewCountText(const EditReview &review, ReviewOf subject = ReviewOf::Edit);
