@@ -138,8 +138,13 @@ void StatusLine::refresh()
         return work.isUnknown(count) ? u"?"_s : grouped(count);
     };
 
+    // No channel shows these, so a mere number would be a riddle.
+    const bool areAllInBroker =
+        work.waiting() > 0 && std::ranges::all_of(work.items, [](const UndeliveredItem &item) {
+            return item.waiting == 0 || item.store == UndeliveredStore::Broker;
+        });
     const QString queued = work.problem.isEmpty() || work.isUnknown(work.waiting())
-        ? tr("%1 waiting")
+        ? (areAllInBroker ? tr("%1 waiting in the broker") : tr("%1 waiting"))
         : tr("%1 waiting (outdated)");
     show(m_queued, queued.arg(figure(work.waiting())), work.waiting() > 0, Token::Warning);
     m_queued->setToolTip(work.problem.isEmpty() ? tr("Show the queues") : work.problem);

@@ -5,6 +5,7 @@
 #include "engine/base/thread_name.h"
 #include "engine/broker/server/connection.h"
 #include "engine/broker/server/password_checker.h"
+#include "engine/model/settings/broker_settings.h"
 
 #include <future>
 
@@ -136,7 +137,7 @@ Result<SocketAddress> EventLoop::listen(const ListenOptions &options)
     }
     return call([&]() -> Result<SocketAddress> {
         if (!m_isOnline)
-            return Error{ErrorCode::Io, u"the broker is offline"_s};
+            return Error{ErrorCode::Io, offlineError};
         m_listener = std::move(socket);
         m_listenOptions = options;
         return address;
@@ -147,7 +148,7 @@ Result<Socket> EventLoop::connectLocally()
 {
     return call([this]() -> Result<Socket> {
         if (!m_isOnline)
-            return Error{ErrorCode::Io, u"the broker is offline"_s};
+            return Error{ErrorCode::Io, offlineError};
         ASSIGN_OR_RETURN(auto ends, Socket::connectedPair());
         m_connections[++m_lastKey] = std::make_shared<wire::Connection>(
             *m_broker, std::move(ends.first), wire::Connection::Options());

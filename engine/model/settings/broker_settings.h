@@ -30,5 +30,7 @@ bool matchesPattern(const QString &pattern, const QString &topic);
 
 /// The MessageTrace::deathReason of a message for a topic that no subscription wanted.
 inline constexpr QLatin1String noSubscriber{"NO_SUBSCRIBER"};
+/// The error of a connection to the embedded broker while the user has taken it offline.
+inline constexpr QLatin1String offlineError{"the broker is offline"};
 
 } // namespace millrace::broker

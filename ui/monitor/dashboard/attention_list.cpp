@@ -4,6 +4,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/message_filter.h"
+#include "engine/model/settings/broker_settings.h"
 #include "ui/common/channel_commands/channel_commands.h"
 #include "ui/common/core/undelivered_feed.h"
 #include "ui/common/theme/fonts.h"
@@ -135,6 +136,13 @@ bool isAtRest(const ChannelSnapshot *channel)
 {
     return channel
         && (channel->state == ChannelState::Undeployed || channel->state == ChannelState::Stopped);
+}
+
+// Nothing in the channel can end this.
+bool needsBroker(const AttentionItem &item)
+{
+    return item.kind == ItemKind::Failing && !item.channelId.isEmpty() && item.failed == 0
+        && item.reason.contains(broker::offlineError);
 }
 
 QString foldKey(const AttentionCause &cause)
@@ -367,7 +375,7 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show events"), {PageId::Events});
     if (item.kind == ItemKind::Certificate)
         return open(tr("Show certificates"), {PageId::Certificates});
-    if (item.kind == ItemKind::Broker)
+    if (item.kind == ItemKind::Broker || needsBroker(item))
         return open(tr("Show the broker"), {PageId::Broker});
     if (item.kind == ItemKind::PausedJob) {
         return open(tr("Resume"),

@@ -658,8 +658,12 @@ QVariant DashboardModel::toolTip(const Node &node, int column) const
             return changeText(channel);
         return connector ? connector->transportName : channel.description;
     case State:
-        if (!connector && channel.problem.isEmpty() && hasConnectorProblem(node))
-            return u"%1, %2"_s.arg(channelStateLabel(channel.state), connectorProblemText(channel));
+        if (!connector && channel.problem.isEmpty() && hasConnectorProblem(node)) {
+            const QString text = std::ranges::any_of(channel.connectors, isFailing)
+                ? tr("%1, %2. A connector counts as failing until its next attempt succeeds.")
+                : u"%1, %2"_s;
+            return text.arg(channelStateLabel(channel.state), connectorProblemText(channel));
+        }
         return connector ? QString() : channel.problem;
     case Endpoint:
         if (const ConnectorSnapshot *each = node.endpoint();

@@ -5,6 +5,7 @@
 #include "engine/model/matching/message_filter.h"
 #include "ui/common/channel_commands/channel_commands.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/theme/icons.h"
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/text.h"
@@ -32,6 +33,11 @@ QRectF secondLineOf(const MapNode &node)
 {
     const double left = node.kind == MapNode::Kind::Channel ? 28 : 18;
     return node.box.adjusted(left, 24, -10, -6);
+}
+
+bool hasFailingSource(const ChannelSnapshot &channel)
+{
+    return !channel.connectors.empty() && channel.connectors.front().isRetrying;
 }
 
 } // namespace
@@ -257,6 +263,8 @@ QString MapCanvas::detailOf(const MapNode &node) const
         return node.detail;
     if (channel->state != ChannelState::Started)
         return channelStateLabel(channel->state);
+    if (hasFailingSource(*channel))
+        return tr("Source failing");
     return tr("%1 received").arg(grouped(m_received(node.channel)));
 }
 
@@ -296,7 +304,10 @@ void MapCanvas::paintNode(QPainter *painter, const MapNode &node) const
     paintCounts(painter, found);
     if (const ChannelSnapshot *channel = m_channels.find(node.channel)) {
         const QRectF glyph(node.box.left() + 8, first.top(), 16, first.height());
-        paintChannelStateGlyph(painter, glyph.toRect(), channel->state, mapFont(), tokens);
+        if (hasFailingSource(*channel))
+            paintIcon(painter, glyph.toRect(), QStringLiteral("warning"), tokens[Token::Warning]);
+        else
+            paintChannelStateGlyph(painter, glyph.toRect(), channel->state, mapFont(), tokens);
     }
 }
 
