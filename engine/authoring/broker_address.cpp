@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/connectors/jms/jms_provider.h"
+#include "engine/model/settings/property_values.h"
+#include "engine/script/near_miss.h"
 
 #include <QRegularExpression>
 #include <QUuid>
@@ -12,6 +14,19 @@ namespace millrace::authoring {
 broker::DestinationName topicOfDocuments(const QString &documentType)
 {
     return {broker::DestinationKind::Topic, u"doc."_s + documentType};
+}
+
+QString documentTypeMeantBy(const broker::DestinationName &named, const QStringList &documentTypes)
+{
+    const QString prefix = topicOfDocuments({}).name;
+    const bool hasPrefix = named.name.startsWith(prefix, Qt::CaseInsensitive);
+    const QString name = named.name.mid(hasPrefix ? prefix.size() : 0);
+    if (documentTypes.contains(name))
+        return name;
+    const QString near = nearMiss(name, documentTypes);
+    const bool isPattern = name.contains(u'*') || name.contains(u'>');
+    return (hasPrefix && !isPattern) || near.compare(name, Qt::CaseInsensitive) == 0 ? near
+                                                                                     : QString();
 }
 
 broker::DestinationName queueOfRecipient(const QString &recipient)
@@ -59,6 +74,17 @@ std::optional<QString> durableClientIdOf(const ConnectorConfig &listener)
     if (!listener.properties.flag("durableTopic", false))
         return std::nullopt;
     return listener.properties.trimmed("clientId");
+}
+
+bool replacesSubscription(const ConnectorConfig &listener,
+                          const broker::SubscriptionStatus &subscription)
+{
+    const std::optional<broker::DestinationName> topic = embeddedDestinationOf(listener);
+    const QString selector = listener.properties.trimmed("selector");
+    return topic && subscription.isDurable && durableClientIdOf(listener) == subscription.clientId
+        && subscription.name == subscription.clientId
+        && !hasVariable(QString(topic->name + selector).toUtf8())
+        && (*topic != subscription.destination || selector != subscription.selector);
 }
 
 bool isDocumentPublisher(const QString &transportName)

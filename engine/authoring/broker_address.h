@@ -14,6 +14,9 @@ inline constexpr char destinationNameKey[] = "destinationName";
 
 /// Returns the topic to which documents of the type `documentType` are published.
 broker::DestinationName topicOfDocuments(const QString &documentType);
+/// Returns the one of `documentTypes` whose topic `named` is, or else was probably meant to be.
+/// Returns an empty string if there is none.
+QString documentTypeMeantBy(const broker::DestinationName &named, const QStringList &documentTypes);
 /// Returns the queue of the documents that are addressed to `recipient`.
 broker::DestinationName queueOfRecipient(const QString &recipient);
 
@@ -31,6 +34,10 @@ bool isUnusedProviderSetting(const QByteArray &key, const PropertyTree &properti
 bool selectsTopic(const PropertyTree &properties);
 /// Returns the client ID of a JMS Listener whose subscription is durable, and otherwise nothing.
 std::optional<QString> durableClientIdOf(const ConnectorConfig &listener);
+/// Returns whether starting `listener` would replace `subscription`, because it has that client ID
+/// with another topic or selector.
+bool replacesSubscription(const ConnectorConfig &listener,
+                          const broker::SubscriptionStatus &subscription);
 /// Returns whether `transportName` is that of the Document Publisher.
 bool isDocumentPublisher(const QString &transportName);
 /// Returns the document type of a Document Publisher, and otherwise an empty string.

@@ -14,6 +14,25 @@
 
 namespace millrace::ui {
 
+namespace {
+
+bool isLiteralName(const QString &name)
+{
+    return !name.isEmpty() && !name.contains(u'*') && !name.contains(u'>')
+        && !hasVariable(name.toUtf8());
+}
+
+// Returns the document type that the name of a topic stands for, or an empty string.
+QString typeNameIn(const broker::DestinationName &named)
+{
+    const QString prefix = authoring::topicOfDocuments({}).name;
+    const bool namesType = named.kind == broker::DestinationKind::Topic
+        && named.name.startsWith(prefix) && isLiteralName(named.name);
+    return namesType ? named.name.mid(prefix.size()) : QString();
+}
+
+} // namespace
+
 std::vector<broker::DestinationName> BrokerNames::destinations() const
 {
     std::vector<broker::DestinationName> all;
@@ -46,13 +65,8 @@ std::optional<broker::DestinationName> BrokerNames::meantBy(
     const bool exists = stored != status.destinations.end();
     if (exists && (stored->origin == broker::Origin::Administrator || stored->messagesIn > 0))
         return named;
-    if (std::ranges::count(documentTypes, named, authoring::topicOfDocuments) > 0)
-        return named;
-    for (const QString &type : documentTypes) {
-        const broker::DestinationName topic = authoring::topicOfDocuments(type);
-        if (QStringList{type, topic.name}.contains(named.name, Qt::CaseInsensitive))
-            return topic;
-    }
+    if (const QString type = authoring::documentTypeMeantBy(named, documentTypes); !type.isEmpty())
+        return authoring::topicOfDocuments(type);
     for (const broker::DestinationStatus &each : status.destinations) {
         const bool isInUse = !exists || each.origin == broker::Origin::Administrator
             || each.messagesIn > 0;
@@ -111,20 +125,35 @@ void BrokerNameLine::refresh()
     const bool isTopic = meant.kind == broker::DestinationKind::Topic;
     m_correct->setText((isTopic ? tr("Use the topic %1") : tr("Use the queue %1")).arg(meant.name));
     m_correct->setVisible(meant != *named);
-    m_text->setColorToken(meant != *named ? Token::Warning : Token::Text2);
-    m_text->setText(describe(*named));
+
+    QString text = describe(*named);
+    const auto &subscriptions = m_names.status.subscriptions;
+    const auto replaced = std::ranges::find_if(subscriptions, [this](const auto &each) {
+        return m_connector == sourceMetaDataId && authoring::replacesSubscription(*config(), each);
+    });
+    if (replaced != subscriptions.end()) {
+        text += u'\n'
+            + tr("Deploying this replaces the subscription to %1. The messages that wait in it "
+                 "(%2) "
+                 "go to Broker › Dead messages.")
+                  .arg(replaced->destination.name)
+                  .arg(replaced->messages);
+    }
+    const bool lacksType = !typeNameIn(meant).isEmpty()
+        && !m_names.documentTypes.contains(typeNameIn(meant));
+    const bool isDoubtful = meant != *named || lacksType || replaced != subscriptions.end();
+    m_text->setColorToken(isDoubtful ? Token::Warning : Token::Text2);
+    m_text->setText(text);
 }
 
 QString BrokerNameLine::describe(const broker::DestinationName &named) const
 {
     const std::optional<broker::DestinationName> meant = m_names.meantBy(named);
     const bool isTopic = meant.value_or(named).kind == broker::DestinationKind::Topic;
-    const QString prefix = authoring::topicOfDocuments({}).name;
     const QString name = meant.value_or(named).name;
-    const QString type = isTopic && name.startsWith(prefix) ? name.mid(prefix.size()) : QString();
-    const bool isPattern = name.contains(u'*') || name.contains(u'>');
+    const QString type = typeNameIn(meant.value_or(named));
 
-    if (name.isEmpty() || isPattern || hasVariable(name.toUtf8()))
+    if (!isLiteralName(name))
         return tr("On the embedded broker.");
     if (m_names.documentTypes.contains(type))
         return tr("Documents of the type %1 go to the topic %2 on the embedded broker.")

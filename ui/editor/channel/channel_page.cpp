@@ -244,6 +244,14 @@ void ChannelPage::showEvent(QShowEvent *event)
 void ChannelPage::setBroker(BrokerService &service)
 {
     m_broker = &service;
+    // Starting a channel can create or replace its subscription.
+    connect(&m_channels, &ChannelList::channelsChanged, this,
+            [this, last = std::pair<ChannelState, Timestamp>()]() mutable {
+                const ChannelSnapshot *now = m_channels.find(m_document->channel().id);
+                const auto current = now ? std::pair(now->state, now->deployedDate) : last;
+                if (std::exchange(last, current) != current && isVisible())
+                    loadWorkspaceNames();
+            });
     loadWorkspaceNames();
 }
 
