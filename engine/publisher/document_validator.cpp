@@ -43,6 +43,14 @@ Result<DocumentValidator> validatorWith(const DocumentType &type)
 
 Result<DocumentValidator> validatorFor(const DocumentType &type)
 {
+    const QByteArray start = type.schema.trimmed().left(1);
+    if ((type.format == Format::Json && start == "<")
+        || (type.format == Format::Xml && start == "{")) {
+        return Error{ErrorCode::Invalid,
+                     u"The format of %1 is %2, but its schema is for %3. Change one of them"_s.arg(
+                         type.name, start == "<" ? u"JSON"_s : u"XML"_s,
+                         start == "<" ? u"XML"_s : u"JSON"_s)};
+    }
     if (type.format == Format::Xml)
         return validatorWith<XmlSchema>(type);
     return type.format == Format::Json ? validatorWith<JsonSchema>(type)

@@ -36,8 +36,9 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish,
          .kind = PropertyKind::Text,
          .defaultValue = "",
          .label = SpecText::tr("Recipient"),
-         .help = SpecText::tr("The client to deliver the document to. If empty, the document is "
-                              "published to all subscribers."),
+         .help = SpecText::tr(
+             "If empty, all subscribers get the document. Otherwise none does, and it "
+             "waits in the queue client.<recipient> until a client reads that."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::Line,
          .namesReceiver = true},
@@ -126,7 +127,7 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
         && request.recipient.isEmpty();
     if (isBroadcast && m_checks.lacksSubscriber && m_checks.lacksSubscriber(request.documentType))
         response.statusMessage +=
-            u", but the type %1 has no subscriber. Such a document is discarded."_s.arg(
+            u", but the type %1 has no subscriber now. A document without one is discarded."_s.arg(
                 request.documentType);
     return response;
 }
