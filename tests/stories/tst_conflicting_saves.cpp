@@ -397,7 +397,7 @@ private Q_SLOTS:
         ExampleWindow window;
         As4Service &service = window.engine().services().as4;
         checkSettings(
-            window, u"as4"_s, u"as4Settings"_s, u"Keep records and receipts"_s,
+            window, u"as4"_s, u"as4Settings"_s, u"Keep transfers and receipts for"_s,
             [&](int number) {
                 return service.saveSettings({.retentionDays = number}, Unconditional());
             },

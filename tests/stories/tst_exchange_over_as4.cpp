@@ -114,7 +114,100 @@ private Q_SLOTS:
                                  pollTimeoutMs);
     }
 
+    void theReceiverSeesWhatDiffers_data()
+    {
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("wrong");
+        QTest::addColumn<QString>("right");
+        QTest::addColumn<QString>("error");
+        QTest::addColumn<QString>("advice");
+        const QString correct = u"Correct the profile"_s;
+        QTest::newRow("party")
+            << "own.id" << "archiv" << "archive"
+            << R"(party ID of the receiver is "archive" in the message, but "archiv" in the profile)"
+            << correct;
+        QTest::newRow("action") << "message.action" << "store" << "Store"
+                                << R"(action is "Store" in the message, but "store" in the profile)"
+                                << correct;
+        QTest::newRow("direction") << "direction" << "We receive, by pull" << "We receive, by push"
+                                   << "the profile's direction is to receive by pull" << correct;
+        QTest::newRow("certificate") << "partner.certificates" << "archive" << "hospital"
+                                     << "EBMS:0101" << "the certificate under Partner";
+        QTest::newRow("receipt URL")
+            << "http.url" << "http://127.0.0.1:1/as4" << m_hospital->url << "EBMS:0005"
+            << "its receipt has not reached the partner. Check the partner's URL";
+    }
+    void theReceiverSeesWhatDiffers()
+    {
+        QFETCH(QString, field);
+        QFETCH(QString, wrong);
+        QFETCH(QString, right);
+        QFETCH(QString, error);
+        QFETCH(QString, advice);
+        CountingUser &user = m_archive->user;
+        QVERIFY(user.go({u"Exchange profiles"_s}) && user.push("tool.as4.editProfile"));
+        QVERIFY(enter(user, field, wrong));
+        if (field == u"partner.certificates")
+            VERIFY_CONTAINS(user.label("partner.certificates.note"), u"our own certificate");
+        QVERIFY(user.submit() && user.see("as4Profile") && user.go({u"Transfers"_s}));
+
+        const QString name = field + u".txt"_s;
+        QFile::rename(m_hospital->workspace.file(name, "text"),
+                      m_hospital->folder(u"in/send-images/"_s + name));
+        QTRY_VERIFY_WITH_TIMEOUT(user.table("as4Transfers").contains(error), pollTimeoutMs);
+        auto *list = user.see<QAbstractItemView>("as4Transfers");
+        const QString rows = user.table("as4Transfers");
+        QVERIFY(user.clickItem(
+            list, list->model()->index(int(rows.first(rows.indexOf(error)).count(u'\n')), 0)));
+        QTRY_VERIFY_WITH_TIMEOUT(user.label("as4Advice").contains(advice), pollTimeoutMs);
+        if (field == u"http.url")
+            QTRY_VERIFY_WITH_TIMEOUT(user.label("as4Legend").contains(u"Next attempt"),
+                                     pollTimeoutMs);
+        user.keepScreen(qPrintable(u"as4-5-"_s + field));
+        QVERIFY(user.follow(u"Edit the profile"_s) && enter(user, field, right) && user.submit());
+        QVERIFY(user.see("as4Profile") && user.go({u"Transfers"_s}));
+        if (field == u"http.url") {
+            QVERIFY(user.push("tool.as4.retryNow"));
+            QTRY_VERIFY_WITH_TIMEOUT(m_hospital->newestTransfer().contains(u"Acknowledged"),
+                                     pollTimeoutMs);
+        }
+    }
+
+    void aPullFromTheWrongUrlIsListed()
+    {
+        CountingUser &user = m_archive->user;
+        QTRY_VERIFY_WITH_TIMEOUT(m_archive->newestTransfer().endsWith(u'|'), pollTimeoutMs);
+        QVERIFY(user.go({u"Exchange profiles"_s}) && user.push("tool.as4.editProfile"));
+        QVERIFY(user.pick("direction", u"We receive, by pull"_s)
+                && user.fill("http.url", u"http://127.0.0.1:1/as4"_s));
+        QVERIFY(user.submit() && user.see("as4Profile") && user.go({u"Transfers"_s}));
+        QVERIFY(user.push("tool.as4.retryNow"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_archive->newestTransfer().contains(u"EBMS:0005"), pollTimeoutMs);
+        auto *list = user.see<QAbstractItemView>("as4Transfers");
+        QVERIFY(user.clickItem(list, list->model()->index(0, 0)));
+        QTRY_VERIFY_WITH_TIMEOUT(user.label("as4Advice").contains(u"A pull request failed"),
+                                 pollTimeoutMs);
+        user.keepScreen("as4-6-pull");
+    }
+
+    void editingASharedPolicyMakesACopy()
+    {
+        CountingUser &user = m_hospital->user;
+        QVERIFY(user.go({u"Exchange profiles"_s}) && user.push("tool.as4.newProfile")
+                && user.push("policy.edit"));
+        auto *dialog = qobject_cast<QDialog *>(QApplication::activeModalWidget());
+        QCOMPARE(dialog->windowTitle(), u"New conformance policy"_s);
+        dialog->done(QDialog::Rejected);
+    }
+
 private:
+    static bool enter(CountingUser &user, const QString &field, const QString &value)
+    {
+        const QByteArray name = field.toLatin1();
+        return user.see(name)->inherits("QComboBox") ? user.pick(name, value)
+                                                     : user.fill(name, value);
+    }
+
     // Leaves the form open, because it still needs the partner's certificate and URL.
     static void describeOwnSide(Side &side, const QString &direction)
     {

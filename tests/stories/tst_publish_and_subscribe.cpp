@@ -5,6 +5,7 @@
 #include "tests/stories/counting_user.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/common/widgets/message_bar.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -82,8 +83,9 @@ private Q_SLOTS:
         QVERIFY(await(services().publisher.saveDocumentType(type, Unconditional())));
         QVERIFY(await(services().broker.goOffline()) && publish(4));
         QVERIFY(m_user->openSection({u"Audit log"_s}));
-        QTRY_VERIFY_WITH_TIMEOUT(m_user->table("brokerAudit").contains(u"DISCARDED_VOLATILE"),
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->table("brokerAudit").contains(u"Discarded, volatile"),
                                  pollTimeoutMs);
+        m_user->keepScreen("publish-7-audit");
     }
 
     void thePreviewRefusesAnInvalidDocument()
@@ -101,12 +103,14 @@ private Q_SLOTS:
     {
         QVERIFY(addPublisher() && publish(1) && m_user->openSection({u"Deliveries"_s}));
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_user->table("brokerTraces").endsWith(u"Discarded: no subscriber"), pollTimeoutMs);
+            m_user->table("brokerTraces").endsWith(u"Discarded: no matching subscriber"),
+            pollTimeoutMs);
         VERIFY_CONTAINS(responseTo(1), u"Order has no subscriber");
 
         m_user->window()->navigateTo({PageId::Start});
         QVERIFY(m_user->click("template5") && m_user->write("templateName", u"Ward\n"_s));
         const char *nameField = "field.properties/destinationName";
+        QCOMPARE(m_user->see<QComboBox>(nameField)->currentText(), QString());
         QVERIFY(m_user->see<QComboBox>(nameField)->findText(u"doc.Order"_s) >= 0);
         QVERIFY(!m_user->find("field.properties/connectionFactoryClass")
                 && !m_user->find("field.properties/useJndi"));
@@ -132,7 +136,144 @@ private Q_SLOTS:
                 && m_user->see("field.properties/useJndi"));
     }
 
+    void aMistypedTopicIsPointedOut()
+    {
+        QVERIFY(m_user->follow(u"New subscriber…"_s) && m_user->submit() && addPublisher());
+        QVERIFY(apply(ChannelAction::Stop) && publish(1));
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->see<QAbstractButton>("statusQueued")->text(),
+                                  u"1 waiting in the broker"_s, pollTimeoutMs);
+        const ChannelId id = services().channels.channelIdByName(u"Receive Order"_s);
+        m_user->window()->navigateTo({PageId::Channel, id, ConnectorPlace{sourceMetaDataId}});
+        QVERIFY(!m_user->label("brokerNameText").contains(u"Dead messages"));
+        QVERIFY(m_user->write("field.properties/destinationName", u"doc.Orders"_s));
+        VERIFY_CONTAINS(m_user->label("brokerNameText"), u"go to the topic doc.Order ");
+        VERIFY_CONTAINS(m_user->label("brokerNameText"), u"(1) go to Broker › Dead messages");
+        QCOMPARE(m_user->see<QAbstractButton>("brokerNameCorrect")->text(),
+                 u"Use the topic doc.Order"_s);
+        m_user->keepScreen("publish-8-typo");
+
+        m_user->press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(waitForIdle() && apply(ChannelAction::Deploy));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_user->label("brokerNameText").contains(u"Dead messages"),
+                                 pollTimeoutMs);
+        QVERIFY(m_user->click("rail.broker") && m_user->openSection({u"Document types"_s}));
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->table("typeSubscribers").contains(u"Gets nothing"),
+                                 pollTimeoutMs);
+    }
+
+    void anOfflineBrokerIsNamedAsTheCause()
+    {
+        QVERIFY(m_user->follow(u"New subscriber…"_s) && m_user->submit());
+        QVERIFY(await(services().broker.goOffline()));
+        QVERIFY(apply(ChannelAction::Stop) && apply(ChannelAction::Start));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_user->table("typeSubscribers").endsWith(u"Source failing · the broker is offline"),
+            pollTimeoutMs);
+        QVERIFY(publishByHand({}));
+        QTRY_VERIFY_WITH_TIMEOUT(hasNotice(u"once the broker is online"_s), pollTimeoutMs);
+        m_user->keepScreen("publish-9-offline");
+
+        m_user->window()->navigateTo({PageId::Dashboard});
+        QTRY_VERIFY_WITH_TIMEOUT(m_user->table("dashboardAttention").contains(u"Receive Order"),
+                                 pollTimeoutMs);
+        const QStringList rows = m_user->table("dashboardAttention").split(u'\n');
+        VERIFY_CONTAINS(rows.filter(u"Receive Order"_s).first(), u"Show the broker");
+        m_user->keepScreen("publish-10-attention");
+    }
+
+    void aRecipientThatNobodyReadsIsPointedOut()
+    {
+        QVERIFY(publishByHand(u"Ward"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(hasNotice(u"queue client.Ward, which nobody reads"_s),
+                                 pollTimeoutMs);
+    }
+
+    void aClientIdInUseIsRefused()
+    {
+        QVERIFY(m_user->follow(u"New subscriber…"_s)
+                && m_user->fillLabeled(u"Client ID"_s, u"ward"_s) && m_user->submit());
+        QTRY_COMPARE_WITH_TIMEOUT(m_user->table("typeSubscribers"), u"Receive Order|0|Started"_s,
+                                  pollTimeoutMs);
+        QVERIFY(m_user->follow(u"New subscriber…"_s)
+                && m_user->fillLabeled(u"Client ID"_s, u"ward"_s));
+        QVERIFY(isRefusedWith(u"Another subscriber has the client ID ward"_s));
+        QCOMPARE(services().channels.snapshots().size(), 1u);
+    }
+
+    void eachSubscriberGetsAFolderOfItsOwn()
+    {
+        for (const QString &name : {u"Billing"_s, u"Ward"_s})
+            QVERIFY(m_user->follow(u"New subscriber…"_s) && m_user->fillLabeled(u"Name"_s, name)
+                    && m_user->submit());
+        QCOMPARE(QDir(services().dataDir + u"/out"_s).entryList({u"receive*"_s}),
+                 (QStringList{u"receive-order"_s, u"receive-order-2"_s}));
+    }
+
+    void aBareNumberShowsItsUnit()
+    {
+        QVERIFY(m_user->push("tool.broker.editType")
+                && m_user->fillLabeled(u"Time to live"_s, u"2"_s));
+        QVERIFY(dialogShows(u"this means 2 s."_s));
+    }
+
+    void savingAllDoesNotOverwriteAnotherChange()
+    {
+        QVERIFY(m_user->openSection({u"Settings"_s})
+                && m_user->fillLabeled(u"Maximum messages"_s, u"7"_s));
+        broker::Settings theirs = *await(services().broker.settings());
+        theirs.limits.maxMessages = 9;
+        QVERIFY(await(services().broker.setSettings(theirs, Unconditional())));
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            m_user->page()->save();
+            QVERIFY(waitForIdle());
+        }
+        QCOMPARE(await(services().broker.settings())->limits.maxMessages, 9);
+        QVERIFY(m_user->push("formSubmit") && waitForIdle());
+        QCOMPARE(await(services().broker.settings())->limits.maxMessages, 7);
+    }
+
+    void aSchemaOfAnotherFormatIsRefused()
+    {
+        QVERIFY(m_user->push("tool.broker.editType"));
+        for (QComboBox *box : m_user->window()->findChildren<QComboBox *>()) {
+            if (box->isVisible() && box->accessibleName() == u"Format")
+                box->setCurrentText(u"JSON"_s);
+        }
+        QVERIFY(isRefusedWith(u"The format of Order is JSON, but its schema is for XML"_s));
+    }
+
 private:
+    bool publishByHand(const QString &recipient)
+    {
+        return m_user->push("tool.broker.publishType")
+            && m_user->fillLabeled(u"Recipient"_s, recipient)
+            && m_user->fillLabeled(u"Content"_s, u"<order>1</order>"_s) && m_user->submit();
+    }
+    bool hasNotice(const QString &text) const
+    {
+        return std::ranges::any_of(
+            m_user->window()->findChildren<MessageBar *>(), [&](const MessageBar *bar) {
+                return bar->kind() == MessageBar::Kind::Warning && bar->text().contains(text);
+            });
+    }
+    bool isRefusedWith(const QString &text)
+    {
+        return m_user->click(
+                   QApplication::activeModalWidget()->findChild<QWidget *>(u"formSubmit"_s))
+            && dialogShows(text);
+    }
+    // Also closes the dialog.
+    bool dialogShows(const QString &text)
+    {
+        auto *dialog = qobject_cast<QDialog *>(QApplication::activeModalWidget());
+        const bool isShown = m_user->expect(text, [&] {
+            return std::ranges::any_of(dialog->findChildren<QWidget *>(), [&](const QWidget *each) {
+                return each->isVisible() && each->property("text").toString().contains(text);
+            });
+        });
+        dialog->done(QDialog::Rejected);
+        return isShown;
+    }
     const EngineServices &services() const { return m_workspace->engine().services(); }
     bool addPublisher() { return m_user->follow(u"New publishing channel…"_s) && m_user->submit(); }
     bool apply(ChannelAction action) const

@@ -2,6 +2,7 @@
 #include "ui/common/channel_commands/channel_maker.h"
 
 #include "engine/authoring/adt_example.h"
+#include "engine/authoring/broker_address.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/messaging_channels.h"
@@ -192,7 +193,12 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
         Q_EMIT failed(tr("The channel was not created."), channel.error().message);
         return;
     }
-    authoring::setExchangeProfile(*channel, {}); // It is that of the example.
+    authoring::setExchangeProfile(*channel, {}); // It is that of the example, like the queue.
+    for (const QByteArray connector : {"sourceConnector", "destinationConnectors/connector"}) {
+        const QByteArray queue = connector + "/properties/" + authoring::destinationNameKey;
+        if (chosen.unfinishedConnector && channel->find(queue))
+            channel->set(queue, "");
+    }
     setMetaDataColumns(*channel, m_configurationService.workspaceSettings().newChannelColumns);
     prepareFolder(values.folder, [this, chosen, xml = writeProperties(*channel)] {
         if (chosen.isBlank || chosen.unfinishedConnector)

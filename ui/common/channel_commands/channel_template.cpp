@@ -4,6 +4,7 @@
 #include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/base/literals.h"
+#include "ui/common/core/channel_list.h"
 #include "ui/common/theme/icons.h"
 
 #include <QCoreApplication>
@@ -85,11 +86,22 @@ std::vector<ChannelTemplate> offeredTemplates()
     return all;
 }
 
-QString folderFor(const QString &name, const QString &parent)
+QString folderFor(const QString &name, const QString &parent, const ChannelList &channels)
 {
     static const QRegularExpression others(uR"([^\p{L}\p{N}]+)"_s);
     const QString words = name.toLower().split(others, Qt::SkipEmptyParts).join(u'-');
-    return QDir(parent).filePath(words.isEmpty() ? u"files"_s : words);
+    const QString first = QDir(parent).filePath(words.isEmpty() ? u"files"_s : words);
+    QString folder = first;
+    // The folders of an attached engine may be on another machine.
+    const auto usesFolder = [&folder](const ChannelSnapshot &channel) {
+        return std::ranges::any_of(channel.connectors, [&folder](const ConnectorSnapshot &each) {
+            return QString(each.endpoint + u'/').contains(folder + u'/');
+        });
+    };
+    for (int number = 2;
+         QFileInfo::exists(folder) || std::ranges::any_of(channels.all(), usesFolder); ++number)
+        folder = u"%1-%2"_s.arg(first).arg(number);
+    return folder;
 }
 
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values)

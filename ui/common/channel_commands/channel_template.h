@@ -15,6 +15,8 @@
 
 namespace millrace::ui {
 
+class ChannelList;
+
 /// Describes a channel file with placeholders.
 struct ChannelTemplate
 {
@@ -34,8 +36,9 @@ struct ChannelTemplate
 std::vector<ChannelTemplate> channelTemplates();
 /// Returns channelTemplates(), followed by those for the broker and AS4.
 std::vector<ChannelTemplate> offeredTemplates();
-/// Returns a folder below `parent` for the channel or profile called `name`.
-QString folderFor(const QString &name, const QString &parent);
+/// Returns a folder below `parent` for the channel called `name`. It does not exist yet, and none
+/// of `channels` uses it, because they would take or overwrite each other's files.
+QString folderFor(const QString &name, const QString &parent, const ChannelList &channels);
 
 using authoring::TemplateValues;
 

@@ -60,9 +60,10 @@ void As4Channels::newListener(const MessagingWorkspace &workspace, QWidget *pare
                       return tr("For a partner on another machine, enter 0.0.0.0.");
                   });
                   dialog->addNumber(tr("Port"), port, 1, 65535)->setObjectName(u"channelPort"_s);
-                  Prerequisites::addFolder(
-                      dialog, tr("Write to folder"), *channel,
-                      folderFor(channel->name, QDir(workspace.folder).filePath(u"out"_s)));
+                  Prerequisites::addFolder(dialog, tr("Write to folder"), *channel,
+                                           folderFor(channel->name,
+                                                     QDir(workspace.folder).filePath(u"out"_s),
+                                                     workspace.channels));
 
                   const auto make = [&host, &port, values = channel] {
                       return authoring::as4ListeningChannel(host.trimmed(), port, values->folder);
@@ -77,13 +78,13 @@ void As4Channels::newSender(const MessagingWorkspace &workspace, const QString &
 {
     const auto [dialog, channel] = Prerequisites::beginChannel(
         workspace, tr("New sending channel"),
-        tr("The channel sends each file in the folder to the partner of %1, and deletes it from "
-           "the "
-           "folder. That includes the files that are already there.")
+        tr("The channel sends each file in the folder with the profile %1, and then deletes the "
+           "file. That includes the files that are already there.")
             .arg(profile),
         tr("Send %1").arg(profile), parent);
-    Prerequisites::addFolder(dialog, tr("Send from folder"), *channel,
-                             folderFor(channel->name, QDir(workspace.folder).filePath(u"in"_s)));
+    Prerequisites::addFolder(
+        dialog, tr("Send from folder"), *channel,
+        folderFor(channel->name, QDir(workspace.folder).filePath(u"in"_s), workspace.channels));
 
     const auto make = [profile, values = channel] {
         return authoring::as4SendingChannel(profile, values->folder);

@@ -90,7 +90,7 @@ private:
               m_dialog->addEnum(tr("Reply pattern"), receipts.reply, As4Text::replyPatterns()),
               enabled);
         place("receipts.level",
-              m_dialog->addEnum(tr("Acknowledge"), receipts.level,
+              m_dialog->addEnum(tr("Receipts confirm"), receipts.level,
                                 {tr("The source message"), tr("Each fragment"), tr("Both")}),
               [this] { return m_policy.receipts.enabled && m_policy.fileSize.splits; });
         place("receipts.timeoutSec",
@@ -117,7 +117,8 @@ private:
                                   {1, 3600}),
               retries);
         place("retry.factor",
-              m_dialog->addNumber(tr("Interval multiplier"), retry.factor, Unit::Count, {1, 100}),
+              m_dialog->addNumber(tr("Multiply each interval by"), retry.factor, Unit::Count,
+                                  {1, 100}),
               retries);
         place("duplicates.windowHours",
               m_dialog->addNumber(tr("Duplicate detection window"), m_policy.duplicateWindowHours,
@@ -207,14 +208,15 @@ public:
     void show()
     {
         m_dialog->addLeftHalf();
-        place("spoolQuota",
-              m_dialog->addNumber(tr("Spool quota"), m_settings.spoolQuota, Unit::Bytes,
-                                  {.noLimit = 0}));
+        QWidget *quota = place("spoolQuota",
+                               m_dialog->addNumber(tr("Spool quota"), m_settings.spoolQuota,
+                                                   Unit::Bytes, {.noLimit = 0}));
+        quota->setToolTip(tr("The spool is the folder that holds payloads and fragments."));
         place("purgeIntervalMin",
-              m_dialog->addNumber(tr("Purge interval"), m_settings.purgeIntervalMinutes,
+              m_dialog->addNumber(tr("Delete unused files every"), m_settings.purgeIntervalMinutes,
                                   Unit::Minutes, {1, secondsPerYear / 60}));
         place("retentionDays",
-              m_dialog->addNumber(tr("Keep records and receipts"), m_settings.retentionDays,
+              m_dialog->addNumber(tr("Keep transfers and receipts for"), m_settings.retentionDays,
                                   Unit::Days, {1}));
         m_dialog
             ->addCheck(tr("Store the source message of each split transfer"),

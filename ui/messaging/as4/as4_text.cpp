@@ -34,9 +34,23 @@ QString As4Text::advice(const as4::Transfer &transfer)
     const bool isOutbound = transfer.direction == as4::Direction::Outbound;
     // A refused pull request has no message.
     const bool wasRefusedHere = transfer.state == Rejected && !transfer.messageId.isEmpty();
+    if (lacksReceipt(transfer) && transfer.due != 0)
+        return tr("The message has arrived, but its receipt has not reached the partner. Check the "
+                  "partner's URL, and then click Retry now, the round arrow above.");
+    if (lacksReceipt(transfer))
+        return tr("The message has arrived, but its receipt has not reached the partner. Check the "
+                  "partner's URL and our certificate. The receipt is sent again when the partner "
+                  "repeats the message.");
+    if (error.startsWith(u"EBMS:0010") && wasRefusedHere)
+        return tr("Correct the profile, in which we are the receiver, or have the partner correct "
+                  "its own. The partner must then send the message again.");
     if (error.startsWith(u"EBMS:0010") && !isOutbound)
-        return tr("The partner has no profile for this exchange. Compare the partner's URL, the "
-                  "direction and the message partition channel with the partner's settings.");
+        return tr("The partner has no profile for this pull. Compare the partner's URL, the "
+                  "direction and the partition channel (under More) with the partner's settings.");
+    if (transfer.state == Rejected && transfer.messageId.isEmpty() && transfer.groupId.isEmpty()
+        && !error.startsWith(u"EBMS:01"))
+        return tr("A pull request failed at this time, and we keep trying. Check the partner's URL "
+                  "in the profile, and that the partner's listener is running.");
     if (error.startsWith(u"EBMS:0010"))
         return tr("The partner has no profile for this message. Compare the party IDs, roles, "
                   "service, action and direction with the partner's settings. Both sides must also "
@@ -52,18 +66,31 @@ QString As4Text::advice(const as4::Transfer &transfer)
             "The partner has encrypted for another certificate. Export ours from the profile, "
             "and have the partner import it.");
     if (error.startsWith(u"EBMS:0102"))
-        return tr("The partner cannot decrypt the message. Check the certificate under Partner.");
+        return tr("The partner cannot decrypt the message. Check that the certificate under "
+                  "Partner is the partner's current one.");
     if (error.startsWith(u"EBMS:0103"))
-        return tr("Both sides need the same security in their conformance policies.");
+        return tr("One side signs or encrypts, and the other does not. Both need a policy with the "
+                  "same settings under Security.");
     if (error.startsWith(u"EBMS:0005") || error.contains(u"HTTP status"))
         return tr("Check the scheme, port and path of the partner's URL, and that the partner's "
                   "listener is running.");
     if (error.startsWith(u"EBMS:0301") || transfer.state == WaitingForReceipt)
         return tr("If no receipt arrives, check our listening channel and the certificate under "
-                  "Partner. The partner needs that channel's URL and the same reply pattern.");
+                  "Partner. The partner needs that channel's URL, and a policy with the same "
+                  "settings under Receipts.");
     if (transfer.state == WaitingForChannel)
-        return tr("The message is delivered while the profile's listening channel is started.");
+        return tr(
+            "The message waits until the profile's listening channel is started and can store it.");
     return {};
+}
+
+bool As4Text::lacksReceipt(const as4::Transfer &transfer)
+{
+    using enum as4::TransferState;
+    return transfer.direction == as4::Direction::Inbound
+        && (transfer.state == Delivered || transfer.state == Acknowledged
+            || transfer.state == Duplicate)
+        && (transfer.due != 0 || !transfer.error.isEmpty());
 }
 
 QStringList As4Text::directions()
@@ -71,9 +98,10 @@ QStringList As4Text::directions()
     return {tr("Outbound"), tr("Inbound")};
 }
 
-QStringList As4Text::bindings()
+QStringList As4Text::profileDirections()
 {
-    return {tr("Push"), tr("Pull")};
+    return {tr("We send, by push"), tr("We send, the partner pulls"), tr("We receive, by push"),
+            tr("We receive, by pull")};
 }
 
 QStringList As4Text::transferStates()
@@ -97,7 +125,7 @@ QStringList As4Text::transferStates()
 
 QStringList As4Text::fragmentStates()
 {
-    return {tr("Missing"), tr("Ready"), tr("In transit"), tr("Sent"), tr("Received")};
+    return {tr("Missing"), tr("Not sent"), tr("In transit"), tr("Sent"), tr("Received")};
 }
 
 QStringList As4Text::replyPatterns()
@@ -124,6 +152,8 @@ QString As4Text::due(const as4::Transfer &transfer)
     if (transfer.due == 0)
         return {};
     const QString when = time(transfer.due);
+    if (lacksReceipt(transfer))
+        return tr("Next attempt to send the receipt at %1").arg(when);
     switch (transfer.state) {
     case as4::TransferState::WaitingForReceipt: return tr("Receipt due by %1").arg(when);
     case as4::TransferState::Receiving: return tr("All fragments due by %1").arg(when);

@@ -18,9 +18,12 @@ public:
     /// Returns which settings to check if `transfer` has an error or waits for the partner, and
     /// otherwise an empty string.
     static QString advice(const as4::Transfer &transfer);
+    /// Returns whether an inbound message has arrived, but its receipt could not be sent.
+    static bool lacksReceipt(const as4::Transfer &transfer);
     /// These return the labels of an enumeration, in its order.
     static QStringList directions();
-    static QStringList bindings();
+    /// The index is twice the Direction plus the Binding.
+    static QStringList profileDirections();
     static QStringList transferStates();
     static QStringList fragmentStates();
     static QStringList replyPatterns();

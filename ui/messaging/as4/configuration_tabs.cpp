@@ -250,10 +250,10 @@ QFuture<Result<void>> PoliciesTab::remove(const QString &name, const as4::Config
 ProfilesTab::ProfilesTab(const As4Context &shared, QWidget *parent)
     : As4ConfigurationTab(shared, u"Profile"_s, tr("Exchange profiles"),
                           {{tr("Name"), 160},
-                           {tr("Direction"), 130},
-                           {tr("Partner"), 150},
+                           {tr("Direction"), 180},
+                           {tr("Partner's party ID"), 130},
                            {tr("Policy"), 190},
-                           {tr("Channel"), 190},
+                           {tr("Listening channel"), 160},
                            {tr("Partner's URL"), 100}},
                           tr("New exchange profile…"), parent)
 {
@@ -287,12 +287,12 @@ std::vector<StateRow> ProfilesTab::rows() const
     std::vector<StateRow> result;
     for (const as4::Profile &profile : context().feed.configuration().profiles) {
         const QString channel = context().workspace.channels.name(profile.channel);
-        result.push_back({profile.name,
-                          {profile.name,
-                           u"%1, %2"_s.arg(As4Text::directions().at(int(profile.direction)),
-                                           As4Text::bindings().at(int(profile.binding))),
-                           profile.partner.id, profile.policy,
-                           channel.isEmpty() ? profile.channel : channel, profile.url}});
+        result.push_back(
+            {profile.name,
+             {profile.name,
+              As4Text::profileDirections().at(2 * int(profile.direction) + int(profile.binding)),
+              profile.partner.id, profile.policy, channel.isEmpty() ? profile.channel : channel,
+              profile.url}});
     }
     return result;
 }
@@ -306,9 +306,19 @@ void ProfilesTab::edit(const QString &name, As4Dialogs::Saving saving)
     showProfile(profile, saving);
 }
 
-void ProfilesTab::addItem(const TabPlace &place)
+bool ProfilesTab::mayReplaceForm()
 {
     if (!form() || !form()->isEdited())
+        return true;
+    context().bar.show(MessageBar::Kind::Warning,
+                       tr("This profile has unsaved edits, so it stays open."),
+                       tr("Save or cancel them before you open another."));
+    return false;
+}
+
+void ProfilesTab::addItem(const TabPlace &place)
+{
+    if (mayReplaceForm())
         showProfile(As4Dialogs::newProfile(context().feed.configuration(), place.listener),
                     As4Dialogs::Saving::AsNew);
 }
@@ -318,7 +328,7 @@ void ProfilesTab::open(const QString &name)
     if (!findNamed(context().feed.configuration().profiles, name))
         context().bar.show(MessageBar::Kind::Info,
                            tr("The profile %1 no longer exists.").arg(name));
-    else if (!form() || !form()->isEdited())
+    else if (mayReplaceForm())
         edit(name, As4Dialogs::Saving::InPlace);
 }
 

@@ -77,6 +77,7 @@ Q_SIGNALS:
     void testSubmitted(millrace::as4::TransferId id);
 
 private:
+    bool mayReplaceForm();
     void enableTest();
     void showProfile(const as4::Profile &profile, As4Dialogs::Saving saving);
     void showSaved(const QString &name);

@@ -66,10 +66,8 @@ private:
         addName(m_profile.name, saving);
         addPolicy();
         m_dialog->addRightHalf();
-        const QStringList directions{tr("We send, by push"), tr("We send, the partner pulls"),
-                                     tr("We receive, by push"), tr("We receive, by pull")};
         place("direction",
-              m_dialog->addCombo(tr("Direction"), directions,
+              m_dialog->addCombo(tr("Direction"), As4Text::profileDirections(),
                                  2 * int(m_profile.direction) + int(m_profile.binding),
                                  [this](int index) {
                                      setDirection(as4::Direction(index / 2));
@@ -96,11 +94,21 @@ private:
         m_dialog
             ->addLink(
                 field, tr("Edit…"),
-                [this, editPolicy] { editPolicy(policy(), isStartingPolicy() ? AsNew : InPlace); })
+                [this, editPolicy] {
+                    as4::Policy start = policy();
+                    if (isPolicyShared()) // An edit would change the exchange with another partner.
+                        start.name.clear();
+                    editPolicy(start, isStartingPolicy() || isPolicyShared() ? AsNew : InPlace);
+                })
             ->setObjectName(u"policy.edit"_s);
         m_dialog->addLink(field, tr("New…"), [editPolicy] { editPolicy({}, AsNew); })
             ->setObjectName(u"policy.new"_s);
-        m_dialog->addNote(field, [this] { return As4Text::summary(policy()); });
+        m_dialog->addNote(field, [this] {
+            const QString summary = As4Text::summary(policy());
+            return isPolicyShared()
+                ? tr("%1 Another profile uses it too, so Edit makes a copy.").arg(summary)
+                : summary;
+        });
     }
 
     // The usual roles follow the direction.
@@ -153,7 +161,7 @@ private:
         else if (is(as4::Direction::Inbound, as4::Binding::Push))
             purpose = tr("The partner sends its messages there.");
         else if (is(as4::Direction::Inbound, as4::Binding::Pull))
-            purpose = tr("It gets the messages that we pull.");
+            purpose = tr("This channel gets the messages that we pull.");
         return (purpose + u' ' + As4Channels::describe(m_context.workspace, m_profile.channel))
             .trimmed();
     }
@@ -202,6 +210,13 @@ private:
         place(path, field, chosen.isShown);
         Prerequisites::addCertificateLinks(m_dialog, m_context.workspace, field, alias, owner,
                                            [this] { return m_profile.own.id; });
+        if (owner != Owner::Us) {
+            m_dialog->addNote(field, [this, &alias] {
+                return !alias.isEmpty() && std::ranges::count(m_own.aliases, alias) > 0
+                    ? tr("This is our own certificate. Import the one that the partner gives you.")
+                    : QString();
+            });
+        }
         m_finishers.push_back([member, &chosen](as4::Profile &profile) {
             profile.*member = chosen.isShown()
                 ? QStringList(chosen.aliases.begin(), chosen.aliases.end())
@@ -270,8 +285,10 @@ private:
         QWidget *target = place("notificationTarget",
                                 m_dialog->addText(tr("Notification target"),
                                                   m_profile.notificationTarget, tr("Optional")));
-        m_dialog->addNote(target,
-                          [] { return tr("channel://name, queue://name or topic://name"); });
+        m_dialog->addNote(target, [] {
+            return tr("Where receipts and errors are reported: channel://name, queue://name or "
+                      "topic://name");
+        });
     }
 
     void addConnection()
@@ -373,6 +390,15 @@ private:
         return !policy().name.isEmpty() && !findNamed(storedPolicies(), m_profile.policy);
     }
 
+    bool isPolicyShared() const
+    {
+        return std::ranges::any_of(m_context.feed.configuration().profiles,
+                                   [this](const as4::Profile &other) {
+                                       return other.policy == m_profile.policy
+                                           && (m_isNew || other.name != m_profile.name);
+                                   });
+    }
+
     Condition need(bool (*needs)(const as4::Profile &, const as4::Policy &)) const
     {
         return [this, needs] { return needs(m_profile, policy()); };
@@ -403,7 +429,7 @@ private:
               as4::needsOwnCertificate(profile, rules));
         needs("channel", profile.channel, tr("a listening channel"),
               as4::needsChannel(profile, rules));
-        needs("partner.id", profile.partner.id, tr("the partner's ID"));
+        needs("partner.id", profile.partner.id, tr("the partner's party ID"));
         needs("partner.role", profile.partner.role, tr("the partner's role"));
         needs("partner.certificates", profile.partnerCertificates, tr("the partner's certificate"),
               as4::needsPartnerCertificate(profile, rules));

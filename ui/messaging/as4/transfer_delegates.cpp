@@ -6,6 +6,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/messaging/as4/as4_feed.h"
+#include "ui/messaging/as4/as4_text.h"
 
 #include <QPainter>
 #include <QWidget>
@@ -32,6 +33,8 @@ struct OutcomeLook
 OutcomeLook outcomeLook(const as4::Transfer &transfer)
 {
     using enum as4::TransferState;
+    if (As4Text::lacksReceipt(transfer))
+        return {u"warning"_s, Token::Warning};
     switch (transfer.state) {
     case Acknowledged:
     case Sent:

@@ -54,7 +54,7 @@ TransferView::TransferView(const As4Context &context, QWidget *parent)
                             {{tr("Time"), 116},
                              {tr("Event"), 160},
                              {tr("Fragment"), 70, RowTable::Column::Number},
-                             {tr("SOAP"), 50},
+                             {tr("Envelope"), 72},
                              {tr("Detail"), 80}},
                             splitter);
     m_events->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -170,10 +170,10 @@ void TransferView::refresh()
     m_showReceipt->setEnabled(m_detail.receiptEvent != 0);
     m_saveReceipt->setEnabled(m_detail.receiptEvent != 0);
     m_exportSource->setEnabled(m_detail.hasSourceMessage);
-    m_exportSource->setToolTip(
-        m_detail.hasSourceMessage
-            ? m_exportSource->text()
-            : tr("Export source message: none is stored. See the AS4 settings."));
+    m_exportSource->setToolTip(m_detail.hasSourceMessage
+                                   ? m_exportSource->text()
+                                   : tr("Export source message: it was not stored. The AS4 "
+                                        "settings can store future ones."));
 }
 
 void TransferView::showFacts()
@@ -194,7 +194,7 @@ void TransferView::showFacts()
         facts << tr("SHA-256 of the MIME message: %1")
                      .arg(QString::fromLatin1(m_detail.sourceDigest));
     if (!transfer.groupId.isEmpty())
-        facts << tr("Group: %1").arg(transfer.groupId);
+        facts << tr("Group ID: %1").arg(transfer.groupId);
     m_facts->setText(facts.join(u"  ·  "_s));
     m_facts->setVisible(!facts.isEmpty());
 

@@ -53,7 +53,8 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
     m_retry = addCommand(u"retryNow"_s, tr("Retry now"), u"refresh"_s, [this] {
         await(m_context.service.retryNow(), tr("The transfers were not retried."));
     });
-    m_retry->setToolTip(tr("Retry now: makes all retries and pull requests due"));
+    m_retry->setToolTip(
+        tr("Retry now: sends all waiting messages, receipts and pull requests at once"));
     m_resubmit = addCommand(u"resubmit"_s, tr("Resubmit…"), u"reprocess"_s, [this] { resubmit(); });
     QAction *resubmitAll = addCommand(u"resubmitFailed"_s, tr("Resubmit all…"), u"stack"_s,
                                       [this] { resubmitFailed(); });
@@ -216,8 +217,7 @@ void TransfersTab::explainEmptiness()
     } else {
         m_emptyState->setText(m_emptyState->title(),
                               tr("They appear when a channel sends or receives an AS4 message. A "
-                                 "message that matches no profile, or a partner that cannot be "
-                                 "reached for a pull, appears only in the log."));
+                                 "message from an unknown partner appears only in the log."));
         m_emptyState->setButton(pulls ? tr("Pull now") : QString(), [this] { m_retry->trigger(); });
     }
 }

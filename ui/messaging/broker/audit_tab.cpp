@@ -16,11 +16,18 @@ namespace millrace::ui {
 
 namespace {
 
-// In the order of publisher::AuditStatus. Like other stored codes, they are not translated.
+// Both are in the order of publisher::AuditStatus. The commands and the documents use the codes.
 QStringList auditStatusCodes()
 {
     return {u"VALIDATION_ERROR"_s,      u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
             u"STATUS_TOO_MANY_TRIES"_s, u"RESUBMITTED"_s,        u"DELETED"_s};
+}
+
+QStringList auditStatusLabels()
+{
+    return {AuditTab::tr("Validation error"), AuditTab::tr("Discarded, volatile"),
+            AuditTab::tr("Failed"),           AuditTab::tr("Too many tries"),
+            AuditTab::tr("Resubmitted"),      AuditTab::tr("Deleted")};
 }
 
 } // namespace
@@ -28,9 +35,9 @@ QStringList auditStatusCodes()
 AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent),
       m_list(new ContentList(u"brokerAudit"_s, tr("Entries"),
-                             {{tr("Time"), 140},
-                              {tr("Status"), 196},
-                              {tr("Document type"), 120},
+                             {{tr("Time"), 116},
+                              {tr("Status"), 132},
+                              {tr("Document type"), 104},
                               {tr("Number"), 64, RowTable::Column::Number},
                               {tr("Error"), 100}},
                              this)),
@@ -42,7 +49,7 @@ AuditTab::AuditTab(const BrokerContext &shared, QWidget *parent)
     m_delete = addCommand(u"deleteAudited"_s, tr("Delete document"), u"trash"_s,
                           [this] { deleteDocument(); });
     m_status->setAccessibleName(tr("Status"));
-    m_status->addItems(QStringList{tr("Any status")} + auditStatusCodes());
+    m_status->addItems(QStringList{tr("Any status")} + auditStatusLabels());
     m_status->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_status->setMinimumContentsLength(10);
     m_status->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
@@ -100,7 +107,7 @@ ContentList::Rows AuditTab::rows() const
     for (const publisher::AuditEntry &entry : m_entries) {
         all.push_back(
             {QString::number(entry.id),
-             {shortTime(entry.time), auditStatusCodes().at(int(entry.status)), entry.documentType,
+             {shortTime(entry.time), auditStatusLabels().at(int(entry.status)), entry.documentType,
               entry.number > 0 ? QString::number(entry.number) : u"–"_s,
               isMaskOn() ? maskedError(entry.error) : entry.error}});
     }
@@ -120,7 +127,8 @@ void AuditTab::showContent()
     if (!entry)
         return;
     PreviewContent content{{},
-                           {{tr("Document ID"), entry->documentId},
+                           {{tr("Status"), auditStatusCodes().at(int(entry->status))},
+                            {tr("Document ID"), entry->documentId},
                             {tr("Connection"), entry->connection},
                             {tr("Published by"), entry->publisher},
                             {tr("Attempt"), QString::number(entry->attempt)}},
@@ -147,10 +155,12 @@ void AuditTab::resubmit()
 {
     const auto resubmitted = context().publisher.resubmit(selected()->id);
     await(resubmitted, tr("The document was not resubmitted."));
-    whenReady(this, resubmitted, [this](const Result<publisher::Receipt> &receipt) {
-        if (receipt)
-            BrokerDialogs::showReceipt(context(), *receipt);
-    });
+    whenReady(
+        this, resubmitted,
+        [this, connection = selected()->connection](const Result<publisher::Receipt> &receipt) {
+            if (receipt)
+                BrokerDialogs::showReceipt(context(), *receipt, connection);
+        });
 }
 
 void AuditTab::resubmitAll()
@@ -165,10 +175,12 @@ void AuditTab::resubmitAll()
                                    tr("Documents resubmitted: %1").arg(*count));
         });
     };
-    confirm(type.isEmpty() ? tr("Resubmit all parked documents?")
-                           : tr("Resubmit all parked documents of the type %1?").arg(type),
-            tr("They are sent in their original order, after those that are waiting."),
-            tr("Resubmit documents"), proceed);
+    confirm(
+        type.isEmpty()
+            ? tr("Resubmit all documents with the status Too many tries?")
+            : tr("Resubmit all documents of the type %1 with the status Too many tries?").arg(type),
+        tr("They are sent in their original order, after those that are waiting."),
+        tr("Resubmit documents"), proceed);
 }
 
 void AuditTab::deleteDocument()

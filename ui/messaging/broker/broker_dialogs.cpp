@@ -8,7 +8,9 @@
 #include "engine/base/shared_promise.h"
 #include "engine/model/settings/broker_settings.h"
 #include "ui/common/tabbed_page/form_dialog.h"
+#include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/color_label.h"
+#include "ui/common/widgets/mask_switch.h"
 
 #include <QComboBox>
 #include <QDateTime>
@@ -53,8 +55,28 @@ void warnIfDiscarded(const BrokerContext &context, const QString &type, qint64 n
                       bar.show(
                           MessageBar::Kind::Warning,
                           BrokerDialogs::tr("The broker has discarded document %1.").arg(number),
-                          BrokerDialogs::tr("The topic %1 has no subscriber.").arg(topic.name));
+                          BrokerDialogs::tr(
+                              "The topic %1 has no subscriber, or none whose selector matches.")
+                              .arg(topic.name));
                   }
+              });
+}
+
+void warnIfUnread(const BrokerContext &context, const broker::DestinationName &queue, qint64 number)
+{
+    whenReady(&context.bar, context.broker.status(),
+              [&bar = context.bar, queue, number](const Result<broker::Status> &status) {
+                  if (!status
+                      || std::ranges::count(status->consumers, queue,
+                                            &broker::ConsumerStatus::destination)
+                          > 0)
+                      return;
+                  bar.show(
+                      MessageBar::Kind::Warning,
+                      BrokerDialogs::tr("Document %1 waits in the queue %2, which nobody reads.")
+                          .arg(number)
+                          .arg(queue.name),
+                      BrokerDialogs::tr("To reach the subscribers, leave Recipient empty."));
               });
 }
 
@@ -91,8 +113,9 @@ void addSampleFields(FormDialog *dialog, PublisherService &service,
                      const publisher::DocumentType &type)
 {
     QByteArray &sample = dialog->keep(QByteArray());
-    QPlainTextEdit *editor = dialog->addEditor(BrokerDialogs::tr("Document to try"), sample);
-    editor->setPlaceholderText(BrokerDialogs::tr("It is neither saved nor published."));
+    QPlainTextEdit *editor = dialog->addEditor(BrokerDialogs::tr("Sample document"), sample);
+    editor->setPlaceholderText(
+        BrokerDialogs::tr("Optional, to try the schema. It is neither saved nor published."));
     auto *button = new QPushButton(BrokerDialogs::tr("Validate"), dialog);
     button->setObjectName(u"validateSample"_s);
     button->setAutoDefault(false);
@@ -120,7 +143,8 @@ QWidget *BrokerDialogs::addLimit(FormDialog *dialog, const QString &label, qint6
 {
     QWidget *field = dialog->addNumber(label, value, unit, {.noLimit = broker::unlimited});
     dialog->addNote(field, [&value] {
-        return value == 0 ? tr("0 allows none. Leave the field empty for no limit.") : QString();
+        return value == 0 ? tr("With 0, nothing is allowed. Leave the field empty for no limit.")
+                          : QString();
     });
     return field;
 }
@@ -154,7 +178,8 @@ void BrokerDialogs::editDestination(const BrokerContext &context,
     addLimit(dialog, tr("Maximum size of a message"), settings.maxBytesPerMsg, Unit::Bytes);
     dialog->addEnum(tr("When a limit is reached"), settings.limitBehavior,
                     {tr("Make producers wait"), tr("Reject the newest message"),
-                     tr("Remove the oldest message"), tr("Remove the lowest priority")});
+                     tr("Remove the oldest message"),
+                     tr("Remove the message with the lowest priority")});
     addLimit(dialog, tr("Maximum producers"), settings.maxNumProducers, Unit::Count);
     const auto isQueue = [&name] { return name.kind == broker::DestinationKind::Queue; };
     dialog->showIf(
@@ -278,9 +303,9 @@ void BrokerDialogs::editConnection(const BrokerContext &context,
         Prerequisites::addCertificateLinks(dialog, context.workspace, trusted, alias, owner);
     }
 
-    dialog->addNumber(tr("Capacity of the store (documents)"), connection.storeCapacity,
-                      Unit::Count, {1});
-    dialog->addNumber(tr("Batch size"), connection.batchSize, 1, std::numeric_limits<int>::max());
+    dialog->addNumber(tr("Maximum waiting documents"), connection.storeCapacity, Unit::Count, {1});
+    dialog->addNumber(tr("Documents per batch"), connection.batchSize, 1,
+                      std::numeric_limits<int>::max());
     const auto &original = dialog->trackOriginal(
         existing ? std::optional(connection) : std::nullopt,
         [context] { return context.publisher.connections(); },
@@ -307,7 +332,8 @@ void BrokerDialogs::publish(const BrokerContext &context, const QString &type, Q
                                            publish(context, name, parent);
                                        });
                   };
-                  context.bar.show(MessageBar::Kind::Info, tr("Each document needs a type."), {},
+                  context.bar.show(MessageBar::Kind::Info,
+                                   tr("To publish a document, first create its type."), {},
                                    {{tr("New document type…"), create}});
               });
 }
@@ -334,23 +360,43 @@ void BrokerDialogs::publishAs(const BrokerContext &context,
     dialog->openFor(
         tr("Publish"), [context, &request] { return context.publisher.publish(request); },
         [context, &request, types](const Result<publisher::Receipt> &receipt) {
-            showReceipt(context, *receipt);
-            const auto used = findNamed(types, request.documentType);
-            const bool isForLocalTopic = receipt->route == publisher::Receipt::Route::Broker
-                && request.recipient.isEmpty() && used
-                && used->connection == publisher::localConnection;
-            if (isForLocalTopic)
-                warnIfDiscarded(context, request.documentType, receipt->number);
+            const QString connection = findNamed(types, request.documentType)
+                                           .value_or(publisher::DocumentType())
+                                           .connection;
+            showReceipt(context, *receipt, connection);
+            if (receipt->route == publisher::Receipt::Route::Broker
+                && connection == publisher::localConnection) {
+                if (request.recipient.isEmpty())
+                    warnIfDiscarded(context, request.documentType, receipt->number);
+                else
+                    warnIfUnread(context, authoring::queueOfRecipient(request.recipient),
+                                 receipt->number);
+            }
             context.feed.pollAfterChange();
         });
 }
 
-void BrokerDialogs::showReceipt(const BrokerContext &context, const publisher::Receipt &receipt)
+void BrokerDialogs::showReceipt(const BrokerContext &context, const publisher::Receipt &receipt,
+                                const QString &connection)
 {
-    const QString text = receipt.route == publisher::Receipt::Route::Broker
-        ? tr("The broker has accepted document %1.")
-        : tr("Document %1 is in the outbound store.");
-    context.bar.show(MessageBar::Kind::Good, text.arg(receipt.number));
+    if (receipt.route == publisher::Receipt::Route::Broker)
+        return context.bar.show(MessageBar::Kind::Good,
+                                tr("The broker has accepted document %1.").arg(receipt.number));
+    whenReady(
+        &context.bar, context.publisher.status(),
+        [&bar = context.bar, receipt,
+         connection](const Result<std::vector<publisher::ConnectionStatus>> &stores) {
+            const auto store = stores ? findNamed(*stores, connection) : std::nullopt;
+            const QString lead = tr("Document %1 waits in the outbound store.").arg(receipt.number);
+            if (!store || store->lastError.isEmpty())
+                return bar.show(MessageBar::Kind::Info, lead);
+            const QString reason = isMaskOn() ? maskedError(store->lastError) : store->lastError;
+            const QString remedy = connection == publisher::localConnection
+                ? tr("It is sent once the broker is online.")
+                : tr("Check the connection %1 under Outbound store.").arg(connection);
+            bar.show(MessageBar::Kind::Warning, lead,
+                     tr("%1 The last error was: %2").arg(remedy, reason));
+        });
 }
 
 } // namespace millrace::ui

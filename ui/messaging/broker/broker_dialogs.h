@@ -41,8 +41,9 @@ public:
     static QStringList formatLabels();
     /// Returns the labels of publisher::StorageType, in its order.
     static QStringList storageLabels();
-    /// Shows in the message bar where a document went.
-    static void showReceipt(const BrokerContext &context, const publisher::Receipt &receipt);
+    /// Shows in the message bar where a document for `connection` went, and why if it has to wait.
+    static void showReceipt(const BrokerContext &context, const publisher::Receipt &receipt,
+                            const QString &connection);
 
 private:
     static void publishAs(const BrokerContext &context,

@@ -28,7 +28,7 @@ ClientsTab::ClientsTab(const BrokerContext &shared, QWidget *parent) : BrokerTab
                                 {tr("Client ID"), 260},
                                 {tr("Queue or topic"), 180},
                                 {tr("State"), 70},
-                                {tr("Credit"), 70, number},
+                                {tr("Can receive"), 90, number},
                                 {tr("Unacknowledged"), 90, number},
                                 {tr("Acknowledged"), 90, number},
                                 {tr("Selector"), 80}},
@@ -57,7 +57,7 @@ void ClientsTab::refresh()
         clients.insert(each.id, each.clientId);
         connections.push_back(
             {key,
-             {key, each.clientId, each.address.isEmpty() ? tr("This program") : each.address,
+             {key, each.clientId, each.address.isEmpty() ? tr("This workspace") : each.address,
               each.user, grouped(each.producers), grouped(each.consumers), shortTime(each.since)}});
     }
 
@@ -67,7 +67,7 @@ void ClientsTab::refresh()
         consumers.push_back(
             {key,
              {key, clients.value(each.connection), each.destination.address(),
-              each.isActive ? tr("Active") : tr("Standby"), grouped(each.credit),
+              each.isActive ? tr("Active") : tr("Backup"), grouped(each.credit),
               grouped(each.unacknowledged), grouped(each.acknowledged), each.selector}});
     }
 

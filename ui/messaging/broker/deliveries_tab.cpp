@@ -16,7 +16,7 @@ namespace {
 QString stateText(const broker::MessageTrace &trace)
 {
     if (trace.deathReason == broker::noSubscriber)
-        return DeliveriesTab::tr("Discarded: no subscriber");
+        return DeliveriesTab::tr("Discarded: no matching subscriber");
     if (const QString &reason = trace.deathReason; !reason.isEmpty())
         return DeliveriesTab::tr("Not delivered: %1").arg(reason.toLower().replace(u'_', u' '));
     broker::Step reached = broker::Step::Sent;

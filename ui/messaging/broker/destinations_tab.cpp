@@ -121,7 +121,7 @@ StateRow DestinationsTab::rowOf(const broker::DestinationStatus &destination)
     if (destination.origin == broker::Origin::Automatic)
         details << tr("created on first use");
     if (destination.origin == broker::Origin::Temporary)
-        details << tr("ends with its connection");
+        details << tr("temporary, ends with its connection");
     return {destination.name.address(),
             {destination.name.name, grouped(destination.messages),
              grouped(destination.unacknowledged), grouped(destination.consumers),
@@ -201,17 +201,19 @@ void DestinationsTab::showSelection()
                                });
     m_browser->follow(
         context().feed, subscription ? subscription->id : 0,
-        hasSubscribers ? ContentList::Notice{tr("Each has its own copy of the messages."),
-                                             tr("Select a subscription")}
-                       : ContentList::Notice{tr("The broker discards what is sent to this topic."),
-                                             tr("No subscribers")});
+        hasSubscribers
+            ? ContentList::Notice{tr("Each subscription has its own copy of the messages."),
+                                  tr("Select a subscription")}
+            : ContentList::Notice{tr("The broker discards what is sent to this topic."),
+                                  tr("No subscribers")});
 }
 
 void DestinationsTab::purge()
 {
     const auto [destination, subscription] = selection();
     const QString question = tr("Purge %1?");
-    const QString text = tr("This removes all messages that no consumer holds.");
+    const QString text = tr("This removes all messages, except those that a consumer has received "
+                            "and not yet acknowledged.");
     if (destination) {
         confirmDisposal(question.arg(destination->name.name), text,
                         [this, name = destination->name](broker::Disposal disposal) {
@@ -231,7 +233,8 @@ void DestinationsTab::remove()
     const QString question = tr("Remove %1?");
     if (destination) {
         confirmDisposal(question.arg(destination->name.name),
-                        tr("Its clients are detached and its subscriptions are removed."),
+                        tr("Its producers and consumers are disconnected from it, and its "
+                           "subscriptions are removed."),
                         [this, name = destination->name,
                          seen = destination->settings](broker::Disposal disposal) {
                             await(context().broker.removeDestination(name, disposal, seen),
@@ -250,11 +253,12 @@ void DestinationsTab::remove()
 void DestinationsTab::removeMessages()
 {
     const std::vector<qint64> numbers = m_browser->selectedNumbers();
-    confirmDisposal(tr("Remove the selected messages (%1)?").arg(numbers.size()),
-                    tr("Messages that a consumer holds will remain."),
-                    [this, numbers, id = m_browser->subscription()](broker::Disposal disposal) {
-                        awaitRemoval(context().broker.removeMessages(id, numbers, disposal));
-                    });
+    confirmDisposal(
+        tr("Remove the selected messages (%1)?").arg(numbers.size()),
+        tr("Messages that a consumer has received and not yet acknowledged will remain."),
+        [this, numbers, id = m_browser->subscription()](broker::Disposal disposal) {
+            awaitRemoval(context().broker.removeMessages(id, numbers, disposal));
+        });
 }
 
 } // namespace millrace::ui

@@ -100,8 +100,11 @@ void DocumentTypesTab::showChannels()
 {
     const auto type = findNamed(m_types, m_table->selectedKey());
     m_channels->setVisible(type.has_value());
+    QStringList names;
+    for (const publisher::DocumentType &each : m_types)
+        names << each.name;
     if (type)
-        m_channels->setType(*type);
+        m_channels->setType(*type, names);
 }
 
 void DocumentTypesTab::remove()

@@ -62,7 +62,9 @@ QString OutboundTab::stateText(const publisher::ConnectionStatus &store) const
     case publisher::DispatcherState::Idle: parts << tr("Not used yet"); break;
     case publisher::DispatcherState::Direct: parts << tr("Publishing directly"); break;
     case publisher::DispatcherState::Offline: parts << tr("Broker unavailable"); break;
-    case publisher::DispatcherState::Draining: parts << tr("Draining"); break;
+    case publisher::DispatcherState::Draining:
+        parts << tr("Draining: sending the documents that wait");
+        break;
     }
     if (store.blockedPublishers > 0)
         parts << tr("store full, publishers waiting: %1").arg(store.blockedPublishers);

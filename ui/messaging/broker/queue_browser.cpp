@@ -18,9 +18,9 @@ std::vector<RowTable::Column> queueColumns(QueueBrowser::Kind kind)
     constexpr auto number = RowTable::Column::Number;
     if (kind == QueueBrowser::Kind::Dead) {
         return {{QueueBrowser::tr("Number"), 72, number},
-                {QueueBrowser::tr("Reason"), 140},
-                {QueueBrowser::tr("Original destination"), 170},
-                {QueueBrowser::tr("Time"), 140},
+                {QueueBrowser::tr("Reason"), 156},
+                {QueueBrowser::tr("Original queue or topic"), 170},
+                {QueueBrowser::tr("Time"), 124},
                 {QueueBrowser::tr("Size"), 70, number}};
     }
     return {
@@ -141,11 +141,12 @@ StateRow QueueBrowser::rowOf(const broker::QueuedMessage &queued) const
     const QString key = QString::number(queued.sequence);
     const bool isDamaged = !queued.damage.isEmpty();
     if (m_kind == Kind::Dead) {
+        const QString reason = message.properties.value(broker::DeadProperty::reason).toString();
         const QVariant time = message.properties.value(broker::DeadProperty::time);
         return {key,
                 {key,
                  isDamaged ? tr("Damaged")
-                           : message.properties.value(broker::DeadProperty::reason).toString(),
+                           : reason.left(1) + reason.mid(1).toLower().replace(u'_', u' '),
                  message.properties.value(broker::DeadProperty::destination).toString(),
                  timeOrDash(time.typeId() == QMetaType::QDateTime
                                 ? time.toDateTime().toMSecsSinceEpoch()
@@ -157,7 +158,7 @@ StateRow QueueBrowser::rowOf(const broker::QueuedMessage &queued) const
             {key, timeOrDash(message.creationTime), byteSize(queued.size),
              QString::number(message.header.priority), grouped(message.header.deliveryCount),
              isDamaged                ? tr("Damaged")
-                 : queued.isDelivered ? tr("Delivered")
+                 : queued.isDelivered ? tr("Unacknowledged")
                                       : tr("Waiting")}};
 }
 

@@ -80,7 +80,7 @@ QString SequenceDiagram::stepText(broker::Step step)
     using enum broker::Step;
     switch (step) {
     case Sent: return tr("Sent to the broker");
-    case Placed: return tr("Placed in its destination");
+    case Placed: return tr("Placed in its queue or topic");
     case Stored: return tr("Written to the store");
     case ConfirmedToProducer: return tr("Confirmed to the producer");
     case Routed: return tr("Routed");

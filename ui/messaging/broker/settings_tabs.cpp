@@ -7,6 +7,7 @@
 #include "ui/messaging/broker/broker_dialogs.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QComboBox>
 #include <QLineEdit>
 
@@ -18,7 +19,9 @@ void BrokerSettingsTab::refresh()
         if (!stored)
             return context().bar.show(MessageBar::Kind::Error, stored.error().message);
         m_users = stored->users;
-        if (!form() || (!form()->isEdited() && *stored != m_shown))
+        // Replacing the form would also destroy a dialog that it has opened.
+        if (!form()
+            || (!form()->isEdited() && *stored != m_shown && !QApplication::activeModalWidget()))
             makeForm(*stored);
         else
             form()->refresh();
@@ -34,7 +37,8 @@ void BrokerSettingsTab::makeForm(const broker::Settings &stored)
 
     page->addLeftHalf(tr("Clients"));
     page->addNote(page->addText(tr("Local address"), settings.host), [] {
-        return tr("Any address other than loopback requires a certificate and users.");
+        return tr("For clients on other machines, enter 0.0.0.0. That requires a certificate and a "
+                  "user.");
     });
     page->addNumber(tr("Port"), settings.port, 0, 65535);
     constexpr auto owner = Prerequisites::Owner::Us;
@@ -56,7 +60,7 @@ void BrokerSettingsTab::makeForm(const broker::Settings &stored)
                     limits.maxAcknowledgementsPerTransaction, Unit::Count, {1});
 
     page->addLeftHalf(tr("Dead messages"));
-    page->addCheck(tr("Discard their bodies"), limits.truncatesDeadMessages);
+    page->addCheck(tr("Discard their content"), limits.truncatesDeadMessages);
     page->addCheck(tr("Write them to the log"), limits.logsDeadMessages);
 
     const auto &original = page->trackOriginal(
@@ -78,7 +82,7 @@ BrokerUsersTab::BrokerUsersTab(const BrokerContext &shared, QWidget *parent)
     : BrokerTab(shared, parent),
       m_table(new RowTable(u"brokerUsers"_s, tr("Users"), {{tr("Name"), 200}}, this))
 {
-    QAction *add = addCommand(u"addUser"_s, tr("Add user…"), u"plus"_s, [this] { edit({}); });
+    QAction *add = addCommand(u"addUser"_s, tr("New user…"), u"plus"_s, [this] { edit({}); });
     QAction *change = addCommand(u"changePassword"_s, tr("Change password…"), u"lock"_s,
                                  [this] { edit(m_table->selectedKey()); });
     hideWhileEmpty(

@@ -68,7 +68,7 @@ TypeChannels::TypeChannels(const BrokerContext &context, QWidget *parent)
     sides->setSizes({scaled(4000, this), scaled(5000, this)});
     m_publishers.emptyState->setText(
         tr("No publishing channel"),
-        tr("No channel has a destination for this type. Scripts can also publish."));
+        tr("No channel has a destination that publishes this type. A script may still do so."));
 
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -107,9 +107,10 @@ QWidget *TypeChannels::makeSide(Side &side, const QString &name, const QString &
     return pane;
 }
 
-void TypeChannels::setType(const publisher::DocumentType &type)
+void TypeChannels::setType(const publisher::DocumentType &type, const QStringList &allTypes)
 {
     m_type = type;
+    m_allTypes = allTypes;
     const broker::DestinationName topic = authoring::topicOfDocuments(type.name);
     m_topic->setText(
         isLocal() ? tr("Documents of the type %1 go to the topic %2.").arg(type.name, topic.name)
@@ -136,7 +137,9 @@ void TypeChannels::setType(const publisher::DocumentType &type)
     m_subscribers.add->setVisible(isLocal());
     if (!isLocal())
         m_subscribers.emptyState->setText(
-            tr("On another broker"), tr("Only %1 knows the subscribers.").arg(type.connection));
+            tr("On another broker"),
+            tr("The subscribers are on the broker %1, and cannot be listed here.")
+                .arg(type.connection));
     else if (m_context.feed.status().state == broker::State::Stopped)
         m_subscribers.emptyState->setText(
             tr("No subscribing channel"),
@@ -206,6 +209,10 @@ void TypeChannels::addSubscriber(const ChannelSnapshot &channel, const Connector
         });
 
     QStringList state{channelStateLabel(channel.state)};
+    if (isStarted && channel.connectors.front().isRetrying)
+        state = {tr("Source failing")};
+    if (isStarted && m_context.feed.status().state == broker::State::Offline)
+        state << tr("the broker is offline");
     const bool isKnown = m_context.feed.status().state != broker::State::Stopped;
     if (!isDurable)
         state << tr("not durable, so it misses documents while it is stopped");
@@ -224,8 +231,7 @@ void TypeChannels::addSubscriber(const ChannelSnapshot &channel, const Connector
 void TypeChannels::addIfMistaken(const ChannelSnapshot &channel,
                                  const broker::DestinationName &subscribed)
 {
-    const QStringList meant{m_type.name, authoring::topicOfDocuments(m_type.name).name};
-    if (!meant.contains(subscribed.name, Qt::CaseInsensitive))
+    if (authoring::documentTypeMeantBy(subscribed, m_allTypes) != m_type.name)
         return;
     const QString state = subscribed.kind == broker::DestinationKind::Topic
         ? tr("Gets nothing: its source reads the topic %1")
@@ -239,9 +245,8 @@ void TypeChannels::newPublisher()
 {
     const auto [dialog, channel] = Prerequisites::beginChannel(
         m_context.workspace, tr("New publishing channel"),
-        tr("The channel publishes each message that it is sent as a document of the type %1. You "
-           "can "
-           "give it another source afterward.")
+        tr("The channel publishes each message that it receives as a document of the type %1. You "
+           "can choose its source afterward.")
             .arg(m_type.name),
         tr("Publish %1").arg(m_type.name), this);
     const auto make = [type = m_type] {
@@ -264,13 +269,23 @@ void TypeChannels::newSubscriber()
         tr("Receive %1").arg(m_type.name), this);
     QString &clientId = dialog->keep(authoring::newClientId(m_type.name));
     dialog->require(dialog->addText(tr("Client ID"), clientId));
-    Prerequisites::addFolder(
-        dialog, tr("Folder"), *channel,
-        folderFor(channel->name, QDir(m_context.workspace.folder).filePath(u"out"_s)));
+    Prerequisites::addFolder(dialog, tr("Write to folder"), *channel,
+                             folderFor(channel->name,
+                                       QDir(m_context.workspace.folder).filePath(u"out"_s),
+                                       m_context.workspace.channels));
 
-    const auto make = [type = m_type, &clientId, values = channel] {
-        return channelForDocuments(
-            authoring::subscribingChannel(type, clientId.trimmed(), values->folder), type.format);
+    const auto make = [type = m_type, &clientId, values = channel,
+                       &feed = m_context.feed]() -> Result<PropertyTree> {
+        // It would take over, or replace, the subscription of another subscriber.
+        const QString id = clientId.trimmed();
+        if (std::ranges::count(feed.status().subscriptions, id,
+                               &broker::SubscriptionStatus::clientId)
+            > 0)
+            return Error{
+                ErrorCode::Invalid,
+                tr("Another subscriber has the client ID %1. Enter a different one.").arg(id)};
+        return channelForDocuments(authoring::subscribingChannel(type, id, values->folder),
+                                   type.format);
     };
     Prerequisites::finishChannel(
         dialog, m_context.workspace, *channel, make,

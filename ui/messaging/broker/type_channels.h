@@ -18,8 +18,9 @@ class TypeChannels : public QWidget
 public:
     TypeChannels(const BrokerContext &context, QWidget *parent);
 
-    /// Shows `type`, as of the latest state of the feed and the channels.
-    void setType(const publisher::DocumentType &type);
+    /// Shows `type`, which is one of `allTypes`, as of the latest state of the feed and the
+    /// channels.
+    void setType(const publisher::DocumentType &type, const QStringList &allTypes);
 
 Q_SIGNALS:
     void navigationRequested(const millrace::ui::NavigationTarget &location);
@@ -51,6 +52,7 @@ private:
 
     const BrokerContext m_context;
     publisher::DocumentType m_type;
+    QStringList m_allTypes;
     QLabel *m_topic;
     Side m_publishers;
     Side m_subscribers;

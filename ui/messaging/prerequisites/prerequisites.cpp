@@ -24,7 +24,7 @@ namespace {
 CertificateDialog *importCertificateFor(FormDialog *form, ConfigurationService &service)
 {
     const QStringList paths = QFileDialog::getOpenFileNames(
-        form, Prerequisites::tr("Choose a certificate and any key file"), {},
+        form, Prerequisites::tr("Choose a certificate, and its key file if it has one"), {},
         Prerequisites::tr(
             "Certificates (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;All files (*)"));
     QByteArrayList files;
@@ -164,7 +164,7 @@ void Prerequisites::finishChannel(FormDialog *dialog, const MessagingWorkspace &
     const auto install = [&maker = workspace.maker, &channel, make] {
         Result<PropertyTree> document = make();
         if (!channel.folder.isEmpty() && QDir::isRelativePath(channel.folder))
-            document = Error{ErrorCode::Invalid, tr("Enter the whole path of the folder.")};
+            document = Error{ErrorCode::Invalid, tr("Enter the full path of the folder.")};
         if (!document)
             return readyFuture(Result<ChannelId>(document.error()));
         document->set("name", channel.name.trimmed().toUtf8());

@@ -424,6 +424,8 @@ void StartPage::askForName(int templateIndex)
         name = u"%1 %2"_s.arg(chosen.defaultName).arg(number);
     m_port = chosen.listens ? m_channels.findFreePort(examplePort) : readyFuture(0);
     m_values.folder = chosen.writesFiles ? outputFolder() : QString();
+    if (chosen.writesFiles && chosen.unfinishedConnector)
+        m_values.folder = folderFor(name, m_values.folder, m_channels);
     m_formText->clear();
     whenReady(this, m_port, [this, chosen, templateIndex](int port) {
         if (templateIndex != m_templateIndex)
@@ -471,7 +473,7 @@ void StartPage::create()
         return;
     }
     if (offeredTemplates()[size_t(m_templateIndex)].readsFiles)
-        m_values.folder = folderFor(m_values.name, QDir(m_folder).filePath(u"in"_s));
+        m_values.folder = folderFor(m_values.name, QDir(m_folder).filePath(u"in"_s), m_channels);
     whenReady(this, m_port, [this, index = m_templateIndex, values = m_values](int port) mutable {
         values.port = port;
         Q_EMIT channelRequested(index, values);

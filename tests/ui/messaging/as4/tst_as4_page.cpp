@@ -321,7 +321,7 @@ private Q_SLOTS:
         QCOMPARE(
             missing(),
             u"Still needed: a name, our party ID, our certificate, a listening channel, "
-            "the partner's ID, the partner's certificate, the partner's URL, the service, the action"_s);
+            "the partner's party ID, the partner's certificate, the partner's URL, the service, the action"_s);
         submit();
         for (const char *path :
              {"name", "own.certificates", "channel", "http.url", "message.action"})

@@ -202,7 +202,7 @@ private Q_SLOTS:
     {
         fill();
         open(u"dead"_s);
-        QCOMPARE(column("brokerDeadMessages", 1).front(), u"EXPIRED"_s);
+        QCOMPARE(column("brokerDeadMessages", 1).front(), u"Expired"_s);
         QCOMPARE(column("brokerDeadMessages", 2).front(), u"queue://orders"_s);
         auto *table = find<RowTable>("brokerDeadMessages");
         for (const int row : {2, 0})
@@ -346,7 +346,7 @@ private Q_SLOTS:
         run("newType");
         field<QLineEdit>("Name")->setText(u"Order"_s);
         field<QPlainTextEdit>("Schema")->setPlainText(u"<s/>"_s);
-        field<QPlainTextEdit>("Document to try")->setPlainText(u"<d/>"_s);
+        field<QPlainTextEdit>("Sample document")->setPlainText(u"<d/>"_s);
         m_publisher.refusal = Error{ErrorCode::Invalid, u"/d is not allowed"_s};
         find<QPushButton>("validateSample")->click();
         settle();
@@ -357,7 +357,7 @@ private Q_SLOTS:
         run("publishType");
         field<QPlainTextEdit>("Content")->setPlainText(u"<o/>"_s);
         submit();
-        QCOMPARE(bar()->text().trimmed(), u"Document 9 is in the outbound store."_s);
+        QCOMPARE(bar()->text().trimmed(), u"Document 9 waits in the outbound store."_s);
         QCOMPARE(m_publisher.calls,
                  (QStringList{u"validate <s/> <d/>"_s, u"save Order"_s, u"publish Order <o/>"_s}));
     }
@@ -385,7 +385,7 @@ private Q_SLOTS:
     {
         fill();
         open(u"audit"_s);
-        field<QComboBox>("Status")->setCurrentText(u"STATUS_TOO_MANY_TRIES"_s);
+        field<QComboBox>("Status")->setCurrentText(u"Too many tries"_s);
         settle();
         QVERIFY(m_publisher.queried.status == publisher::AuditStatus::TooManyTries);
         select("brokerAudit", 1);
