@@ -12987,7 +12987,7 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     </message>
     <message>
         <source>In this workspace</source>
-        <translation>In diesem Arbeitsbereich</translation>
+        <translation>Im Arbeitsbereich</translation>
     </message>
 </context>
 <context>

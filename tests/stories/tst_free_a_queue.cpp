@@ -247,7 +247,7 @@ private Q_SLOTS:
         block(3);
         QVERIFY(openFromQueues());
         QVERIFY(m_person->chooseFromMenu("moreActions", {u"Take out of queue…"_s}));
-        QVERIFY(text("jobOvertaking").endsWith(u"overtake: 2."));
+        QVERIFY(text("jobOvertaking").endsWith(u"sent first: 2."));
         QVERIFY(m_person->click("jobStart"));
         QTRY_VERIFY_WITH_TIMEOUT(isQueueEmpty(), pollTimeoutMs);
         QCOMPARE(accepted(), admissions(2, 3));

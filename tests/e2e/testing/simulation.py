@@ -220,7 +220,7 @@ def a_query_after_a_skipped_insertion_is_not_checked(box):
 
     sql(box, "delete from patients where mrn = 'b'")
     said = history(box, channel, *calls)
-    assert "PARTLY CHECKED" in said and "a write that was skipped" in said, said
+    assert "PARTLY CHECKED" in said and "write that the check skips" in said, said
     assert "not checked: This query" in preview(box, channel, *calls)[1]
     expect(sql(box, "select * from patients"), [("a",)])
 

@@ -435,7 +435,7 @@ void tst_MessageActions::plansAgainAfterADeployment()
     QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("repairPreview")->text().contains(u"new content"_s),
                              pollTimeoutMs);
     QVERIFY(waitForIdle());
-    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this is a new plan."_s));
+    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this form has been updated."_s));
     ui::test::keepScreen(*m_browser, u"messages-new-plan"_s);
     choose("jobStart");
     QCOMPARE(barText().trimmed(), u"1 message reprocessed and delivered."_s);
@@ -460,7 +460,7 @@ void tst_MessageActions::comesBackIfItsPlanIsRefused()
              MessageOutcome::Failed);
 
     QVERIFY(m_browser->messageActions()->form());
-    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this is a new plan."_s));
+    QVERIFY(find<QLabel>("jobWarning")->text().endsWith(u"this form has been updated."_s));
     ui::test::keepScreen(*m_browser, u"messages-refused-plan"_s);
     choose("jobStart");
     QCOMPARE(barText().trimmed(), u"1 message reprocessed and delivered."_s);
@@ -690,7 +690,7 @@ void tst_MessageActions::asksForTheWayOfAnOldJob()
     const ReprocessJob old{.id = 7, .recipients = ReprocessRequest::Recipients::Undelivered};
     Q_EMIT m_browser->messageActions()->panel()->resumeRequested(old);
     QVERIFY(waitForIdle());
-    QVERIFY(barText().startsWith(u"How should this job"_s));
+    QVERIFY(barText().startsWith(u"This job was started by an earlier version"_s));
 
     clickLink(u"Process again"_s);
     QVERIFY(waitForIdle());

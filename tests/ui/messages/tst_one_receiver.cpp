@@ -213,7 +213,7 @@ private Q_SLOTS:
                  qPrintable(cell(Column::Note)));
 
         QVERIFY(open(m_hub, u"connector:1 id:1"_s) && trigger("reprocess"));
-        QVERIFY2(plan().contains(u"was not reached either, and stays open (1)."),
+        QVERIFY2(plan().contains(u"did not get the message either, and stays unresolved (1)."),
                  qPrintable(plan()));
         keepScreen(*browser()->window(), u"receiver-unreached"_s);
         QVERIFY(start());

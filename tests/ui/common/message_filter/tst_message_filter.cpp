@@ -283,7 +283,7 @@ void tst_MessageFilter::reportsErrors_data()
     };
     row("status:X", "“X” is not a status: R received");
     row("status:", "expects letters or names");
-    row("status=E", "status takes a colon");
+    row("status=E", "status must be followed by a colon");
     row("id:abc", "id: expects a number or a range");
     row("id:..", "id: expects a number");
     row("id:0", "id: expects a number");
@@ -303,7 +303,7 @@ void tst_MessageFilter::reportsErrors_data()
     row("raw:", "raw: expects search text");
     row("raw~(", "“(” is not a valid regular expression");
     row("mrn~[", "“[” is not a valid regular expression");
-    row("text>5", "text takes a colon, or ~");
+    row("text>5", "text must be followed by a colon, or by ~");
     row("weight=heavy", "weight expects a number, not “heavy”");
     row("weight~5", "weight is not a text column");
     row("urgent=7", "urgent expects true or false");

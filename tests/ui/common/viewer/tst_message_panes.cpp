@@ -222,7 +222,7 @@ void tst_MessagePanes::explainsMissingStages()
     for (ConnectorMessage &connector : bare.connectorMessages)
         connector.connectorName = u"Former name"_s;
     m_panes->setMessage(bare);
-    QVERIFY(m_panes->pane(4)->notice().contains(u"another storage mode"_s));
+    QVERIFY(m_panes->pane(4)->notice().contains(u"a different storage mode"_s));
     QVERIFY(
         std::ranges::any_of(m_panes->pane(4)->findChildren<QLabel *>(), [](const QLabel *label) {
             return label->text().endsWith(u"Former name"_s);
