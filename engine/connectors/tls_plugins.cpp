@@ -355,8 +355,8 @@ std::vector<PropertySpec> tlsManagerSpecs()
          .help = SpecText::tr("Accepts only certificates whose subject equals a name, or has all "
                               "of its attributes."),
          .choices = {{"NONE", SpecText::tr("None")},
-                     {"PARTIAL", SpecText::tr("Partial")},
-                     {"EXACT", SpecText::tr("Exact")}},
+                     {"PARTIAL", SpecText::tr("Partial match")},
+                     {"EXACT", SpecText::tr("Exact match")}},
          .shownWhenKey = "isTlsManagerEnabled",
          .shownWhenValues = {"true"},
          .rank = PropertyRank::Rare},

@@ -207,7 +207,7 @@ private Q_SLOTS:
         require(engine().folder().link(folder.path()));
         require(engine().deployment().apply(ChannelAction::Deploy, id));
         m_user->window()->navigateTo({PageId::Files});
-        QVERIFY(m_user->click("tool.files.trust") && m_user->clickLink(u"Trust"_s)
+        QVERIFY(m_user->click("tool.files.trust") && m_user->clickLink(u"Trust the folder"_s)
                 && waitForIdle());
 
         // Another script changes while the editor has unsaved edits. The preview needs no consent.

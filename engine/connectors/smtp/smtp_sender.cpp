@@ -91,8 +91,8 @@ std::vector<PropertySpec> mailServerSpecs()
          .kind = PropertyKind::Choice,
          .defaultValue = "NONE",
          .label = SpecText::tr("Authentication type"),
-         .help = SpecText::tr("With Default, Use authentication decides, as in OIE. The other "
-                              "choices always log in, as in BridgeLink."),
+         .help = SpecText::tr("How to log in. Default logs in only if “Use authentication” is on, "
+                              "and the other choices always log in."),
          .choices = {{"NONE", SpecText::tr("Default")},
                      {"BASIC", SpecText::tr("Password")},
                      {"OAUTH", SpecText::tr("OAuth 2.0")}},

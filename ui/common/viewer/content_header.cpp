@@ -38,8 +38,9 @@ ContentHeader::ContentHeader(QWidget *parent)
     addButton(m_menu);
     m_menu->setFixedSize(scaled(22, this), scaled(22, this));
     connect(m_menu->menu(), &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
-    for (const QString &name : {tr("Text"), tr("Tree"), tr("Hex"),
-                                tr("Table: observations, HTTP headers, FHIR check or DICOM")})
+    for (const QString &name :
+         {tr("Text"), tr("Tree"), tr("Hex"),
+          tr("Show as a table: observations, HTTP headers, FHIR problems or DICOM tags")})
         m_views->addAction(name)->setCheckable(true);
 }
 

@@ -53,7 +53,7 @@ QString valuesText(const LineValues &line, const PreviewMask &mask, QStringView 
     for (const QString &value : line.values)
         values << mask.value(value);
     if (line.count > line.values.size())
-        values << ScriptMarks::tr("… %1 times").arg(grouped(line.count));
+        values << ScriptMarks::tr("… ran %1 times").arg(grouped(line.count));
     const QString text = values.join(separator);
     constexpr qsizetype longestName = 16; // A longer one would leave no room for the value.
     const bool isKey = line.name.size() > 1 && (line.name[0] == u'\'' || line.name[0] == u'"');

@@ -321,7 +321,7 @@ void FilesPage::changeTrust()
     m_bar->ask(tr("Trust everyone who can change this folder?"),
                tr("Channels and code in its files then count as your own edits: previews and tests "
                   "run them without asking. Running channels still change only when you deploy."),
-               {{tr("Trust"), [set] { set(FolderTrust::Trusted); }}});
+               {{tr("Trust the folder"), [set] { set(FolderTrust::Trusted); }}});
 }
 
 void FilesPage::takeFiles()

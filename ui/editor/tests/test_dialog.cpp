@@ -140,10 +140,10 @@ QWidget *TestDialog::makeMapsAndClock()
     form->setContentsMargins(0, 0, 0, scaled(4, this));
     form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     m_clock->setObjectName(u"testClock"_s);
-    m_clock->setPlaceholderText(tr("The real time, or one such as 2026-01-02T03:04:05"));
-    form->addRow(tr("Clock"), m_clock);
+    m_clock->setPlaceholderText(tr("None, or a time such as 2026-01-02T03:04:05"));
+    form->addRow(tr("Fixed time"), m_clock);
     m_timeZone->setObjectName(u"testTimeZone"_s);
-    m_timeZone->setPlaceholderText(tr("The machine's, or one such as Europe/Berlin"));
+    m_timeZone->setPlaceholderText(tr("That of this computer, or one such as Europe/Berlin"));
     form->addRow(tr("Time zone"), m_timeZone);
     for (ContentEdit *map : {m_sourceMap, m_globalMap, m_globalChannelMap}) {
         form->addRow(map->accessibleName(), map);

@@ -109,7 +109,8 @@ void CopyQuestions::showRecords(const ReprocessPlan &plan)
     if (!plan.addedRecords)
         return;
 
-    QStringList sentences{tr("The edit adds records, but a copy is never split.")};
+    QStringList sentences{
+        tr("The edit adds rows or messages, but a copy is never split like a batch.")};
     if (plan.addedRecords->messages > 0) {
         sentences += tr("Messages that it would be split into as a new batch: %1.")
                          .arg(grouped(plan.addedRecords->messages));
@@ -148,7 +149,7 @@ QString CopyQuestions::missingStep() const
             .arg(m_waiting->channelName, QString::number(m_waiting->messageId));
     }
     if (m_records.isOpen())
-        return tr("Choose how the added records are sent.");
+        return tr("Your edit has added rows or messages. Choose how they are sent.");
     if (m_skipped.isOpen() && !sendsBatch())
         return tr("Choose what happens with the skipped destination.");
     return {};

@@ -341,7 +341,7 @@ LogPanel::LogPanel(MonitorService &monitorService, const ChannelList &channels, 
     m_levels->setObjectName(u"logLevels"_s);
     const LogLevel levels[] = {LogLevel::Error, LogLevel::Warning, LogLevel::Info, LogLevel::Debug};
     m_levels->addSegment(tr("Error"), u"error"_s, tr("Failures that need attention"));
-    m_levels->addSegment(tr("Warn"), u"warning"_s, tr("Problems that were handled"));
+    m_levels->addSegment(tr("Warn"), u"warning"_s, tr("Problems after which the engine continued"));
     m_levels->addSegment(tr("Info"), u"info"_s, tr("Start and stop events"));
     m_levels->addSegment(tr("Debug"), {}, tr("Per-message details, logged only while this is on"));
     for (int at : {0, 1, 2})
