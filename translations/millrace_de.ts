@@ -3674,16 +3674,8 @@
         <translation>Niedrigste SMB-Version</translation>
     </message>
     <message>
-        <source>The oldest protocol version to accept.</source>
-        <translation>Die älteste akzeptierte Protokollversion.</translation>
-    </message>
-    <message>
         <source>SMB maximum version</source>
         <translation>Höchste SMB-Version</translation>
-    </message>
-    <message>
-        <source>The newest protocol version to offer.</source>
-        <translation>Die neueste angebotene Protokollversion.</translation>
     </message>
     <message>
         <source>FTP</source>
@@ -4594,10 +4586,6 @@
         <translation>Empfänger</translation>
     </message>
     <message>
-        <source>The client to deliver the document to. If empty, the document is published to all subscribers.</source>
-        <translation>Der Client, dem das Dokument zugestellt wird. Ohne Angabe wird es für alle Abonnenten veröffentlicht.</translation>
-    </message>
-    <message>
         <source>The content of the document.</source>
         <translation>Der Inhalt des Dokuments.</translation>
     </message>
@@ -4682,10 +4670,6 @@
         <translation>Das Attribut „type“ der gleichnamigen Eigenschaft der Nachricht oder eines Nutzdatenteils.</translation>
     </message>
     <message>
-        <source>With Default, Use authentication decides, as in OIE. The other choices always log in, as in BridgeLink.</source>
-        <translation>Bei „Standard“ entscheidet wie in OIE „Anmelden“. Die anderen Optionen melden sich wie in BridgeLink immer an.</translation>
-    </message>
-    <message>
         <source>OAuth 2.0</source>
         <translation>OAuth 2.0</translation>
     </message>
@@ -4768,14 +4752,6 @@
     <message>
         <source>Accepts only certificates whose subject equals a name, or has all of its attributes.</source>
         <translation>Akzeptiert nur Zertifikate, deren Inhaber einem Namen gleicht oder alle seine Attribute hat.</translation>
-    </message>
-    <message>
-        <source>Partial</source>
-        <translation>Teilweise</translation>
-    </message>
-    <message>
-        <source>Exact</source>
-        <translation>Genau</translation>
     </message>
     <message>
         <source>Required subject</source>
@@ -5240,6 +5216,30 @@
     <message>
         <source>used by a script</source>
         <translation>von einem Skript verwendet</translation>
+    </message>
+    <message>
+        <source>The oldest SMB version to accept.</source>
+        <translation>Die älteste akzeptierte SMB-Version.</translation>
+    </message>
+    <message>
+        <source>The newest SMB version to offer.</source>
+        <translation>Die neueste angebotene SMB-Version.</translation>
+    </message>
+    <message>
+        <source>If empty, all subscribers get the document. Otherwise none does, and it waits in the queue client.&lt;recipient&gt; until a client reads that.</source>
+        <translation>Wenn leer, erhalten alle Abonnenten das Dokument. Sonst erhält es keiner, und es wartet in der Warteschlange client.&lt;recipient&gt;, bis ein Client diese liest.</translation>
+    </message>
+    <message>
+        <source>How to log in. Default logs in only if “Use authentication” is on, and the other choices always log in.</source>
+        <translation>Die Art der Anmeldung. Standard meldet sich nur an, wenn „Anmelden“ eingeschaltet ist, die anderen immer.</translation>
+    </message>
+    <message>
+        <source>Partial match</source>
+        <translation>Teilweise gleich</translation>
+    </message>
+    <message>
+        <source>Exact match</source>
+        <translation>Genau gleich</translation>
     </message>
 </context>
 <context>
@@ -7297,16 +7297,16 @@
         <translation>Neuer sendender Kanal</translation>
     </message>
     <message>
-        <source>The channel sends each file in the folder to the partner of %1, and deletes it from the folder. That includes the files that are already there.</source>
-        <translation>Der Kanal sendet jede Datei im Ordner an den Partner von %1 und löscht sie aus dem Ordner. Das gilt auch für Dateien, die schon dort liegen.</translation>
-    </message>
-    <message>
         <source>Send %1</source>
         <translation>%1 senden</translation>
     </message>
     <message>
         <source>Send from folder</source>
         <translation>Aus Ordner senden</translation>
+    </message>
+    <message>
+        <source>The channel sends each file in the folder with the profile %1, and then deletes the file. That includes the files that are already there.</source>
+        <translation>Der Kanal sendet jede Datei im Ordner mit dem Profil %1 und löscht sie dann. Das gilt auch für die Dateien, die schon dort liegen.</translation>
     </message>
 </context>
 <context>
@@ -7495,20 +7495,24 @@
         <translation>Spool-Kontingent</translation>
     </message>
     <message>
-        <source>Purge interval</source>
-        <translation>Bereinigungsintervall</translation>
-    </message>
-    <message>
-        <source>Keep records and receipts</source>
-        <translation>Einträge und Quittungen aufbewahren</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
     <message>
         <source>The AS4 settings were saved.</source>
         <translation>Die AS4-Einstellungen wurden gespeichert.</translation>
+    </message>
+    <message>
+        <source>The spool is the folder that holds payloads and fragments.</source>
+        <translation>Der Spool ist der Ordner mit den Nutzdaten und Fragmenten.</translation>
+    </message>
+    <message>
+        <source>Delete unused files every</source>
+        <translation>Unbenutzte Dateien löschen alle</translation>
+    </message>
+    <message>
+        <source>Keep transfers and receipts for</source>
+        <translation>Übertragungen und Quittungen behalten</translation>
     </message>
 </context>
 <context>
@@ -7520,14 +7524,6 @@
     <message>
         <source>Inbound</source>
         <translation>Eingehend</translation>
-    </message>
-    <message>
-        <source>Push</source>
-        <translation>Push</translation>
-    </message>
-    <message>
-        <source>Pull</source>
-        <translation>Pull</translation>
     </message>
     <message>
         <source>Submitted</source>
@@ -7594,10 +7590,6 @@
         <translation>Fehlt</translation>
     </message>
     <message>
-        <source>Ready</source>
-        <translation>Bereit</translation>
-    </message>
-    <message>
         <source>In transit</source>
         <translation>Unterwegs</translation>
     </message>
@@ -7658,10 +7650,6 @@
         <translation>mit Quittung</translation>
     </message>
     <message>
-        <source>The partner has no profile for this exchange. Compare the partner&apos;s URL, the direction and the message partition channel with the partner&apos;s settings.</source>
-        <translation>Der Partner hat kein Profil für diesen Austausch. URL des Partners, Richtung und Message Partition Channel mit den Einstellungen des Partners vergleichen.</translation>
-    </message>
-    <message>
         <source>The partner has no profile for this message. Compare the party IDs, roles, service, action and direction with the partner&apos;s settings. Both sides must also agree on push or pull.</source>
         <translation>Der Partner hat kein Profil für diese Nachricht. Partei-IDs, Rollen, Dienst, Aktion und Richtung mit den Einstellungen des Partners vergleichen. Auch bei Push oder Pull müssen beide Seiten übereinstimmen.</translation>
     </message>
@@ -7678,28 +7666,72 @@
         <translation>Der Partner hat für ein anderes Zertifikat verschlüsselt. Unseres aus dem Profil exportieren und vom Partner importieren lassen.</translation>
     </message>
     <message>
-        <source>The partner cannot decrypt the message. Check the certificate under Partner.</source>
-        <translation>Der Partner kann die Nachricht nicht entschlüsseln. Das Zertifikat unter „Partner“ prüfen.</translation>
-    </message>
-    <message>
-        <source>Both sides need the same security in their conformance policies.</source>
-        <translation>Beide Seiten brauchen in ihren Konformitätsrichtlinien dieselbe Sicherheit.</translation>
-    </message>
-    <message>
         <source>Check the scheme, port and path of the partner&apos;s URL, and that the partner&apos;s listener is running.</source>
         <translation>Schema, Port und Pfad in der URL des Partners prüfen, und ob sein Listener läuft.</translation>
     </message>
     <message>
-        <source>If no receipt arrives, check our listening channel and the certificate under Partner. The partner needs that channel&apos;s URL and the same reply pattern.</source>
-        <translation>Kommt keine Quittung an, unseren empfangenden Kanal und das Zertifikat unter „Partner“ prüfen. Der Partner braucht die URL dieses Kanals und dasselbe Antwortmuster.</translation>
-    </message>
-    <message>
-        <source>The message is delivered while the profile&apos;s listening channel is started.</source>
-        <translation>Die Nachricht wird zugestellt, wenn der empfangende Kanal des Profils gestartet ist.</translation>
-    </message>
-    <message>
         <source>Signed, split and join</source>
         <translation>Signiert, mit Aufteilung</translation>
+    </message>
+    <message>
+        <source>The message has arrived, but its receipt has not reached the partner. Check the partner&apos;s URL, and then click Retry now, the round arrow above.</source>
+        <translation>Die Nachricht ist angekommen, aber ihre Quittung hat den Partner nicht erreicht. Die URL des Partners prüfen und dann oben auf den runden Pfeil „Jetzt wiederholen“ klicken.</translation>
+    </message>
+    <message>
+        <source>The message has arrived, but its receipt has not reached the partner. Check the partner&apos;s URL and our certificate. The receipt is sent again when the partner repeats the message.</source>
+        <translation>Die Nachricht ist angekommen, aber ihre Quittung hat den Partner nicht erreicht. Die URL des Partners und unser Zertifikat prüfen. Die Quittung wird erneut gesendet, wenn der Partner die Nachricht wiederholt.</translation>
+    </message>
+    <message>
+        <source>Correct the profile, in which we are the receiver, or have the partner correct its own. The partner must then send the message again.</source>
+        <translation>Das Profil korrigieren, in dem wir der Empfänger sind, oder den Partner seines korrigieren lassen. Der Partner muss die Nachricht dann erneut senden.</translation>
+    </message>
+    <message>
+        <source>The partner has no profile for this pull. Compare the partner&apos;s URL, the direction and the partition channel (under More) with the partner&apos;s settings.</source>
+        <translation>Der Partner hat kein Profil für diesen Pull. Die URL des Partners, die Richtung und den Partition Channel (unter Mehr) mit den Einstellungen des Partners vergleichen.</translation>
+    </message>
+    <message>
+        <source>A pull request failed at this time, and we keep trying. Check the partner&apos;s URL in the profile, and that the partner&apos;s listener is running.</source>
+        <translation>Eine Pull-Anfrage ist zu dieser Zeit fehlgeschlagen und wird weiter versucht. Die URL des Partners im Profil prüfen, und ob sein Listener läuft.</translation>
+    </message>
+    <message>
+        <source>The partner cannot decrypt the message. Check that the certificate under Partner is the partner&apos;s current one.</source>
+        <translation>Der Partner kann die Nachricht nicht entschlüsseln. Prüfen, ob das Zertifikat unter Partner sein aktuelles ist.</translation>
+    </message>
+    <message>
+        <source>One side signs or encrypts, and the other does not. Both need a policy with the same settings under Security.</source>
+        <translation>Eine Seite signiert oder verschlüsselt, die andere nicht. Beide brauchen eine Richtlinie mit denselben Einstellungen unter Sicherheit.</translation>
+    </message>
+    <message>
+        <source>If no receipt arrives, check our listening channel and the certificate under Partner. The partner needs that channel&apos;s URL, and a policy with the same settings under Receipts.</source>
+        <translation>Wenn keine Quittung ankommt, unseren empfangenden Kanal und das Zertifikat unter Partner prüfen. Der Partner braucht die URL dieses Kanals und eine Richtlinie mit denselben Einstellungen unter Quittungen.</translation>
+    </message>
+    <message>
+        <source>The message waits until the profile&apos;s listening channel is started and can store it.</source>
+        <translation>Die Nachricht wartet, bis der empfangende Kanal des Profils gestartet ist und sie speichern kann.</translation>
+    </message>
+    <message>
+        <source>We send, by push</source>
+        <translation>Wir senden per Push</translation>
+    </message>
+    <message>
+        <source>We send, the partner pulls</source>
+        <translation>Wir senden, der Partner holt ab</translation>
+    </message>
+    <message>
+        <source>We receive, by push</source>
+        <translation>Wir empfangen per Push</translation>
+    </message>
+    <message>
+        <source>We receive, by pull</source>
+        <translation>Wir empfangen per Pull</translation>
+    </message>
+    <message>
+        <source>Not sent</source>
+        <translation>Nicht gesendet</translation>
+    </message>
+    <message>
+        <source>Next attempt to send the receipt at %1</source>
+        <translation>Nächster Versuch, die Quittung zu senden: %1</translation>
     </message>
 </context>
 <context>
@@ -8221,14 +8253,6 @@
         <translation>Erneut eingereichte Dokumente: %1</translation>
     </message>
     <message>
-        <source>Resubmit all parked documents?</source>
-        <translation>Alle fehlgeschlagenen Dokumente erneut einreichen?</translation>
-    </message>
-    <message>
-        <source>Resubmit all parked documents of the type %1?</source>
-        <translation>Alle fehlgeschlagenen Dokumente des Typs %1 erneut einreichen?</translation>
-    </message>
-    <message>
         <source>They are sent in their original order, after those that are waiting.</source>
         <translation>Sie werden in der ursprünglichen Reihenfolge gesendet, nach den wartenden.</translation>
     </message>
@@ -8247,6 +8271,38 @@
     <message>
         <source>This entry has no copy of the document.</source>
         <translation>Dieser Eintrag hat keine Kopie des Dokuments.</translation>
+    </message>
+    <message>
+        <source>Validation error</source>
+        <translation>Validierungsfehler</translation>
+    </message>
+    <message>
+        <source>Discarded, volatile</source>
+        <translation>Verworfen, flüchtig</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Too many tries</source>
+        <translation>Zu viele Versuche</translation>
+    </message>
+    <message>
+        <source>Resubmitted</source>
+        <translation>Erneut eingereicht</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Resubmit all documents with the status Too many tries?</source>
+        <translation>Alle Dokumente mit dem Status „Zu viele Versuche“ erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>Resubmit all documents of the type %1 with the status Too many tries?</source>
+        <translation>Alle Dokumente des Typs %1 mit dem Status „Zu viele Versuche“ erneut einreichen?</translation>
     </message>
 </context>
 <context>
@@ -8285,14 +8341,6 @@
 </context>
 <context>
     <name>millrace::ui::BrokerDialogs</name>
-    <message>
-        <source>Document to try</source>
-        <translation>Testdokument</translation>
-    </message>
-    <message>
-        <source>It is neither saved nor published.</source>
-        <translation>Es wird weder gespeichert noch veröffentlicht.</translation>
-    </message>
     <message>
         <source>Validate</source>
         <translation>Prüfen</translation>
@@ -8360,10 +8408,6 @@
     <message>
         <source>Remove the oldest message</source>
         <translation>Älteste Nachricht entfernen</translation>
-    </message>
-    <message>
-        <source>Remove the lowest priority</source>
-        <translation>Niedrigste Priorität entfernen</translation>
     </message>
     <message>
         <source>Maximum producers</source>
@@ -8470,14 +8514,6 @@
         <translation>Vertrauenswürdiges Zertifikat</translation>
     </message>
     <message>
-        <source>Capacity of the store (documents)</source>
-        <translation>Kapazität des Speichers (Dokumente)</translation>
-    </message>
-    <message>
-        <source>Batch size</source>
-        <translation>Batchgröße</translation>
-    </message>
-    <message>
         <source>Publish a document</source>
         <translation>Dokument veröffentlichen</translation>
     </message>
@@ -8502,10 +8538,6 @@
         <translation>Der Broker hat Dokument %1 angenommen.</translation>
     </message>
     <message>
-        <source>Document %1 is in the outbound store.</source>
-        <translation>Dokument %1 liegt im Ausgangsspeicher.</translation>
-    </message>
-    <message>
         <source>Load from file…</source>
         <translation>Aus Datei laden…</translation>
     </message>
@@ -8516,14 +8548,6 @@
     <message>
         <source>The broker has discarded document %1.</source>
         <translation>Der Broker hat Dokument %1 verworfen.</translation>
-    </message>
-    <message>
-        <source>The topic %1 has no subscriber.</source>
-        <translation>Das Topic %1 hat keinen Abonnenten.</translation>
-    </message>
-    <message>
-        <source>0 allows none. Leave the field empty for no limit.</source>
-        <translation>0 erlaubt keine. Ein leeres Feld bedeutet keine Grenze.</translation>
     </message>
     <message>
         <source>New queue or topic</source>
@@ -8562,16 +8586,68 @@
         <translation>Solange der Broker nicht erreichbar ist, werden Dokumente verworfen.</translation>
     </message>
     <message>
-        <source>Each document needs a type.</source>
-        <translation>Jedes Dokument braucht einen Typ.</translation>
-    </message>
-    <message>
         <source>New document type…</source>
         <translation>Neuer Dokumenttyp…</translation>
     </message>
     <message>
         <source>No subscriber gets this document. It waits in the queue %1 until a client reads that queue.</source>
         <translation>Kein Abonnent erhält dieses Dokument. Es wartet in der Warteschlange %1, bis ein Client sie liest.</translation>
+    </message>
+    <message>
+        <source>The topic %1 has no subscriber, or none whose selector matches.</source>
+        <translation>Das Topic %1 hat keinen Abonnenten, oder keinen mit passendem Selektor.</translation>
+    </message>
+    <message>
+        <source>Document %1 waits in the queue %2, which nobody reads.</source>
+        <translation>Dokument %1 wartet in der Warteschlange %2, die niemand liest.</translation>
+    </message>
+    <message>
+        <source>To reach the subscribers, leave Recipient empty.</source>
+        <translation>Um die Abonnenten zu erreichen, den Empfänger leer lassen.</translation>
+    </message>
+    <message>
+        <source>Sample document</source>
+        <translation>Beispieldokument</translation>
+    </message>
+    <message>
+        <source>Optional, to try the schema. It is neither saved nor published.</source>
+        <translation>Optional, um das Schema auszuprobieren. Es wird weder gespeichert noch veröffentlicht.</translation>
+    </message>
+    <message>
+        <source>With 0, nothing is allowed. Leave the field empty for no limit.</source>
+        <translation>Mit 0 ist nichts erlaubt. Für kein Limit das Feld leer lassen.</translation>
+    </message>
+    <message>
+        <source>Remove the message with the lowest priority</source>
+        <translation>Die Nachricht mit der niedrigsten Priorität entfernen</translation>
+    </message>
+    <message>
+        <source>Maximum waiting documents</source>
+        <translation>Höchstzahl wartender Dokumente</translation>
+    </message>
+    <message>
+        <source>Documents per batch</source>
+        <translation>Dokumente pro Batch</translation>
+    </message>
+    <message>
+        <source>To publish a document, first create its type.</source>
+        <translation>Um ein Dokument zu veröffentlichen, zuerst seinen Typ anlegen.</translation>
+    </message>
+    <message>
+        <source>Document %1 waits in the outbound store.</source>
+        <translation>Dokument %1 wartet im Ausgangsspeicher.</translation>
+    </message>
+    <message>
+        <source>It is sent once the broker is online.</source>
+        <translation>Es wird gesendet, sobald der Broker online ist.</translation>
+    </message>
+    <message>
+        <source>Check the connection %1 under Outbound store.</source>
+        <translation>Die Verbindung %1 unter Ausgangsspeicher prüfen.</translation>
+    </message>
+    <message>
+        <source>%1 The last error was: %2</source>
+        <translation>%1 Der letzte Fehler war: %2</translation>
     </message>
 </context>
 <context>
@@ -8619,6 +8695,10 @@
     <message>
         <source>The embedded broker has no such queue yet. It creates it on first use.</source>
         <translation>Der eingebettete Broker hat diese Warteschlange noch nicht. Er legt sie bei der ersten Verwendung an.</translation>
+    </message>
+    <message>
+        <source>Deploying this replaces the subscription to %1. The messages that wait in it (%2) go to Broker › Dead messages.</source>
+        <translation>Die Bereitstellung ersetzt das Abonnement von %1. Die darin wartenden Nachrichten (%2) kommen nach Broker › Unzustellbare Nachrichten.</translation>
     </message>
 </context>
 <context>
@@ -8671,10 +8751,6 @@
         <translation>Lokale Adresse</translation>
     </message>
     <message>
-        <source>Any address other than loopback requires a certificate and users.</source>
-        <translation>Jede Adresse außer Loopback erfordert ein Zertifikat und Benutzer.</translation>
-    </message>
-    <message>
         <source>Port</source>
         <translation>Port</translation>
     </message>
@@ -8723,10 +8799,6 @@
         <translation>Unzustellbare Nachrichten</translation>
     </message>
     <message>
-        <source>Discard their bodies</source>
-        <translation>Ihren Inhalt verwerfen</translation>
-    </message>
-    <message>
         <source>Write them to the log</source>
         <translation>Ins Log schreiben</translation>
     </message>
@@ -8737,6 +8809,14 @@
     <message>
         <source>The broker settings were saved.</source>
         <translation>Die Broker-Einstellungen wurden gespeichert.</translation>
+    </message>
+    <message>
+        <source>For clients on other machines, enter 0.0.0.0. That requires a certificate and a user.</source>
+        <translation>Für Clients auf anderen Rechnern 0.0.0.0 eingeben. Das erfordert ein Zertifikat und einen Benutzer.</translation>
+    </message>
+    <message>
+        <source>Discard their content</source>
+        <translation>Ihren Inhalt verwerfen</translation>
     </message>
 </context>
 <context>
@@ -8775,10 +8855,6 @@
     <message>
         <source>Name</source>
         <translation>Name</translation>
-    </message>
-    <message>
-        <source>Add user…</source>
-        <translation>Benutzer hinzufügen…</translation>
     </message>
     <message>
         <source>Change password…</source>
@@ -8831,6 +8907,10 @@
     <message>
         <source>The user was not removed.</source>
         <translation>Der Benutzer wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>New user…</source>
+        <translation>Neuer Benutzer…</translation>
     </message>
 </context>
 <context>
@@ -9951,10 +10031,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>Credit</source>
-        <translation>Kredit</translation>
-    </message>
-    <message>
         <source>Unacknowledged</source>
         <translation>Unquittiert</translation>
     </message>
@@ -9991,16 +10067,8 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Zurückrollen</translation>
     </message>
     <message>
-        <source>This program</source>
-        <translation>Dieses Programm</translation>
-    </message>
-    <message>
         <source>Active</source>
         <translation>Aktiv</translation>
-    </message>
-    <message>
-        <source>Standby</source>
-        <translation>Ersatz</translation>
     </message>
     <message>
         <source>Close connection %1?</source>
@@ -10037,6 +10105,18 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Channels and other programs appear here while they are connected to the broker.</source>
         <translation>Kanäle und andere Programme erscheinen hier, solange sie mit dem Broker verbunden sind.</translation>
+    </message>
+    <message>
+        <source>Can receive</source>
+        <translation>Aufnahme</translation>
+    </message>
+    <message>
+        <source>This workspace</source>
+        <translation>Dieser Arbeitsbereich</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Reserve</translation>
     </message>
 </context>
 <context>
@@ -10978,10 +11058,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Bereich maximieren</translation>
     </message>
     <message>
-        <source>Table: observations, HTTP headers, FHIR check or DICOM</source>
-        <translation>Tabelle: Beobachtungen, HTTP-Header, FHIR-Prüfung oder DICOM</translation>
-    </message>
-    <message>
         <source>as received</source>
         <translation>wie empfangen</translation>
     </message>
@@ -10992,6 +11068,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>received %1</source>
         <translation>empfangen %1</translation>
+    </message>
+    <message>
+        <source>Show as a table: observations, HTTP headers, FHIR problems or DICOM tags</source>
+        <translation>Als Tabelle zeigen: Befunde, HTTP-Header, FHIR-Probleme oder DICOM-Tags</translation>
     </message>
 </context>
 <context>
@@ -11248,20 +11328,12 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Als neuen Batch senden</translation>
     </message>
     <message>
-        <source>The edit adds records, but a copy is never split.</source>
-        <translation>Die Änderung fügt Datensätze hinzu, aber eine Kopie wird nie geteilt.</translation>
-    </message>
-    <message>
         <source>A batch must begin with its header, or its first record is lost.</source>
         <translation>Ein Batch muss mit seiner Kopfzeile beginnen, sonst geht sein erster Datensatz verloren.</translation>
     </message>
     <message>
         <source>It is waiting in “%1” as message %2. Correct it there, so that the wrong one is not sent as well.</source>
         <translation>Sie wartet in „%1“ als Nachricht %2. Dort korrigieren, damit nicht auch die falsche gesendet wird.</translation>
-    </message>
-    <message>
-        <source>Choose how the added records are sent.</source>
-        <translation>Wählen, wie die hinzugefügten Datensätze gesendet werden.</translation>
     </message>
     <message>
         <source>Choose what happens with the skipped destination.</source>
@@ -11274,6 +11346,14 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Messages that it would be split into as a new batch: %1.</source>
         <translation>Nachrichten, in die sie als neuer Batch aufgeteilt würde: %1.</translation>
+    </message>
+    <message>
+        <source>The edit adds rows or messages, but a copy is never split like a batch.</source>
+        <translation>Die Änderung fügt Zeilen oder Nachrichten hinzu, aber eine Kopie wird nie wie ein Batch geteilt.</translation>
+    </message>
+    <message>
+        <source>Your edit has added rows or messages. Choose how they are sent.</source>
+        <translation>Die Änderung hat Zeilen oder Nachrichten hinzugefügt. Wählen, wie sie gesendet werden.</translation>
     </message>
 </context>
 <context>
@@ -11405,6 +11485,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Last 30 days</source>
         <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>%1, %2. A connector counts as failing until its next attempt succeeds.</source>
+        <translation>%1, %2. Ein Konnektor gilt als gestört, bis sein nächster Versuch gelingt.</translation>
     </message>
 </context>
 <context>
@@ -11708,10 +11792,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Zugestellt</translation>
     </message>
     <message>
-        <source>Discarded: no subscriber</source>
-        <translation>Verworfen: kein Abonnent</translation>
-    </message>
-    <message>
         <source>Queue or topic</source>
         <translation>Warteschlange/Topic</translation>
     </message>
@@ -11722,6 +11802,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Each message that arrives appears here, with the steps from its producer to its consumers.</source>
         <translation>Jede ankommende Nachricht erscheint hier mit den Schritten von ihrem Producer zu ihren Consumern.</translation>
+    </message>
+    <message>
+        <source>Discarded: no matching subscriber</source>
+        <translation>Verworfen: kein passender Abonnent</translation>
     </message>
 </context>
 <context>
@@ -12148,16 +12232,8 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>%1 leeren?</translation>
     </message>
     <message>
-        <source>This removes all messages that no consumer holds.</source>
-        <translation>Dies entfernt alle Nachrichten, die kein Consumer hält.</translation>
-    </message>
-    <message>
         <source>Remove %1?</source>
         <translation>%1 entfernen?</translation>
-    </message>
-    <message>
-        <source>Its clients are detached and its subscriptions are removed.</source>
-        <translation>Die Clients werden getrennt und die Abonnements entfernt.</translation>
     </message>
     <message>
         <source>The broker will no longer keep messages for this subscriber.</source>
@@ -12170,14 +12246,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Remove the selected messages (%1)?</source>
         <translation>Die ausgewählten Nachrichten (%1) entfernen?</translation>
-    </message>
-    <message>
-        <source>Messages that a consumer holds will remain.</source>
-        <translation>Nachrichten, die ein Consumer hält, bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>ends with its connection</source>
-        <translation>endet mit der Verbindung</translation>
     </message>
     <message>
         <source>full</source>
@@ -12212,10 +12280,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Eine Warteschlange gibt jede Nachricht an einen Consumer, ein Topic an alle Abonnenten. Sie werden auch angelegt, wenn ein Kanal sie erstmals verwendet.</translation>
     </message>
     <message>
-        <source>Each has its own copy of the messages.</source>
-        <translation>Jedes hat eine eigene Kopie der Nachrichten.</translation>
-    </message>
-    <message>
         <source>Select a subscription</source>
         <translation>Ein Abonnement auswählen</translation>
     </message>
@@ -12230,6 +12294,26 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>The queue or topic was not removed.</source>
         <translation>Die Warteschlange oder das Topic wurde nicht entfernt.</translation>
+    </message>
+    <message>
+        <source>temporary, ends with its connection</source>
+        <translation>temporär, endet mit der Verbindung</translation>
+    </message>
+    <message>
+        <source>Each subscription has its own copy of the messages.</source>
+        <translation>Jedes Abonnement hat seine eigene Kopie der Nachrichten.</translation>
+    </message>
+    <message>
+        <source>This removes all messages, except those that a consumer has received and not yet acknowledged.</source>
+        <translation>Das entfernt alle Nachrichten außer denen, die ein Consumer erhalten und noch nicht quittiert hat.</translation>
+    </message>
+    <message>
+        <source>Its producers and consumers are disconnected from it, and its subscriptions are removed.</source>
+        <translation>Seine Producer und Consumer werden getrennt, und seine Abonnements werden entfernt.</translation>
+    </message>
+    <message>
+        <source>Messages that a consumer has received and not yet acknowledged will remain.</source>
+        <translation>Nachrichten, die ein Consumer erhalten und noch nicht quittiert hat, bleiben erhalten.</translation>
     </message>
 </context>
 <context>
@@ -13987,10 +14071,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Kanäle und Code in seinen Dateien gelten dann als eigene Änderungen: Vorschau und Tests führen sie ohne Rückfrage aus. Laufende Kanäle ändern sich weiterhin erst beim Bereitstellen.</translation>
     </message>
     <message>
-        <source>Trust</source>
-        <translation>Vertrauen</translation>
-    </message>
-    <message>
         <source>Discard the undelivered messages of %1?</source>
         <translation>Die nicht zugestellten Nachrichten von %1 verwerfen?</translation>
     </message>
@@ -14037,6 +14117,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Whether the folder is trusted was not changed.</source>
         <translation>Das Vertrauen in den Ordner wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Trust the folder</source>
+        <translation>Dem Ordner vertrauen</translation>
     </message>
 </context>
 <context>
@@ -14238,6 +14322,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Still needed:</source>
         <translation>Noch nötig:</translation>
+    </message>
+    <message>
+        <source>Without a unit, this means %1.</source>
+        <translation>Ohne Einheit bedeutet das %1.</translation>
     </message>
 </context>
 <context>
@@ -15654,10 +15742,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Warnung</translation>
     </message>
     <message>
-        <source>Problems that were handled</source>
-        <translation>Etwas wurde aufgefangen</translation>
-    </message>
-    <message>
         <source>Info</source>
         <translation>Info</translation>
     </message>
@@ -15688,6 +15772,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>What the engine and your scripts log appears here.</source>
         <translation>Hier erscheint, was die Engine und die Skripte ins Log schreiben.</translation>
+    </message>
+    <message>
+        <source>Problems after which the engine continued</source>
+        <translation>Probleme, nach denen die Engine weitergelaufen ist</translation>
     </message>
 </context>
 <context>
@@ -16376,6 +16464,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>%1 received</source>
         <translation>%1 empfangen</translation>
+    </message>
+    <message>
+        <source>Source failing</source>
+        <translation>Quelle gestört</translation>
     </message>
 </context>
 <context>
@@ -17872,10 +17964,6 @@ XML: //id/@extension</translation>
         <translation>Broker nicht erreichbar</translation>
     </message>
     <message>
-        <source>Draining</source>
-        <translation>Wird geleert</translation>
-    </message>
-    <message>
         <source>store full, publishers waiting: %1</source>
         <translation>Speicher voll, wartende Publisher: %1</translation>
     </message>
@@ -17898,6 +17986,10 @@ XML: //id/@extension</translation>
     <message>
         <source>No documents are waiting</source>
         <translation>Keine Dokumente warten</translation>
+    </message>
+    <message>
+        <source>Draining: sending the documents that wait</source>
+        <translation>Leert sich: die wartenden Dokumente werden gesendet</translation>
     </message>
 </context>
 <context>
@@ -18610,10 +18702,6 @@ XML: //id/@extension</translation>
         <translation>Antwortmuster</translation>
     </message>
     <message>
-        <source>Acknowledge</source>
-        <translation>Quittieren</translation>
-    </message>
-    <message>
         <source>The source message</source>
         <translation>Die Quellnachricht</translation>
     </message>
@@ -18640,10 +18728,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Retries</source>
         <translation>Wiederholungen</translation>
-    </message>
-    <message>
-        <source>Interval multiplier</source>
-        <translation>Faktor des Intervalls</translation>
     </message>
     <message>
         <source>File Size Optimization</source>
@@ -18705,13 +18789,17 @@ XML: //id/@extension</translation>
         <source>Join timeout</source>
         <translation>Frist zum Zusammenfügen</translation>
     </message>
+    <message>
+        <source>Receipts confirm</source>
+        <translation>Quittungen bestätigen</translation>
+    </message>
+    <message>
+        <source>Multiply each interval by</source>
+        <translation>Jedes Intervall multiplizieren mit</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Prerequisites</name>
-    <message>
-        <source>Choose a certificate and any key file</source>
-        <translation>Zertifikat und ggf. Schlüsseldatei wählen</translation>
-    </message>
     <message>
         <source>Certificates (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;All files (*)</source>
         <translation>Zertifikate (*.pem *.crt *.cer *.der *.key *.p12 *.pfx *.jks);;Alle Dateien (*)</translation>
@@ -18749,12 +18837,16 @@ XML: //id/@extension</translation>
         <translation>Einen Kanal dieses Namens gibt es schon.</translation>
     </message>
     <message>
-        <source>Enter the whole path of the folder.</source>
-        <translation>Den vollständigen Pfad des Ordners eingeben.</translation>
-    </message>
-    <message>
         <source>Create and deploy</source>
         <translation>Anlegen und bereitstellen</translation>
+    </message>
+    <message>
+        <source>Choose a certificate, and its key file if it has one</source>
+        <translation>Ein Zertifikat und gegebenenfalls seine Schlüsseldatei wählen</translation>
+    </message>
+    <message>
+        <source>Enter the full path of the folder.</source>
+        <translation>Den vollständigen Pfad des Ordners eingeben.</translation>
     </message>
 </context>
 <context>
@@ -19572,22 +19664,6 @@ XML: //id/@extension</translation>
         <translation>Typ der Vereinbarung</translation>
     </message>
     <message>
-        <source>We send, by push</source>
-        <translation>Wir senden per Push</translation>
-    </message>
-    <message>
-        <source>We send, the partner pulls</source>
-        <translation>Wir senden, der Partner holt ab</translation>
-    </message>
-    <message>
-        <source>We receive, by push</source>
-        <translation>Wir empfangen per Push</translation>
-    </message>
-    <message>
-        <source>We receive, by pull</source>
-        <translation>Wir empfangen per Pull</translation>
-    </message>
-    <message>
         <source>Policy</source>
         <translation>Richtlinie</translation>
     </message>
@@ -19620,10 +19696,6 @@ XML: //id/@extension</translation>
         <translation>Dorthin sendet der Partner seine Nachrichten.</translation>
     </message>
     <message>
-        <source>It gets the messages that we pull.</source>
-        <translation>Er erhält die Nachrichten, die wir abholen.</translation>
-    </message>
-    <message>
         <source>URL</source>
         <translation>URL</translation>
     </message>
@@ -19650,10 +19722,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Partition channel</source>
         <translation>Partition Channel</translation>
-    </message>
-    <message>
-        <source>channel://name, queue://name or topic://name</source>
-        <translation>channel://Name, queue://Name oder topic://Name</translation>
     </message>
     <message>
         <source>None</source>
@@ -19688,10 +19756,6 @@ XML: //id/@extension</translation>
         <translation>empfangender Kanal</translation>
     </message>
     <message>
-        <source>the partner&apos;s ID</source>
-        <translation>ID des Partners</translation>
-    </message>
-    <message>
         <source>the partner&apos;s role</source>
         <translation>Rolle des Partners</translation>
     </message>
@@ -19719,6 +19783,26 @@ XML: //id/@extension</translation>
         <source>the pull password</source>
         <translation>Pull-Passwort</translation>
     </message>
+    <message>
+        <source>%1 Another profile uses it too, so Edit makes a copy.</source>
+        <translation>%1 Ein anderes Profil verwendet sie auch, daher legt Bearbeiten eine Kopie an.</translation>
+    </message>
+    <message>
+        <source>This channel gets the messages that we pull.</source>
+        <translation>Dieser Kanal erhält die Nachrichten, die wir abholen.</translation>
+    </message>
+    <message>
+        <source>This is our own certificate. Import the one that the partner gives you.</source>
+        <translation>Das ist unser eigenes Zertifikat. Das Zertifikat importieren, das der Partner bereitstellt.</translation>
+    </message>
+    <message>
+        <source>Where receipts and errors are reported: channel://name, queue://name or topic://name</source>
+        <translation>Wohin Quittungen und Fehler gemeldet werden: channel://name, queue://name oder topic://name</translation>
+    </message>
+    <message>
+        <source>the partner&apos;s party ID</source>
+        <translation>die Partei-ID des Partners</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ProfilesTab</name>
@@ -19735,16 +19819,8 @@ XML: //id/@extension</translation>
         <translation>Richtung</translation>
     </message>
     <message>
-        <source>Partner</source>
-        <translation>Partner</translation>
-    </message>
-    <message>
         <source>Policy</source>
         <translation>Richtlinie</translation>
-    </message>
-    <message>
-        <source>Channel</source>
-        <translation>Kanal</translation>
     </message>
     <message>
         <source>Partner&apos;s URL</source>
@@ -19794,6 +19870,22 @@ XML: //id/@extension</translation>
         <source>Open the channel</source>
         <translation>Kanal öffnen</translation>
     </message>
+    <message>
+        <source>Partner&apos;s party ID</source>
+        <translation>Partei-ID des Partners</translation>
+    </message>
+    <message>
+        <source>Listening channel</source>
+        <translation>Empfangender Kanal</translation>
+    </message>
+    <message>
+        <source>This profile has unsaved edits, so it stays open.</source>
+        <translation>Dieses Profil hat ungespeicherte Änderungen und bleibt daher geöffnet.</translation>
+    </message>
+    <message>
+        <source>Save or cancel them before you open another.</source>
+        <translation>Vor dem Öffnen eines anderen speichern oder abbrechen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::PropertyForm</name>
@@ -19811,10 +19903,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Reason</source>
         <translation>Grund</translation>
-    </message>
-    <message>
-        <source>Original destination</source>
-        <translation>Ursprüngliches Ziel</translation>
     </message>
     <message>
         <source>Time</source>
@@ -19859,10 +19947,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Damaged</source>
         <translation>Beschädigt</translation>
-    </message>
-    <message>
-        <source>Delivered</source>
-        <translation>Zugestellt</translation>
     </message>
     <message>
         <source>Waiting</source>
@@ -19923,6 +20007,14 @@ XML: //id/@extension</translation>
     <message>
         <source>No messages are waiting</source>
         <translation>Keine Nachrichten warten</translation>
+    </message>
+    <message>
+        <source>Original queue or topic</source>
+        <translation>Ursprüngliches Ziel</translation>
+    </message>
+    <message>
+        <source>Unacknowledged</source>
+        <translation>Unquittiert</translation>
     </message>
 </context>
 <context>
@@ -21306,6 +21398,10 @@ XML: //id/@extension</translation>
             <numerusform>%n Tests würden fehlschlagen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 geändert</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReviewPage</name>
@@ -22576,10 +22672,6 @@ XML: //id/@extension</translation>
         <translation>(entfernt)</translation>
     </message>
     <message>
-        <source>… %1 times</source>
-        <translation>… %1-mal</translation>
-    </message>
-    <message>
         <source>Blocked file access: %1</source>
         <translation>Dateizugriff gesperrt: %1</translation>
     </message>
@@ -22662,6 +22754,10 @@ XML: //id/@extension</translation>
     <message>
         <source>Not recorded, so its answer is simulated: %1</source>
         <translation>Nicht aufgezeichnet, die Antwort ist daher simuliert: %1</translation>
+    </message>
+    <message>
+        <source>… ran %1 times</source>
+        <translation>… lief %1-mal</translation>
     </message>
 </context>
 <context>
@@ -23515,10 +23611,6 @@ XML: //id/@extension</translation>
         <translation>An den Broker gesendet</translation>
     </message>
     <message>
-        <source>Placed in its destination</source>
-        <translation>Im Ziel abgelegt</translation>
-    </message>
-    <message>
         <source>Written to the store</source>
         <translation>In den Speicher geschrieben</translation>
     </message>
@@ -23557,6 +23649,10 @@ XML: //id/@extension</translation>
     <message>
         <source>%1 (consumer %2)</source>
         <translation>%1 (Consumer %2)</translation>
+    </message>
+    <message>
+        <source>Placed in its queue or topic</source>
+        <translation>In Warteschlange oder Topic abgelegt</translation>
     </message>
 </context>
 <context>
@@ -24913,6 +25009,10 @@ XML: //id/@extension</translation>
     <message>
         <source>Unresolved failures, including dead messages, failed documents and failed AS4 transfers</source>
         <translation>Offene Fehlschläge, auch unzustellbare Nachrichten, fehlgeschlagene Dokumente und fehlgeschlagene AS4-Übertragungen</translation>
+    </message>
+    <message>
+        <source>%1 waiting in the broker</source>
+        <translation>%1 wartend im Broker</translation>
     </message>
 </context>
 <context>
@@ -26411,10 +26511,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
 <context>
     <name>millrace::ui::TestDialog</name>
     <message>
-        <source>The machine&apos;s, or one such as Europe/Berlin</source>
-        <translation>Die des Rechners oder eine wie Europe/Berlin</translation>
-    </message>
-    <message>
         <source>Time zone</source>
         <translation>Zeitzone</translation>
     </message>
@@ -26535,14 +26631,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Maps und Uhr</translation>
     </message>
     <message>
-        <source>The real time, or one such as 2026-01-02T03:04:05</source>
-        <translation>Die echte Zeit oder eine wie 2026-01-02T03:04:05</translation>
-    </message>
-    <message>
-        <source>Clock</source>
-        <translation>Uhr</translation>
-    </message>
-    <message>
         <source>%1: This must be a JSON object.</source>
         <translation>%1: Dies muss ein JSON-Objekt sein.</translation>
     </message>
@@ -26581,6 +26669,18 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     <message>
         <source>The expected results are affected by this:</source>
         <translation>Folgendes beeinflusst die erwarteten Ergebnisse:</translation>
+    </message>
+    <message>
+        <source>None, or a time such as 2026-01-02T03:04:05</source>
+        <translation>Keine, oder eine Zeit wie 2026-01-02T03:04:05</translation>
+    </message>
+    <message>
+        <source>Fixed time</source>
+        <translation>Feste Zeit</translation>
+    </message>
+    <message>
+        <source>That of this computer, or one such as Europe/Berlin</source>
+        <translation>Die dieses Rechners, oder eine wie Europe/Berlin</translation>
     </message>
 </context>
 <context>
@@ -26936,10 +27036,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Fragment</translation>
     </message>
     <message>
-        <source>SOAP</source>
-        <translation>SOAP</translation>
-    </message>
-    <message>
         <source>Detail</source>
         <translation>Detail</translation>
     </message>
@@ -26964,16 +27060,8 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Kanalnachricht</translation>
     </message>
     <message>
-        <source>Export source message: none is stored. See the AS4 settings.</source>
-        <translation>Quellnachricht exportieren: Es ist keine gespeichert. Siehe AS4-Einstellungen.</translation>
-    </message>
-    <message>
         <source>Payload: %1, %2</source>
         <translation>Nutzdaten: %1, %2</translation>
-    </message>
-    <message>
-        <source>Group: %1</source>
-        <translation>Gruppe: %1</translation>
     </message>
     <message>
         <source>Yes</source>
@@ -27019,6 +27107,18 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <source>SHA-256 of the MIME message: %1</source>
         <translation>SHA-256 der MIME-Nachricht: %1</translation>
     </message>
+    <message>
+        <source>Envelope</source>
+        <translation>Envelope</translation>
+    </message>
+    <message>
+        <source>Export source message: it was not stored. The AS4 settings can store future ones.</source>
+        <translation>Quellnachricht exportieren: Sie wurde nicht gespeichert. Die AS4-Einstellungen können künftige speichern.</translation>
+    </message>
+    <message>
+        <source>Group ID: %1</source>
+        <translation>Gruppen-ID: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TransfersTab</name>
@@ -27049,10 +27149,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     <message>
         <source>The transfers were not retried.</source>
         <translation>Die Übertragungen wurden nicht wiederholt.</translation>
-    </message>
-    <message>
-        <source>Retry now: makes all retries and pull requests due</source>
-        <translation>Jetzt wiederholen: macht alle Wiederholungen und Pull-Anfragen fällig</translation>
     </message>
     <message>
         <source>Resubmit…</source>
@@ -27195,12 +27291,16 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Neues Austauschprofil…</translation>
     </message>
     <message>
-        <source>They appear when a channel sends or receives an AS4 message. A message that matches no profile, or a partner that cannot be reached for a pull, appears only in the log.</source>
-        <translation>Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt. Eine Nachricht, die zu keinem Profil passt, oder ein Partner, der für einen Pull nicht erreichbar ist, erscheint nur im Log.</translation>
-    </message>
-    <message>
         <source>Pull now</source>
         <translation>Jetzt abholen</translation>
+    </message>
+    <message>
+        <source>Retry now: sends all waiting messages, receipts and pull requests at once</source>
+        <translation>Jetzt wiederholen: sendet sofort alle wartenden Nachrichten, Quittungen und Pull-Anfragen</translation>
+    </message>
+    <message>
+        <source>They appear when a channel sends or receives an AS4 message. A message from an unknown partner appears only in the log.</source>
+        <translation>Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt. Die Nachricht eines unbekannten Partners erscheint nur im Protokoll.</translation>
     </message>
 </context>
 <context>
@@ -27257,10 +27357,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Kein Publisher-Kanal</translation>
     </message>
     <message>
-        <source>No channel has a destination for this type. Scripts can also publish.</source>
-        <translation>Kein Kanal hat ein Ziel für diesen Typ. Auch Skripte können veröffentlichen.</translation>
-    </message>
-    <message>
         <source>Double-click a channel to open it.</source>
         <translation>Ein Doppelklick öffnet einen Kanal.</translation>
     </message>
@@ -27283,10 +27379,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     <message>
         <source>On another broker</source>
         <translation>In einem anderen Broker</translation>
-    </message>
-    <message>
-        <source>Only %1 knows the subscribers.</source>
-        <translation>Nur %1 kennt die Abonnenten.</translation>
     </message>
     <message>
         <source>No subscribing channel</source>
@@ -27325,10 +27417,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Neuer Publisher-Kanal</translation>
     </message>
     <message>
-        <source>The channel publishes each message that it is sent as a document of the type %1. You can give it another source afterward.</source>
-        <translation>Der Kanal veröffentlicht jede an ihn gesendete Nachricht als Dokument des Typs %1. Seine Quelle lässt sich später ändern.</translation>
-    </message>
-    <message>
         <source>Publish %1</source>
         <translation>%1 veröffentlichen</translation>
     </message>
@@ -27353,16 +27441,40 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <translation>Client-ID</translation>
     </message>
     <message>
-        <source>Folder</source>
-        <translation>Ordner</translation>
-    </message>
-    <message>
         <source>Open the channel</source>
         <translation>Kanal öffnen</translation>
     </message>
     <message>
         <source>%1 was created.</source>
         <translation>%1 wurde angelegt.</translation>
+    </message>
+    <message>
+        <source>No channel has a destination that publishes this type. A script may still do so.</source>
+        <translation>Kein Kanal hat ein Ziel, das diesen Typ veröffentlicht. Ein Skript kann es trotzdem tun.</translation>
+    </message>
+    <message>
+        <source>The subscribers are on the broker %1, and cannot be listed here.</source>
+        <translation>Die Abonnenten sind auf dem Broker %1 und können hier nicht aufgelistet werden.</translation>
+    </message>
+    <message>
+        <source>Source failing</source>
+        <translation>Quelle gestört</translation>
+    </message>
+    <message>
+        <source>the broker is offline</source>
+        <translation>der Broker ist offline</translation>
+    </message>
+    <message>
+        <source>The channel publishes each message that it receives as a document of the type %1. You can choose its source afterward.</source>
+        <translation>Der Kanal veröffentlicht jede empfangene Nachricht als Dokument des Typs %1. Seine Quelle lässt sich danach wählen.</translation>
+    </message>
+    <message>
+        <source>Write to folder</source>
+        <translation>In Ordner schreiben</translation>
+    </message>
+    <message>
+        <source>Another subscriber has the client ID %1. Enter a different one.</source>
+        <translation>Ein anderer Abonnent hat die Client-ID %1. Eine andere eingeben.</translation>
     </message>
 </context>
 <context>
