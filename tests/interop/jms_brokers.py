@@ -209,10 +209,12 @@ def artemis_restarts_selectors_and_subscriptions(box):
     )
     box.wait_for("icu", received=2)
     expect(contents(box, "icu"), ["yes", "AP8=\r\n"])
-    until(
-        lambda: box.send("news", b"first") is not None and received(box, "durable"),
-        "the subscription",
-    )
+
+    def is_subscribed():
+        box.send("news", b"first")
+        return received(box, "durable")
+
+    until(is_subscribed, "the subscription")
     box.engine.cli("stop", "--channel", "durable", "--data-dir", str(box.data))
     box.send("news", b"while stopped")
     box.engine.cli("start", "--channel", "durable", "--data-dir", str(box.data))
