@@ -277,7 +277,11 @@ def the_final_receiver_is_away(box):
         workers[0].run("deploy", "--channel", "Worker")
         time.sleep(max(0, back - time.monotonic()))
         expect([worker.count("queued") for worker in workers], [1, 1])
-        site.target.is_away = False
+        site.target.is_away, back = False, time.monotonic()
+    # The backlog is read partition by partition, so a patient's pause includes most of it.
+    times = [back] + [each.time for each in site.target.arrivals if each.time > back]
+    silence = max(later - earlier for earlier, later in zip(times, times[1:]))
+    say(f"the backlog took {times[-1] - back:.1f} s, with a longest silence of {silence:.1f} s")
     assert "Cannot" not in (workers[1].data / "serve.log").read_text(), "it lost its partitions"
     site.verify()
 
