@@ -139,7 +139,7 @@ SimulatedDestination::SimulatedDestination(ConnectorContext &context, const Conn
                                            const QString &successText, Replies replies)
     : DestinationConnector(context), m_successText(successText), m_replies(std::move(replies)),
       m_payloadKey(sendsByScript(type, properties()) ? QByteArray() : type.payloadKey),
-      m_complete(type.completeSimulatedResponse),
+      m_complete(type.completeSimulatedResponse), m_refusal(type.refusal),
       m_readsReply(readsReplyContent(type, properties())),
       m_validates(m_readsReply && DestinationSettings::from(properties()).validateResponse)
 {
@@ -162,6 +162,10 @@ bool SimulatedDestination::discards(const PropertyTree &settings) const
 
 Response SimulatedDestination::send(const OutgoingMessage &message, std::stop_token stop)
 {
+    if (const auto refused = m_refusal ? m_refusal(properties(), *message.properties)
+                                       : std::nullopt)
+        return *refused;
+
     using enum SimulatedReply::Kind;
     const PossibleReplies replies = m_replies(message);
     if (replies.host.behavior == EndpointRule::Behavior::IsDown)

@@ -76,6 +76,7 @@ private:
     const Replies m_replies;
     const QByteArray m_payloadKey; ///< Empty if the payload is a script.
     const std::function<void(const OutgoingMessage &, Response &)> m_complete;
+    const decltype(ConnectorType::refusal) m_refusal;
     const bool m_readsReply; ///< Whether the connector can get content in a reply.
     const bool m_validates;
     QByteArray m_channelKey; ///< The setting with the target of a Channel Writer.

@@ -76,6 +76,9 @@ struct ConnectorType : ConnectorTypeInfo
     /// Makes the response of a simulated peer that answered look like the connector's own, and sets
     /// the connector's variables. May be null.
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};
+    /// Returns the failure with which a destination would refuse to send, if any, so that a
+    /// simulation refuses too. It gets the settings as written and as rendered. May be null.
+    std::function<std::optional<Response>(const PropertyTree &, const PropertyTree &)> refusal = {};
     /// Changes the settings, as written or as rendered, into those that an isolated workspace uses,
     /// such as a local folder for one on a server. May be null.
     std::function<void(PropertyTree &)> isolateSettings = {};

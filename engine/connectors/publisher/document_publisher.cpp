@@ -15,6 +15,16 @@ Response publishFailure(MessageStatus status, SendResult result, const QString &
                        detail);
 }
 
+// A document that is meant for one client must not go to all subscribers.
+std::optional<Response> refuseEmptyRecipient(const PropertyTree &written,
+                                             const PropertyTree &rendered)
+{
+    if (written.trimmed("recipient").isEmpty() || !rendered.trimmed("recipient").isEmpty())
+        return std::nullopt;
+    return publishFailure(MessageStatus::Error, SendResult::NotSent,
+                          u"the recipient is empty for this message"_s);
+}
+
 } // namespace
 
 ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish,
@@ -77,6 +87,7 @@ ConnectorType DocumentPublisher::descriptor(const PublishDocument &publish,
             response = publishFailure(MessageStatus::Error, SendResult::Refused,
                                       valid.error().message);
     };
+    type.refusal = refuseEmptyRecipient;
     type.createDestination = [publish, checks](ConnectorContext &context) {
         return std::unique_ptr<DestinationConnector>(
             std::make_unique<DocumentPublisher>(context, publish, checks));
@@ -97,10 +108,9 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
         MessageOrigin{context().channelId(), message.message->messageId,
                       message.message->metaDataId}};
 
-    // A document that is meant for one client must not go to all subscribers.
-    if (request.recipient.isEmpty() && !properties().trimmed("recipient").isEmpty())
-        return publishFailure(MessageStatus::Error, SendResult::NotSent,
-                              u"the recipient is empty for this message"_s);
+    if (const std::optional<Response> refused = refuseEmptyRecipient(properties(),
+                                                                     *message.properties))
+        return *refused;
 
     const Result<publisher::Receipt> receipt = m_publish(request, stop);
     if (!receipt) {

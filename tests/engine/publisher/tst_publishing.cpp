@@ -117,6 +117,8 @@ private Q_SLOTS:
         QVERIFY(invalid.processingError.contains(u"not a valid order"));
         const ConnectorMessage unaddressed = sendWith("order", "$!{nobody}", "<a/>");
         QVERIFY(unaddressed.processingError.contains(u"recipient is empty"));
+        const Message previewed = f->run().outputs.at(0).messages.at(0);
+        QCOMPARE(previewed.connectorMessages.back().processingError, unaddressed.processingError);
         QCOMPARE(waitingAt(u"client.lab"_s), QByteArrayList{"<a>1</a>"});
 
         require(brokers().goOffline());
