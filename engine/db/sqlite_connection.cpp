@@ -15,9 +15,13 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <cstdarg>
 #include <cstring>
 #include <filesystem>
 #include <mutex>
+
+#include <fcntl.h>
 
 namespace millrace {
 
@@ -55,6 +59,37 @@ int pagesPerCheckpoint(const QString &path)
     return disk.capacity == 0
         ? 1000
         : int(std::clamp<std::uintmax_t>(disk.capacity / 32 / 4096, 16, 1000));
+}
+
+// Replaces fcntl() for SQLite, so that its locks on the shared-memory file belong to the open file
+// instead of the process.
+//
+// A process loses its ordinary locks on a file when it closes any descriptor of that file, as a
+// file dialog does after it has detected the file's type. A command in another process would then
+// take the file for unused and truncate it, while this process has it mapped. SQLite opens that
+// file once per process, so the two kinds of lock are otherwise equivalent. That is not so for the
+// database file, whose locks stay as they are.
+int fcntlWithLastingLocks(int descriptor, int command, ...)
+{
+    va_list arguments;
+    va_start(arguments, command);
+    void *argument = va_arg(arguments, void *);
+    va_end(arguments);
+
+    // SQLite's "WAL-mode File Format" gives these offsets. Locks on a database have other ones.
+    constexpr off_t firstLockByte = 120;
+    constexpr off_t lastLockByte = 128;
+    auto *lock = static_cast<struct flock *>(argument);
+    const bool isLock = command == F_SETLK || command == F_GETLK;
+    if (isLock && lock->l_start >= firstLockByte && lock->l_start <= lastLockByte) {
+        lock->l_pid = 0;
+        const int result = ::fcntl(descriptor, command == F_SETLK ? F_OFD_SETLK : F_OFD_GETLK,
+                                   lock);
+        const bool isSupported = result == 0 || errno != EINVAL;
+        if (isSupported)
+            return result;
+    }
+    return ::fcntl(descriptor, command, argument);
 }
 
 struct SqliteRow final : RawRow
@@ -151,10 +186,14 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
     // Memory statistics take a global lock and are not needed. Each IN list gets a page cache,
     // which by default begins with 20 pages. These settings have no effect once SQLite is
     // initialized.
-    static std::once_flag memorySettings;
-    std::call_once(memorySettings, [] {
+    static std::once_flag processSettings;
+    std::call_once(processSettings, [] {
         sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
         sqlite3_config(SQLITE_CONFIG_PAGECACHE, nullptr, 0, 0);
+
+        sqlite3_vfs *vfs = sqlite3_vfs_find(nullptr);
+        vfs->xSetSystemCall(vfs, "fcntl",
+                            reinterpret_cast<sqlite3_syscall_ptr>(fcntlWithLastingLocks));
     });
 
     auto connection = std::unique_ptr<SqliteConnection>(new SqliteConnection(
