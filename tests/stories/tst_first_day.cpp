@@ -188,6 +188,10 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(filesIn(u"as4/inbox"_s), 1, pollTimeoutMs);
         user().keepScreen("day-4-as4");
 
+        // Opening an example again brings back its links.
+        QVERIFY(!user().find("exampleLab") && run(u"help.admissionsExample"_s));
+        QVERIFY(user().see("exampleLab"));
+
         QVERIFY(run(u"view.dashboard"_s) && user().clickSegment("dashboardViews", u"Map"_s));
         QVERIFY(user().see("mapCanvas") && waitForIdle());
         user().keepScreen("day-4-map");

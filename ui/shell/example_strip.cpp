@@ -43,7 +43,7 @@ ExampleStrip::ExampleStrip(const ChannelList &channels, ChannelMaker &maker, As4
     addAs4(as4);
     addButtons();
 
-    connect(&maker, &ChannelMaker::finished, this, [this](const ChannelId &id) {
+    connect(&maker, &ChannelMaker::made, this, [this](const ChannelId &id) {
         if (std::ranges::count(m_examples, id, &std::pair<ChannelId, QWidget *>::first) > 0)
             choose(id);
     });
