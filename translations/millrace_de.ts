@@ -24898,10 +24898,6 @@ XML: //id/@extension</translation>
         <translation>Beispiel öffnen</translation>
     </message>
     <message>
-        <source>Starts a local channel and sends it five sample messages.</source>
-        <translation>Startet einen lokalen Kanal und sendet ihm fünf Beispielnachrichten.</translation>
-    </message>
-    <message>
         <source>Example %1</source>
         <translation>Beispiel %1</translation>
     </message>
@@ -24944,6 +24940,10 @@ XML: //id/@extension</translation>
     <message>
         <source>Folder</source>
         <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Starts local channels and sends them sample data.</source>
+        <translation>Startet lokale Kanäle und sendet ihnen Beispieldaten.</translation>
     </message>
 </context>
 <context>

@@ -166,7 +166,7 @@ QWidget *StartPage::makeChoices()
         return choice;
     };
     m_example = add("startExample", u"star"_s, tr("Open an example"),
-                    tr("Starts a local channel and sends it five sample messages."), {});
+                    tr("Starts local channels and sends them sample data."), {});
     m_example->extra()->addLayout(makeExampleButtons());
     m_template = add("startTemplate", u"plus"_s, tr("New channel from a template"),
                      tr("Deploy a ready-made channel from a template, or start with a blank one."),
