@@ -19,9 +19,11 @@
 #include <cstdarg>
 #include <cstring>
 #include <filesystem>
+#include <map>
 #include <mutex>
 
 #include <fcntl.h>
+#include <sys/stat.h>
 
 namespace millrace {
 
@@ -61,35 +63,76 @@ int pagesPerCheckpoint(const QString &path)
         : int(std::clamp<std::uintmax_t>(disk.capacity / 32 / 4096, 16, 1000));
 }
 
-// Replaces fcntl() for SQLite, so that its locks on the shared-memory file belong to the open file
-// instead of the process.
-//
 // A process loses its ordinary locks on a file when it closes any descriptor of that file, as a
-// file dialog does after it has detected the file's type. A command in another process would then
-// take the file for unused and truncate it, while this process has it mapped. SQLite opens that
-// file once per process, so the two kinds of lock are otherwise equivalent. That is not so for the
-// database file, whose locks stay as they are.
+// file dialog does after it has detected the file's type. Another process would then take the
+// database for unused, and truncate its shared memory or delete its log. Open file description
+// (OFD) locks do not have that fault, so the next functions make SQLite use them. Its documents
+// "WAL-mode File Format" and "Database File Format" give these offsets.
+constexpr off_t firstSharedMemoryLock = 120;
+constexpr off_t lastSharedMemoryLock = 128;
+constexpr off_t sharedLockStart = 0x40000002;
+constexpr off_t sharedLockLength = 510;
+
+// SQLite opens the shared-memory file once per process, so an OFD lock can replace each lock on it.
+int lockSharedMemory(int descriptor, int command, struct flock *lock)
+{
+    lock->l_pid = 0;
+    const int result = ::fcntl(descriptor, command == F_SETLK ? F_OFD_SETLK : F_OFD_GETLK, lock);
+    const bool isSupported = result == 0 || errno != EINVAL;
+    return isSupported ? result : ::fcntl(descriptor, command, lock);
+}
+
+// Each connection has its own descriptor of the database, and any of them changes the lock of the
+// process. So the ordinary lock stays, and an OFD lock duplicates it while it is shared. SQLite
+// closes no descriptor of a file that it has locked.
+int lockDatabase(int descriptor, struct flock *lock)
+{
+    // The locks belong to the process, so their record does too.
+    static std::mutex mutex;
+    static auto &holders = *new std::map<std::pair<dev_t, ino_t>, int>;
+    const auto setDuplicate = [](int holder, short type) {
+        struct flock duplicate = {};
+        duplicate.l_type = type;
+        duplicate.l_start = sharedLockStart;
+        duplicate.l_len = sharedLockLength;
+        return ::fcntl(holder, F_OFD_SETLK, &duplicate) == 0;
+    };
+
+    struct stat file = {};
+    if (::fstat(descriptor, &file) != 0)
+        return -1;
+    const std::pair key(file.st_dev, file.st_ino);
+    const std::scoped_lock guard(mutex);
+    const auto earlier = holders.extract(key);
+    if (earlier)
+        setDuplicate(earlier.mapped(), F_UNLCK); // It would conflict with an exclusive lock.
+
+    const int result = ::fcntl(descriptor, F_SETLK, lock);
+    const int error = errno;
+    const bool isShared = result == 0 ? lock->l_type == F_RDLCK : bool(earlier);
+    if (isShared && setDuplicate(descriptor, F_RDLCK))
+        holders[key] = descriptor;
+    errno = error;
+    return result;
+}
+
+// Replaces fcntl() for SQLite.
 int fcntlWithLastingLocks(int descriptor, int command, ...)
 {
     va_list arguments;
     va_start(arguments, command);
     void *argument = va_arg(arguments, void *);
     va_end(arguments);
+    if (command != F_SETLK && command != F_GETLK)
+        return ::fcntl(descriptor, command, argument);
 
-    // SQLite's "WAL-mode File Format" gives these offsets. Locks on a database have other ones.
-    constexpr off_t firstLockByte = 120;
-    constexpr off_t lastLockByte = 128;
     auto *lock = static_cast<struct flock *>(argument);
-    const bool isLock = command == F_SETLK || command == F_GETLK;
-    if (isLock && lock->l_start >= firstLockByte && lock->l_start <= lastLockByte) {
-        lock->l_pid = 0;
-        const int result = ::fcntl(descriptor, command == F_SETLK ? F_OFD_SETLK : F_OFD_GETLK,
-                                   lock);
-        const bool isSupported = result == 0 || errno != EINVAL;
-        if (isSupported)
-            return result;
-    }
-    return ::fcntl(descriptor, command, argument);
+    if (lock->l_start >= firstSharedMemoryLock && lock->l_start <= lastSharedMemoryLock)
+        return lockSharedMemory(descriptor, command, lock);
+    const bool isWholeFile = lock->l_start == 0 && lock->l_len == 0;
+    if (command == F_SETLK && (lock->l_start == sharedLockStart || isWholeFile))
+        return lockDatabase(descriptor, lock);
+    return ::fcntl(descriptor, command, lock);
 }
 
 struct SqliteRow final : RawRow

@@ -5,6 +5,7 @@
 #include "tests/support/test_main.h"
 
 #include <QFile>
+#include <QProcess>
 #include <QTemporaryDir>
 
 #include <fcntl.h>
@@ -40,6 +41,27 @@ private Q_SLOTS:
 
         QVERIFY(isInUse(path + u"-shm"_s));
         QVERIFY(isInUse(path + u"-shm"_s));
+    }
+
+    void anotherProgramLeavesTheLogUntilTheLastConnectionCloses()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"test.db"_s);
+        auto first = SqliteConnection::open(path, DatabaseAccess::ReadWrite);
+        QVERIFY(first && (*first)->execute("CREATE TABLE numbers (n INT)"));
+        auto second = SqliteConnection::open(path, DatabaseAccess::ReadWrite);
+        QVERIFY(second);
+        first->reset();
+
+        QVERIFY(QFile(path).open(QIODevice::ReadOnly));
+        const QString script =
+            u"import sqlite3, sys; database = sqlite3.connect(sys.argv[1]); "
+            "database.execute('SELECT * FROM numbers').fetchall(); database.close()"_s;
+        QCOMPARE(QProcess::execute(u"python3"_s, {u"-c"_s, script, path}), 0);
+        QVERIFY(QFile::exists(path + u"-wal"_s));
+
+        second->reset();
+        QVERIFY(!QFile::exists(path + u"-wal"_s));
     }
 };
 
