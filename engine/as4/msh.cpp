@@ -160,7 +160,7 @@ struct Msh::Components
 
     // Shows the user how a pushed message differs from the nearest profile of its sender, which may
     // have another direction or channel. A stranger's message is not recorded.
-    void recordMismatch(const Incoming &incoming, const Consumer &consumer, const Fault &fault)
+    void recordMismatch(Incoming &incoming, const Consumer &consumer, const Fault &fault)
     {
         const UserMessage &message = *incoming.header().user;
         std::vector<Agreement> agreements = Agreement::all(options, Direction::Inbound);
@@ -169,10 +169,9 @@ struct Msh::Components
         std::erase_if(agreements, [&](const Agreement &each) {
             const auto demanded = each.protection(options, Agreement::Purpose::UserMessage);
             // Without a signature, only the party ID tells the partner from a stranger.
-            const bool isClaimed = message.from.id == each.profile.partner.id
-                || message.to.id == each.profile.own.id;
-            return !demanded || !incoming.hasSender(*demanded)
-                || !(each.policy.security.signs || isClaimed);
+            const bool isPartner = each.policy.security.signs
+                || message.from.id == each.profile.partner.id;
+            return !isPartner || !demanded || !incoming.verify(*demanded);
         });
         if (agreements.empty())
             return;

@@ -15,7 +15,7 @@ void Puller::plan(Jobs &jobs)
         if (profile.binding != Binding::Pull || !m_deliverer.consumerOf(agreement))
             continue;
         Progress &progress = m_progress[profile.name];
-        if (progress.isBusy || progress.due > now)
+        if (progress.isBusy || progress.due > now || progress.held == profile)
             continue;
         progress.isBusy = true;
         progress.due = now + 1000 * profile.pullIntervalSeconds;
@@ -29,6 +29,7 @@ void Puller::plan(Jobs &jobs)
 void Puller::pullNow(const QString &profile)
 {
     m_progress[profile].due = 0;
+    m_progress[profile].held.reset();
     m_table.wake();
 }
 
@@ -130,18 +131,25 @@ void Puller::countFailure(const Agreement &agreement, const QString &problem)
     (void)m_table.commit(std::move(change)); // The log has it too.
 }
 
-// The partner would otherwise wait for a receipt. Only its own message may cause a signed error.
-Error Puller::rejectMismatch(Incoming &incoming, const Agreement &nearest)
+// The partner is sent no error. That would fail its transfer and release the next one, so that one
+// wrong setting would fail all that wait. Instead it offers the message again, when its receipt is
+// overdue. Without receipts it cannot, so each further request would lose another message.
+Error Puller::rejectMismatch(const Incoming &incoming, const Agreement &puller,
+                             const Agreement &nearest)
 {
+    const UserMessage &message = *incoming.header().user;
     const Fault fault(EbmsCode::ProcessingModeMismatch,
                       u"No exchange profile matches the pulled message. The nearest differs in "_s
-                          + nearest.namesOfDifferences(*incoming.header().user));
-    const auto demanded = nearest.protection(m_options, Agreement::Purpose::UserMessage);
-    const bool isAuthentic = demanded && incoming.verify(*demanded);
+                          + nearest.namesOfDifferences(message));
+    QString explanation = nearest.explainDifferences(message);
+
     const TransferTable::Lock lock = m_table.lock();
-    m_inbound.recordRefusal(incoming, nearest, fault,
-                            isAuthentic ? Inbound::Reporting::Push : Inbound::Reporting::Response,
-                            nearest.explainDifferences(*incoming.header().user));
+    if (!nearest.policy.receipts.enabled) {
+        m_progress[puller.profile.name].held = puller.profile;
+        explanation +=
+            u" Nothing more is pulled until you change the profile or click Retry now."_s;
+    }
+    m_inbound.recordRefusal(incoming, nearest, fault, Inbound::Reporting::Response, explanation);
     return {ErrorCode::Invalid, faultText(fault)};
 }
 
@@ -197,7 +205,7 @@ Result<Puller::Pulled> Puller::pull(const Agreement &agreement, const PullReques
     // The profile has been changed during the request, so the message is left to be pulled again.
     if (nearest.matches(message))
         return Error{ErrorCode::Stopped, u"The exchange profile has been changed"_s};
-    return rejectMismatch(*answer->message, nearest);
+    return rejectMismatch(*answer->message, agreement, nearest);
 }
 
 } // namespace millrace::as4

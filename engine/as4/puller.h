@@ -35,6 +35,9 @@ private:
         QString problem = {};
         QString url = {}; ///< Of the last request.
         qint64 failures = 0; ///< Consecutive requests without a valid answer.
+        /// The profile as it was when a message was lost for lack of a match. No more are pulled
+        /// until it changes, or until pullNow().
+        std::optional<Profile> held = {};
     };
     struct Pulled
     {
@@ -48,7 +51,8 @@ private:
     void run(const Agreement &agreement, const PullRequest &request, const std::stop_token &stop);
     void recordRefusal(const Agreement &agreement, const QString &reason);
     void countFailure(const Agreement &agreement, const QString &problem);
-    Error rejectMismatch(Incoming &incoming, const Agreement &nearest);
+    Error rejectMismatch(const Incoming &incoming, const Agreement &puller,
+                         const Agreement &nearest);
     Result<Pulled> pull(const Agreement &agreement, const PullRequest &request,
                         const std::stop_token &stop);
 

@@ -279,13 +279,30 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.transfer().state, State::Rejected);
         QVERIFY(p.receiver.transfer().error.endsWith(
             uR"(The action is "Deliver" in the message, but "Fetch" in the profile.)"));
-        QCOMPARE(p.sender.transfer().state, State::Failed);
-        QVERIFY(p.sender.transfer().error.endsWith(u"differs in action"));
+
+        // The partner keeps the message, and those behind it.
+        p.submit("later");
+        p.settle(60);
+        p.receiver.profile().action = u"Deliver"_s;
+        for (int hour = 0; hour < 3; ++hour)
+            p.settle(3600);
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{content, "later"}));
+    }
+
+    void stopsPullingAfterAMismatchWithoutReceipts()
+    {
+        Partners p(Binding::Pull);
+        p.sender.policy().receipts.enabled = p.receiver.policy().receipts.enabled = false;
+        p.receiver.profile().action = u"Fetch"_s;
+        for (const char *content : {"first", "second", "third"})
+            p.submit(content);
+        for (int minute = 0; minute < 3; ++minute)
+            p.settle(60);
+        QCOMPARE(p.receiver.transferCount(), 1u);
 
         p.receiver.profile().action = u"Deliver"_s;
-        QVERIFY(p.sender.msh->resubmit(1, Resubmission::SameMessageId));
         p.settle(60);
-        QCOMPARE(p.receiver.delivered, QByteArrayList{content});
+        QCOMPARE(p.receiver.delivered, (QByteArrayList{"second", "third"}));
     }
 
     void signsNoErrorForAPulledMessageOfAStranger()
