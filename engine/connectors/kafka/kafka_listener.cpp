@@ -149,6 +149,14 @@ private:
         Consumer consumer(m_subscription);
         RETURN_IF_ERROR(consumer.open(m_settings));
 
+        // While one leader is unreachable, records of other partitions still arrive.
+        bool isOutageReported = false;
+        const auto reportOutage = [&](const QString &reason) {
+            if (std::exchange(isOutageReported, true))
+                return setFailing(true);
+            report(u"Cannot reach Kafka"_s, {ErrorCode::Io, reason});
+        };
+
         // Other messages than records, such as reprocessed ones, can get stuck in a queue too.
         while (!stop.stop_requested() && waitForDelivery(Clock::now() + longPause, stop)) {
             ASSIGN_OR_RETURN(const Consumer::Event event, consumer.poll());
@@ -157,9 +165,12 @@ private:
             else if (const auto *gaps = std::get_if<Consumer::Gaps>(&event))
                 return continueBehind(consumer, *gaps, stop);
             else if (const auto *unreachable = std::get_if<Consumer::Unreachable>(&event))
-                report(u"Cannot reach Kafka"_s, {ErrorCode::Io, unreachable->reason});
-            else if (std::holds_alternative<Consumer::Connected>(event))
+                reportOutage(unreachable->reason);
+
+            if (std::holds_alternative<Consumer::Connected>(event)) {
+                isOutageReported = false;
                 setWorking(ConnectionState::Connected, endpoint());
+            }
         }
         context().connectionChanged(ConnectionState::Disconnected, endpoint());
         return {};
