@@ -532,12 +532,12 @@
         <translation>vor 7 Tagen</translation>
     </message>
     <message>
-        <source>a date, or &quot;date time&quot;</source>
-        <translation>ein Datum oder „Datum Uhrzeit“</translation>
-    </message>
-    <message>
         <source>still processing</source>
         <translation>noch in Arbeit</translation>
+    </message>
+    <message>
+        <source>2026-11-30 or &quot;2026-11-30 10:15&quot;</source>
+        <translation>2026-11-30 oder &quot;2026-11-30 10:15&quot;</translation>
     </message>
 </context>
 <context>
@@ -10609,10 +10609,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Importiert.</translation>
     </message>
     <message>
-        <source>Save to keep it.</source>
-        <translation>Zum Behalten speichern.</translation>
-    </message>
-    <message>
         <source>Show differences</source>
         <translation>Unterschiede anzeigen</translation>
     </message>
@@ -10631,6 +10627,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>There are unsaved edits.</source>
         <translation>Es gibt ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>Save to keep the imported code.</source>
+        <translation>Speichern, um den importierten Code zu behalten.</translation>
     </message>
 </context>
 <context>
@@ -11312,10 +11312,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Wartende Nachricht anzeigen</translation>
     </message>
     <message>
-        <source>Keep them, because the edit does not affect them</source>
-        <translation>Beibehalten, weil die Änderung sie nicht betrifft</translation>
-    </message>
-    <message>
         <source>Run it too, with the edited message</source>
         <translation>Auch ausführen, mit der geänderten Nachricht</translation>
     </message>
@@ -11354,6 +11350,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Your edit has added rows or messages. Choose how they are sent.</source>
         <translation>Die Änderung hat Zeilen oder Nachrichten hinzugefügt. Wählen, wie sie gesendet werden.</translation>
+    </message>
+    <message>
+        <source>Keep its earlier results, because the edit does not affect them</source>
+        <translation>Seine früheren Ergebnisse behalten, weil die Änderung sie nicht betrifft</translation>
     </message>
 </context>
 <context>
@@ -11978,8 +11978,8 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>In diesen Kanälen ist kein Ziel aktiviert. Sie nehmen Nachrichten an, senden sie aber nicht und reihen sie nicht ein. Um Nachrichten während des Ausfalls eines Empfängers zu behalten, sein Ziel aktivieren, die Warteschlange einschalten und das Ziel anhalten.</translation>
     </message>
     <message>
-        <source>Loads external code</source>
-        <translation>Lädt externen Code</translation>
+        <source>Loads or builds code at run time</source>
+        <translation>Lädt oder erzeugt Code zur Laufzeit</translation>
     </message>
 </context>
 <context>
@@ -13745,14 +13745,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Seltener</translation>
     </message>
     <message>
-        <source>New type</source>
-        <translation>Neuer Typ</translation>
-    </message>
-    <message>
-        <source>Missing type</source>
-        <translation>Fehlender Typ</translation>
-    </message>
-    <message>
         <source>New segment</source>
         <translation>Neues Segment</translation>
     </message>
@@ -13859,6 +13851,14 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>All types (%1)</source>
         <translation>Alle Typen (%1)</translation>
+    </message>
+    <message>
+        <source>New message type</source>
+        <translation>Neuer Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>Missing message type</source>
+        <translation>Fehlender Nachrichtentyp</translation>
     </message>
 </context>
 <context>
@@ -14111,16 +14111,16 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Die Dateien enthalten Vorlagen und Testnachrichten, aber keine gespeicherten Nachrichten.</translation>
     </message>
     <message>
-        <source>They do not contain the configuration map. They contain passwords only in mirthSync&apos;s format.</source>
-        <translation>Die Konfigurations-Map enthalten sie nicht, Passwörter nur im Format von mirthSync.</translation>
-    </message>
-    <message>
         <source>Whether the folder is trusted was not changed.</source>
         <translation>Das Vertrauen in den Ordner wurde nicht geändert.</translation>
     </message>
     <message>
         <source>Trust the folder</source>
         <translation>Dem Ordner vertrauen</translation>
+    </message>
+    <message>
+        <source>They leave out the configuration map and passwords, except that files in mirthSync&apos;s format can have passwords as plain text.</source>
+        <translation>Sie enthalten weder die Konfigurations-Map noch Passwörter. Nur Dateien im Format von mirthSync können Passwörter im Klartext enthalten.</translation>
     </message>
 </context>
 <context>
@@ -21345,10 +21345,6 @@ XML: //id/@extension</translation>
         <source>No messages to check</source>
         <translation>Keine Nachrichten zu prüfen</translation>
     </message>
-    <message>
-        <source>The source would change from %1 to %2.</source>
-        <translation>Die Quelle würde von %1 zu %2 wechseln.</translation>
-    </message>
     <message numerus="yes">
         <source>%n edit(s) not checked</source>
         <translation>
@@ -21401,6 +21397,10 @@ XML: //id/@extension</translation>
     <message>
         <source>%1 changed</source>
         <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>The source connector would change from %1 to %2.</source>
+        <translation>Der Quellkonnektor würde von %1 zu %2 wechseln.</translation>
     </message>
 </context>
 <context>
@@ -25344,10 +25344,6 @@ XML: //id/@extension</translation>
         <translation>Außerhalb eines Iterators schlägt der Schritt fehl, wenn kein früherer das Element anlegt.</translation>
     </message>
     <message>
-        <source>The selected steps or rules</source>
-        <translation>Die ausgewählten Schritte oder Regeln</translation>
-    </message>
-    <message>
         <source>Add a step or rule of any type</source>
         <translation>Einen Schritt oder eine Regel beliebigen Typs hinzufügen</translation>
     </message>
@@ -25414,6 +25410,10 @@ XML: //id/@extension</translation>
     <message>
         <source>This element repeats. Which one do you mean?</source>
         <translation>Dieses Element wiederholt sich. Welches ist gemeint?</translation>
+    </message>
+    <message>
+        <source>Applies to the selected steps or rules</source>
+        <translation>Gilt für die ausgewählten Schritte oder Regeln</translation>
     </message>
 </context>
 <context>
@@ -26252,14 +26252,6 @@ XML: //id/@extension</translation>
         <translation>Der Text %1</translation>
     </message>
     <message>
-        <source>The outbound field has components. Choose one of them.</source>
-        <translation>Das ausgehende Feld hat Komponenten. Eine davon wählen.</translation>
-    </message>
-    <message>
-        <source>The inbound field has components. Choose one of them.</source>
-        <translation>Das eingehende Feld hat Komponenten. Eine davon wählen.</translation>
-    </message>
-    <message>
         <source>Also remove the NTE segments that follow %1?</source>
         <translation>Auch die NTE-Segmente nach %1 entfernen?</translation>
     </message>
@@ -26270,6 +26262,14 @@ XML: //id/@extension</translation>
     <message>
         <source>This can repeat. Which one do you mean?</source>
         <translation>Dies kann sich wiederholen. Welches ist gemeint?</translation>
+    </message>
+    <message>
+        <source>The outbound field has parts. Choose one of them.</source>
+        <translation>Das ausgehende Feld hat Teile. Einen davon wählen.</translation>
+    </message>
+    <message>
+        <source>The inbound field has parts. Choose one of them.</source>
+        <translation>Das eingehende Feld hat Teile. Einen davon wählen.</translation>
     </message>
 </context>
 <context>

@@ -121,7 +121,8 @@ QString changeName(const FieldChange &change)
     if (change.kind == FieldChange::Kind::LessFrequent)
         return FieldsView::tr("Less frequent");
     switch (change.part) {
-    case MessageType: return isNew ? FieldsView::tr("New type") : FieldsView::tr("Missing type");
+    case MessageType:
+        return isNew ? FieldsView::tr("New message type") : FieldsView::tr("Missing message type");
     case Segment:
         if (change.path.startsWith(u'$'))
             return isNew ? FieldsView::tr("New object") : FieldsView::tr("Missing object");

@@ -205,7 +205,7 @@ private:
         using enum ChannelAccess::Kind;
         switch (kind) {
         case RunsPrograms: return tr("Runs programs");
-        case HiddenCode: return tr("Loads external code");
+        case HiddenCode: return tr("Loads or builds code at run time");
         case DeletesFiles: return tr("Deletes files");
         case MovesFiles: return tr("Moves files to");
         case WritesFiles: return tr("Writes files");

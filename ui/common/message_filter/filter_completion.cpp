@@ -72,7 +72,7 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
             choices.push_back({u"7d"_s, FilterCompletionTr::tr("7 days ago")});
         }
         choices.push_back({QDate::currentDate().toString(Qt::ISODate),
-                           FilterCompletionTr::tr("a date, or \"date time\"")});
+                           FilterCompletionTr::tr("2026-11-30 or \"2026-11-30 10:15\"")});
         break;
     case FilterKey::Has:
         choices = {{u"error"_s, {}},           {u"failure"_s, {}}, {u"waiting"_s, {}},

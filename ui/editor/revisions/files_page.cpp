@@ -145,8 +145,8 @@ FilesPage::FilesPage(FolderService &service, QWidget *parent)
             tr("Changes on either side reach the other, and nothing is deployed."),
             {},
             tr("The files hold templates and test messages, but no stored messages."),
-            tr("They do not contain the configuration map. They contain passwords only in "
-               "mirthSync's format.")}
+            tr("They leave out the configuration map and passwords, except that files in "
+               "mirthSync's format can have passwords as plain text.")}
             .join(u'\n'),
         this);
     m_empty->setButton(choose);

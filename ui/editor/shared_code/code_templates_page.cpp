@@ -539,7 +539,7 @@ void CodeTemplatesPage::importTemplates(const std::vector<CodeTemplate> &templat
     const QString first = m_libraries.importTemplates(library, templates, known);
     m_tree->expandAll();
     choose(first);
-    m_bar->show(MessageBar::Kind::Good, tr("Imported."), tr("Save to keep it."));
+    m_bar->show(MessageBar::Kind::Good, tr("Imported."), tr("Save to keep the imported code."));
 }
 
 void CodeTemplatesPage::chooseExport()

@@ -441,7 +441,7 @@ QAction *StepListPane::addCommand(const QString &id, const QString &text, const 
 void StepListPane::makeCommands()
 {
     const auto needsOne = [this](QAction *action) {
-        action->setToolTip(tr("The selected steps or rules"));
+        action->setToolTip(tr("Applies to the selected steps or rules"));
         m_ofSelection.push_back(action);
         return action;
     };

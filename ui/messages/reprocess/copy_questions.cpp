@@ -37,7 +37,8 @@ CopyQuestions::CopyQuestions(const JobScope &scope, QWidget *parent)
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    m_skipped = addQuestion(u"skipped"_s, tr("Keep them, because the edit does not affect them"),
+    m_skipped = addQuestion(u"skipped"_s,
+                            tr("Keep its earlier results, because the edit does not affect them"),
                             tr("Run it too, with the edited message"));
     m_records = addQuestion(u"records"_s, tr("Send it as one message"),
                             tr("Send it as a new batch"));

@@ -323,7 +323,7 @@ QStringList objectionsTo(const EditReview &review)
     if (!review.problem.isEmpty())
         sentences << (isMaskOn() ? masked(review.problem) : review.problem);
     if (review.changesSourceType()) {
-        sentences << EffectTr::tr("The source would change from %1 to %2.")
+        sentences << EffectTr::tr("The source connector would change from %1 to %2.")
                          .arg(review.baseline->channel.source.transportName,
                               review.edited.channel.source.transportName);
     }

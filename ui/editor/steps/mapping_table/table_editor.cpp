@@ -599,8 +599,8 @@ Result<TableEditor::Choices> TableEditor::planBranches(const FieldDrag &source,
         return planLoop(table, source.field, target.field);
     return Error{ErrorCode::Invalid,
                  m_trees.inbound()->wholeTextIn(source)
-                     ? tr("The outbound field has components. Choose one of them.")
-                     : tr("The inbound field has components. Choose one of them.")};
+                     ? tr("The outbound field has parts. Choose one of them.")
+                     : tr("The inbound field has parts. Choose one of them.")};
 }
 
 void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
@@ -610,7 +610,7 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
     const std::optional<FieldDrag> text = m_trees.inbound()->wholeTextIn(field);
     if (!text)
         return report(
-            Error{ErrorCode::Invalid, tr("The inbound field has components. Choose one of them.")});
+            Error{ErrorCode::Invalid, tr("The inbound field has parts. Choose one of them.")});
 
     const auto *present = row.empty() ? nullptr
                                       : std::get_if<Assignment>(&rowAt(table, row)->content);
@@ -855,8 +855,7 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
         ? targets().wholeTextIn(target)
         : targets().textIn(target);
     if (!leaf)
-        return Error{ErrorCode::Invalid,
-                     tr("The outbound field has components. Choose one of them.")};
+        return Error{ErrorCode::Invalid, tr("The outbound field has parts. Choose one of them.")};
 
     adaptToFields(assignment);
     if (assignment.copy == Assignment::Copy::Text) {
