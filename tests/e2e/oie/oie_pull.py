@@ -96,7 +96,7 @@ def a_failure_that_only_oie_has_is_not_repaired_by_a_comment(box):
         box.edit_here(SCRIPT, script)
         said = box.do("prove", code=1)
         counts = "1 would differ from the stored result, 1 would not change"
-    assert f"DIFFERS ON OIE {box.name}: {counts}" in said, said
+        assert f"DIFFERS ON OIE {box.name}: {counts}" in said, said
     box.edit_here(SCRIPT, step.replace("replaceAll", "replace"))
     assert f"WOULD PASS {box.name}: 1 would now pass" in box.do("prove")
 
