@@ -32,7 +32,7 @@ public:
 
     /// Whether an error is for the outbox, or goes back in the HTTP response.
     enum class Reporting { Push, Response };
-    /// Records a message as a rejected transfer, without its content, unless there are too many.
+    /// Records a message as a rejected transfer, with only its envelope, unless there are too many.
     /// An `explanation` replaces the text of `fault` in the record, and is never sent.
     void recordRefusal(const Incoming &incoming, const Agreement &agreement, const Fault &fault,
                        Reporting reporting, const QString &explanation = {});

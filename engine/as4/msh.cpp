@@ -453,7 +453,7 @@ void Msh::retryNow()
     }
     const std::shared_ptr<const Configuration> configuration = d->options.configuration();
     for (const Profile &profile : configuration->profiles)
-        d->puller.pullNow(profile.name);
+        d->puller.resume(profile.name);
     d->outbox.retryNow();
     d->table.wake();
 }

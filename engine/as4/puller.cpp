@@ -29,8 +29,13 @@ void Puller::plan(Jobs &jobs)
 void Puller::pullNow(const QString &profile)
 {
     m_progress[profile].due = 0;
-    m_progress[profile].held.reset();
     m_table.wake();
+}
+
+void Puller::resume(const QString &profile)
+{
+    m_progress[profile].held.reset();
+    pullNow(profile);
 }
 
 Transfer Puller::nextIncompleteGroup(const QString &profile, TransferId after)
@@ -147,7 +152,8 @@ Error Puller::rejectMismatch(const Incoming &incoming, const Agreement &puller,
     if (!nearest.policy.receipts.enabled) {
         m_progress[puller.profile.name].held = puller.profile;
         explanation +=
-            u" Nothing more is pulled until you change the profile or click Retry now."_s;
+            u" The profile \"%1\" pulls nothing more until you change it or click Retry now."_s.arg(
+                puller.profile.name);
     }
     m_inbound.recordRefusal(incoming, nearest, fault, Inbound::Reporting::Response, explanation);
     return {ErrorCode::Invalid, faultText(fault)};

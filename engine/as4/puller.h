@@ -20,8 +20,10 @@ public:
     {}
 
     void plan(Jobs &jobs);
-    /// Makes the profile's next request due.
+    /// Makes the profile's next request due, unless pulling has stopped after a lost message.
     void pullNow(const QString &profile);
+    /// Makes it due even then. Only the user may decide that, since it can lose another message.
+    void resume(const QString &profile);
 
 private:
     struct Progress
@@ -36,7 +38,7 @@ private:
         QString url = {}; ///< Of the last request.
         qint64 failures = 0; ///< Consecutive requests without a valid answer.
         /// The profile as it was when a message was lost for lack of a match. No more are pulled
-        /// until it changes, or until pullNow().
+        /// until it changes, or until resume().
         std::optional<Profile> held = {};
     };
     struct Pulled

@@ -305,6 +305,34 @@ private Q_SLOTS:
         QCOMPARE(p.receiver.delivered, (QByteArrayList{"second", "third"}));
     }
 
+    // An error that the partner accepts is otherwise a reason to pull at once.
+    void theErrorForAnExpiredGroupDoesNotResumePulling()
+    {
+        Partners p(Binding::Pull);
+        p.sender.policy().receipts.enabled = p.receiver.policy().receipts.enabled = false;
+        p.submit(large);
+        p.submit("second");
+        std::atomic<int> requests = 0;
+        p.receiver.post = [&](const Package &package) {
+            return ++requests == 1 ? p.sender.handle(package) : Partners::unreachable(package);
+        };
+        p.settle();
+        QCOMPARE(p.receiver.transfer().state, State::Receiving);
+
+        p.receiver.profile().action = u"Fetch"_s;
+        p.connect();
+        p.settle(60);
+        QCOMPARE(p.receiver.transferCount(), 2u);
+        p.settle(3600);
+        QVERIFY(p.receiver.events(1).endsWith(u"JOIN_TIMEOUT PURGED ERROR_SENT"));
+        p.settle(60);
+        QCOMPARE(p.receiver.transferCount(), 2u);
+
+        p.receiver.msh->retryNow();
+        p.settle();
+        QCOMPARE(p.receiver.transferCount(), 3u);
+    }
+
     void signsNoErrorForAPulledMessageOfAStranger()
     {
         Partners p(Binding::Pull);
