@@ -8,6 +8,7 @@
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/document/channel_edits.h"
+#include "ui/common/document/table_edits.h"
 #include "ui/common/viewer/stage_content.h"
 #include "ui/common/viewer/text/display_text.h"
 #include "ui/common/widgets/text.h"
@@ -174,7 +175,14 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
     const auto synthetic = syntheticSamples(channel.source.transformer.inbound.name);
     if (synthetic.empty())
         return std::nullopt;
-    return inputOf(syntheticSampleLabel(synthetic.front().name), synthetic.front().content);
+
+    // Otherwise the first patient's values would be taken for the titles of the columns.
+    const auto withHeader = std::ranges::find(synthetic, u"patients_with_header.csv"_s,
+                                              &SampleMessage::name);
+    const bool needsHeader = withHeader != synthetic.end()
+        && formatsOf(channel.document, {}).inbound.hasHeader;
+    const SampleMessage &builtIn = needsHeader ? *withHeader : synthetic.front();
+    return inputOf(syntheticSampleLabel(builtIn.name), builtIn.content);
 }
 
 ReplyChoice resolvedReply(const ReplyChoice &choice, const ConnectorConfig &destination,

@@ -33,6 +33,7 @@ QString syntheticSampleLabel(const QString &fileName)
         {u"fhir-patient"_s, SampleMenu::tr("FHIR Patient")},
         {u"patient"_s, SampleMenu::tr("One patient")},
         {u"patients"_s, SampleMenu::tr("List of patients")},
+        {u"patients_with_header"_s, SampleMenu::tr("List of patients, with a header row")},
         {u"text"_s, SampleMenu::tr("Plain text")},
     };
     return labels.value(fileName.section(u'.', 0, 0), fileName);

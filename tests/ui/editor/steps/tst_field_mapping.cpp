@@ -12,6 +12,7 @@
 #include "ui/common/document/data_type_edits.h"
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/error_line.h"
+#include "ui/editor/preview/preview_input.h"
 #include "ui/editor/steps/format_tree.h"
 #include "ui/editor/steps/mapping_table/conversions.h"
 #include "ui/editor/steps/mapping_table/drop_question.h"
@@ -433,6 +434,23 @@ private Q_SLOTS:
         QCOMPARE(output(header + "PID|||7~8"), header + "PID|||7^7!~8^8!\r");
         QCOMPARE(moveSteps(m_document, transformer, {{0, 0}}, {1}), StepPath{1});
         QCOMPARE(output(header + "PID|||7~8"), header + "PID|||7^7!~8\r");
+    }
+
+    void theBuiltInCsvHasAHeaderIfOneIsExpected()
+    {
+        const auto firstRow = [this] {
+            const QByteArray content =
+                previewInput(*authoring::readChannel(m_document), {}, 0)->message.content;
+            return content.left(content.indexOf('\n'));
+        };
+        setTransformerDataType(
+            m_document, transformer, TemplateSide::Inbound,
+            *std::ranges::find(authoring::dataTypes(), u"DELIMITED"_s, &DataTypeDescription::name));
+        setMessageTemplate(m_document, transformer, TemplateSide::Inbound, {});
+        QCOMPARE(firstRow(), "000123,Sampleson,Robin,19440211,F");
+
+        QVERIFY(setCsvHeader(m_document, transformer, TemplateSide::Inbound, true));
+        QCOMPARE(firstRow(), "mrn,last,first,dob,sex");
     }
 
     void everyDataTypeHasASampleThatItCanRead()
