@@ -41,6 +41,28 @@ private Q_SLOTS:
         rd_kafka_mock_broker_set_up(kafka.cluster(), brokers);
         QTRY_VERIFY_WITH_TIMEOUT(!worker.isFailing(), pollTimeoutMs);
     }
+
+    void reportsALeaderOnceWhileOtherPartitionsDeliver()
+    {
+        MockKafka kafka(2);
+        kafka.createTopic("adt", 2);
+        rd_kafka_mock_coordinator_set(kafka.cluster(), "group", "g", 1);
+        for (const int partition : {0, 1}) {
+            rd_kafka_mock_partition_set_leader(kafka.cluster(), "adt", partition, partition + 1);
+            kafka.commit("g", "adt", partition, 0);
+        }
+        rd_kafka_mock_broker_set_down(kafka.cluster(), 2);
+
+        KafkaWorker worker(kafka);
+        QVERIFY(worker.pipeline.deploy());
+        QTRY_VERIFY_WITH_TIMEOUT(worker.isFailing(), pollTimeoutMs);
+        kafka.put("adt", {"1"}, 0);
+        QVERIFY(worker.deliveries.waitFor(1));
+        QTRY_VERIFY_WITH_TIMEOUT(worker.isFailing(), pollTimeoutMs);
+
+        worker.pipeline.channel().stop();
+        QCOMPARE(worker.pipeline.events().filter(u"FAILURE"_s).size(), 1);
+    }
 };
 
 MILLRACE_TEST(TestKafkaOutages)
