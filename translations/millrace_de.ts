@@ -7682,10 +7682,6 @@
         <translation>Die Nachricht ist angekommen, aber ihre Quittung hat den Partner nicht erreicht. Die URL des Partners und unser Zertifikat prüfen. Die Quittung wird erneut gesendet, wenn der Partner die Nachricht wiederholt.</translation>
     </message>
     <message>
-        <source>Correct the profile, in which we are the receiver, or have the partner correct its own. The partner must then send the message again.</source>
-        <translation>Das Profil korrigieren, in dem wir der Empfänger sind, oder den Partner seines korrigieren lassen. Der Partner muss die Nachricht dann erneut senden.</translation>
-    </message>
-    <message>
         <source>The partner has no profile for this pull. Compare the partner&apos;s URL, the direction and the partition channel (under More) with the partner&apos;s settings.</source>
         <translation>Der Partner hat kein Profil für diesen Pull. Die URL des Partners, die Richtung und den Partition Channel (unter Mehr) mit den Einstellungen des Partners vergleichen.</translation>
     </message>
@@ -7732,6 +7728,10 @@
     <message>
         <source>Next attempt to send the receipt at %1</source>
         <translation>Nächster Versuch, die Quittung zu senden: %1</translation>
+    </message>
+    <message>
+        <source>Correct the profile, in which we are the receiver, or have the partner correct its own. The partner must then send the message again, unless we pull with receipts: then it offers the message again by itself.</source>
+        <translation>Das Profil korrigieren, in dem wir der Empfänger sind, oder den Partner seines korrigieren lassen. Der Partner muss die Nachricht dann erneut senden, außer wir holen sie mit Quittungen: Dann bietet er sie von selbst erneut an.</translation>
     </message>
 </context>
 <context>
@@ -21820,10 +21820,6 @@ XML: //id/@extension</translation>
         <translation>Nur wenn %1</translation>
     </message>
     <message>
-        <source>Remove with NTE segments</source>
-        <translation>Mit NTE-Segmenten entfernen</translation>
-    </message>
-    <message>
         <source>&quot;where&quot; needs inbound fields on both sides. To give a row a condition, type it as in &quot;ER&quot; only if PV1-2 is E.</source>
         <translation>„where“ braucht auf beiden Seiten eingehende Felder. Eine Bedingung für die Zeile wird geschrieben wie in &quot;ER&quot; only if PV1-2 is E.</translation>
     </message>
@@ -21858,6 +21854,10 @@ XML: //id/@extension</translation>
     <message>
         <source>After &quot;where&quot;, name a field of the same segment or item, as in OBX-5 where OBX-3 is K.</source>
         <translation>Nach „where“ ein Feld desselben Segments oder Elements nennen, wie in OBX-5 where OBX-3 is K.</translation>
+    </message>
+    <message>
+        <source>Remove with notes</source>
+        <translation>Mit Notizen entfernen</translation>
     </message>
 </context>
 <context>
@@ -22213,6 +22213,10 @@ XML: //id/@extension</translation>
     <message>
         <source>Plain text</source>
         <translation>Einfacher Text</translation>
+    </message>
+    <message>
+        <source>List of patients, with a header row</source>
+        <translation>Patientenliste mit Kopfzeile</translation>
     </message>
 </context>
 <context>

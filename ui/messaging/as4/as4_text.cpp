@@ -43,7 +43,8 @@ QString As4Text::advice(const as4::Transfer &transfer)
                   "repeats the message.");
     if (error.startsWith(u"EBMS:0010") && wasRefusedHere)
         return tr("Correct the profile, in which we are the receiver, or have the partner correct "
-                  "its own. The partner must then send the message again.");
+                  "its own. The partner must then send the message again, unless we pull with "
+                  "receipts: then it offers the message again by itself.");
     if (error.startsWith(u"EBMS:0010") && !isOutbound)
         return tr("The partner has no profile for this pull. Compare the partner's URL, the "
                   "direction and the partition channel (under More) with the partner's settings.");

@@ -46,7 +46,7 @@ std::vector<std::pair<QString, mapping::Source>> namedSources()
     return {{RowText::tr("Count from 1"), {SourceKind::Counter}},
             {u"#"_s, {SourceKind::Counter}},
             {RowText::tr("Remove"), {SourceKind::Removal}},
-            {RowText::tr("Remove with NTE segments"), {SourceKind::RemovalWithNotes}},
+            {RowText::tr("Remove with notes"), {SourceKind::RemovalWithNotes}},
             {u"Remove"_s, {SourceKind::Removal}},
             {RowText::tr("Current time"), currentTimeSource()},
             {RowText::tr("Message ID"), messageIdSource()}};
