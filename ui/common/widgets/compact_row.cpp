@@ -22,7 +22,7 @@ void showButtonText(QAbstractButton *button, const QString &text)
 
 } // namespace
 
-void CompactRow::addCompactable(QAbstractButton *button)
+void CompactRow::addCompactable(QAbstractButton *button, Turn turn)
 {
     const auto apply = [button, text = QString()](Room room) mutable {
         if (room == Room::Enough)
@@ -32,7 +32,11 @@ void CompactRow::addCompactable(QAbstractButton *button)
             button->setToolTip(button->accessibleName());
         showButtonText(button, {});
     };
-    m_entries.push_back({button, apply});
+
+    // Only leading entries may save space, so fit() has to start again.
+    while (m_compactCount > 0)
+        m_entries[--m_compactCount].apply(Room::Enough);
+    m_entries.insert(turn == Turn::Before ? m_entries.begin() : m_entries.end(), {button, apply});
     updateGeometry();
 }
 

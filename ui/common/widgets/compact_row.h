@@ -17,9 +17,10 @@ class CompactRow : public QWidget
 public:
     using QWidget::QWidget;
 
+    enum class Turn { Before, After };
     /// Lets `button`, a tool or push button with an icon in this row's layout, drop its text.
-    /// Buttons do so in the order in which they were added.
-    void addCompactable(QAbstractButton *button);
+    /// `turn` says whether it does so before or after those that have been added so far.
+    void addCompactable(QAbstractButton *button, Turn turn = Turn::After);
 
     enum class Room { Enough, Short };
     /// Adds another way to save space, which takes its turn among the buttons.

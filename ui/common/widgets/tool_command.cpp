@@ -36,7 +36,7 @@ QAction *addToolCommand(CompactRow *row, const QString &id, const QString &text,
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setFocusPolicy(Qt::TabFocus);
     row->layout()->addWidget(button);
-    row->addCompactable(button);
+    row->addCompactable(button, CompactRow::Turn::Before); // The main command is the first.
     return action;
 }
 

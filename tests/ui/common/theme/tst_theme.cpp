@@ -7,7 +7,9 @@
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/theme/style.h"
 #include "ui/common/theme/theme.h"
+#include "ui/common/widgets/compact_row.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/tool_command.h"
 
 #include <QApplication>
 #include <QComboBox>
@@ -26,6 +28,7 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+#include <QToolButton>
 #include <QWheelEvent>
 
 namespace tst_theme {
@@ -45,6 +48,7 @@ private Q_SLOTS:
     void textIsReadable();
     void controlsCanBeSeen();
     void theWheelLeavesUnfocusedControlsAlone();
+    void theMainCommandOfAToolRowKeepsItsTextLongest();
     void fieldsHaveTheirFrame_data();
     void fieldsHaveTheirFrame();
     void menusHaveTheirFrame_data() { fieldsHaveTheirFrame_data(); }
@@ -331,6 +335,24 @@ void tst_Theme::theWheelLeavesUnfocusedControlsAlone()
     QApplication::sendEvent(&spin, &wheel);
     QCOMPARE(spin.value(), 0);
     QCOMPARE(spin.focusPolicy(), Qt::StrongFocus);
+}
+
+void tst_Theme::theMainCommandOfAToolRowKeepsItsTextLongest()
+{
+    QWidget page;
+    page.resize(1000, 100);
+    CompactRow *row = makeToolRow(&page);
+    for (const char *id : {"new", "edit", "remove"})
+        addToolCommand(row, QLatin1String(id), QStringLiteral("A long name"),
+                       QStringLiteral("plus"));
+    const auto hasText = [row](const char *name) {
+        return row->findChild<QToolButton *>(QLatin1String(name))->toolButtonStyle()
+            != Qt::ToolButtonIconOnly;
+    };
+
+    row->resize(row->sizeHint() - QSize(1, 0));
+    page.show();
+    QVERIFY(hasText("tool.new") && hasText("tool.edit") && !hasText("tool.remove"));
 }
 
 MILLRACE_GUI_TEST(tst_Theme)
