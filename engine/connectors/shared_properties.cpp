@@ -56,7 +56,7 @@ std::optional<QString> notEmpty(const QByteArray &text)
 {
     if (!text.trimmed().isEmpty())
         return std::nullopt;
-    return u"This must not be empty."_s;
+    return u"This setting is required, but it is empty."_s;
 }
 
 bool always(const PropertyTree &)

@@ -152,7 +152,9 @@ void ProblemReport::connector(const ConnectorConfig &config, const ConnectorType
     if (const PropertySpec *spec = settingNamed(firstWord.toUtf8(), type, config.properties)) {
         // Users know the property by its label, not its key.
         const QString reason = u"it"_s + failure.message.mid(firstWord.size());
-        add(diagnostic(code, {reason}),
+        const bool isMissing = reason == u"it is empty" || reason == u"it is empty."
+            || reason == u"it is not set";
+        add(isMissing ? diagnostic("invalid-setting/empty"_code) : diagnostic(code, {reason}),
             {config.metaDataId, ProblemPart::Properties, QString::fromUtf8(spec->key)},
             u"%1, %2"_s.arg(where, spec->label));
         return;

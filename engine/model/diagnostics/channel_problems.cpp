@@ -79,7 +79,7 @@ std::vector<DiagnosticType> errorRows()
          .meaning = "A connector cannot run with the value of a setting.",
          .remedy = "Correct the value.",
          .texts = {{"", "%1"},
-                   {"empty", "this is empty, so the connector will fail."},
+                   {"empty", "this setting is required, but it is empty."},
                    {"host", "this must be a host name or an IP address, not a number."}}},
         {.code = "invalid-step",
          .level = DiagnosticLevel::Fail,

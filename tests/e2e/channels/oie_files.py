@@ -161,7 +161,7 @@ def every_version_2_connector_is_converted(w):
     assert not any(text in report for text in ("unknown", "missing", "no longer exist")), report
     # The old connectors name no folders or queues, and all have the default port.
     errors = [line for line in report.splitlines() if ": error: " in line]
-    expected = " empty", "Directory: it is not set", "[shared-port]"
+    expected = " empty", "Directory: this setting is required", "[shared-port]"
     expect([line for line in errors if not any(text in line for text in expected)], [])
     assert "migrated" not in w.imports(w.run("export", "--channel", "all").stdout, "--replace")
 

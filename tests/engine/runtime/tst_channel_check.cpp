@@ -337,10 +337,11 @@ void TestChannelCheck::finds_data()
         "");
     row("no folder to write to", destinationSetting(0, folder, " "),
         {"Error invalid-setting 1 Properties host:0"},
-        "Destination 1 \"to file\" (File Writer), Directory: this must not be empty.");
+        "Destination 1 \"to file\" (File Writer), Directory: this setting is required, but it is "
+        "empty.");
     row("no name of the file", destinationSetting(0, "properties/outputPattern", ""),
         {"Error invalid-setting 1 Properties outputPattern:0"},
-        "File name: this must not be empty.");
+        "File name: this setting is required, but it is empty.");
     row(
         "a setting that is not in the file",
         [](PropertyTree &c) {
@@ -349,13 +350,14 @@ void TestChannelCheck::finds_data()
                 [](const PropertyTree &setting) { return setting.name == "outputPattern"; });
         },
         {"Error invalid-setting 1 Properties outputPattern:0"},
-        "File name: this must not be empty.");
+        "File name: this setting is required, but it is empty.");
     row("empty files", destinationSetting(0, "properties/template", ""),
         {"Warning empty-template 1 Properties template:0"},
         "Destination 1 \"to file\" (File Writer), Template: this setting is empty, so the "
         "destination will send empty content");
     row("no channel to write to", destinationSetting(1, "properties/channelId", ""),
-        {"Error invalid-setting 2 Properties channelId:0"}, "Channel: this must not be empty.");
+        {"Error invalid-setting 2 Properties channelId:0"},
+        "Channel: this setting is required, but it is empty.");
     row("a handler of attachments", setting("properties/attachmentProperties/type", "Custom"),
         {"Error missing-plugin - Attachments :0"}, "Attachment handler \"Custom\": ");
     row(
