@@ -348,7 +348,8 @@ class EveryPageFitsTest : public QObject
             if (type.id == PageId::Channel || type.id == PageId::Steps)
                 target.subject = id;
             else if (type.id == PageId::ConnectorText)
-                target = {type.id, id, ConnectorPlace{1, "template"}};
+                target = {type.id, id,
+                          ConnectorPlace{1, m_site == Site::Twelve ? "script" : "template"}};
             else if (type.id == PageId::Trace)
                 target = {type.id, id, MessagesPlace{.message = 1}};
             else if (type.id == PageId::Compare)

@@ -10,6 +10,7 @@
 #include "ui/common/document/channel_documents.h"
 #include "ui/common/document/channel_edits.h"
 #include "ui/common/document/data_type_edits.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/steps/sample_tree.h"
 
@@ -283,6 +284,18 @@ private Q_SLOTS:
         m_user->type(u"a"_s);
         QVERIFY(document()->isModified() && undo() && !document()->isModified());
         QCOMPARE(location(), u"connectorText 1/content");
+    }
+
+    void thePageOfAMissingSettingSaysSo()
+    {
+        QVERIFY(open(u"connectorText"_s, u"1/content"_s));
+        const auto *missing = m_user->page()->findChild<EmptyState *>(QString(),
+                                                                      Qt::FindDirectChildrenOnly);
+        QVERIFY(missing && !missing->isVisible());
+        QVERIFY(open(u"connectorText"_s, u"1/query"_s) && missing->isVisible());
+        QVERIFY(open(u"connectorText"_s, u"1/content"_s) && !missing->isVisible());
+        m_user->type(u"a"_s);
+        QVERIFY(document()->isModified());
     }
 
     void undoOpensTheDataTypeThatItChanges()

@@ -12,6 +12,7 @@
 #include "ui/common/forms/form_groups.h"
 #include "ui/common/forms/property_field.h"
 #include "ui/common/widgets/caret.h"
+#include "ui/common/widgets/empty_state.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/script_workbench.h"
@@ -25,7 +26,9 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
                                      const ChannelList &channels, Previews &previews,
                                      QWidget *parent)
     : Page(parent), m_document(std::move(document)), m_channels(channels), m_previews(previews),
-      m_bar(new MessageBar(this)), m_help(new FieldHelp(this))
+      m_bar(new MessageBar(this)), m_help(new FieldHelp(this)),
+      m_missing(new EmptyState(u"code"_s, tr("Nothing to edit"),
+                               tr("The connector no longer has this setting."), this))
 {
     auto *columns = new QSplitter(this);
     columns->setChildrenCollapsible(false);
@@ -39,6 +42,8 @@ ConnectorTextPage::ConnectorTextPage(std::shared_ptr<ChannelDocument> document,
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(columns, 1);
+    layout->addWidget(m_missing, 1);
+    m_missing->setReplaced({columns});
 
     connect(m_workbench, &ScriptWorkbench::maximizedChanged, this, [this] {
         const bool isTemplate = m_field && !qobject_cast<ScriptEditor *>(m_field->editor());
@@ -119,9 +124,8 @@ void ConnectorTextPage::refresh()
     } else {
         m_workbench->clearScript();
         delete std::exchange(m_field, nullptr);
-        m_help->hide();
-        m_bar->show(MessageBar::Kind::Info, tr("The connector no longer has this setting."));
     }
+    m_missing->setEmpty(!m_field);
     Q_EMIT titleChanged();
 }
 
@@ -129,7 +133,6 @@ void ConnectorTextPage::makeField(const PropertySpec &spec)
 {
     m_workbench->restorePage();
     delete m_field;
-    m_bar->dismiss();
     m_key = spec.key;
     m_field = makePropertyField(spec, {}, m_channels, m_fieldLayout->parentWidget());
     m_field->fillHeight();

@@ -12,6 +12,7 @@ class QVBoxLayout;
 namespace millrace::ui {
 
 class ChannelList;
+class EmptyState;
 class FieldHelp;
 class MessageBar;
 class Previews;
@@ -22,8 +23,8 @@ class ScriptWorkbench;
 /// a preview of its result. Its path is {metadata ID, property key, line}. Without a key it shows
 /// the connector's first script.
 ///
-/// A setting that no longer exists and save errors are reported in a message bar. The constructor's
-/// references must outlive the page. UI thread only.
+/// Save errors are reported in a message bar. The constructor's references must outlive the page.
+/// UI thread only.
 class ConnectorTextPage : public Page
 {
     Q_OBJECT
@@ -56,6 +57,7 @@ private:
     QVBoxLayout *m_fieldLayout;
     PropertyField *m_field = nullptr;
     FieldHelp *m_help;
+    EmptyState *m_missing;
     ScriptWorkbench *m_workbench;
 };
 
