@@ -104,6 +104,7 @@ std::vector<PropertySpec> dicomListenerSpecs()
          .label = SpecText::tr("ASSOCIATE-RQ timeout (ms)"),
          .help = SpecText::tr(
              "How long a new connection may be silent. As in OIE, 5 means five seconds."),
+         .choices = {{"5", SpecText::tr("means 5 seconds")}},
          .rank = PropertyRank::Rare},
         {.key = "idleTo",
          .kind = PropertyKind::Number,
@@ -111,6 +112,7 @@ std::vector<PropertySpec> dicomListenerSpecs()
          .label = SpecText::tr("DIMSE-RQ timeout (ms)"),
          .help = SpecText::tr(
              "How long an association may be idle. As in OIE, 60 means one minute."),
+         .choices = {{"60", SpecText::tr("means one minute")}},
          .rank = PropertyRank::Rare},
         unusedDicomSpec("reaper", PropertyKind::Number, "10",
                         SpecText::tr("DIMSE-RSP interval period (s)")),
