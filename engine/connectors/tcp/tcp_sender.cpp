@@ -709,8 +709,8 @@ Response TcpSender::failure(MessageStatus status, SendResult result, const QStri
                 {"connector", QString::number(context().config().metaDataId)},
                 Log::confidential("peer", peer),
                 Log::confidential("reason", response.statusMessage)});
-    context().connectionChanged(ConnectionState::Failure,
-                                peer + QLatin1String(": ") + response.statusMessage);
+    const QString place = what.endsWith(peer) ? QString() : peer + u": "_s;
+    context().connectionChanged(ConnectionState::Failure, place + response.statusMessage);
     return response;
 }
 
