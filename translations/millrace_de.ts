@@ -5241,6 +5241,14 @@
         <source>Exact match</source>
         <translation>Genau gleich</translation>
     </message>
+    <message>
+        <source>means 5 seconds</source>
+        <translation>bedeutet 5 Sekunden</translation>
+    </message>
+    <message>
+        <source>means one minute</source>
+        <translation>bedeutet eine Minute</translation>
+    </message>
 </context>
 <context>
     <name>PropertyText</name>
@@ -8931,10 +8939,6 @@
         <translation>Nachrichtenspeicherung</translation>
     </message>
     <message>
-        <source>Prune metadata after (days)</source>
-        <translation>Metadaten bereinigen nach (Tagen)</translation>
-    </message>
-    <message>
         <source>Prune content after (days)</source>
         <translation>Inhalt bereinigen nach (Tagen)</translation>
     </message>
@@ -8956,6 +8960,10 @@
     <message>
         <source>It has unsaved edits.</source>
         <translation>Er hat ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>Prune whole messages after (days)</source>
+        <translation>Ganze Nachrichten bereinigen nach (Tagen)</translation>
     </message>
 </context>
 <context>
@@ -11025,6 +11033,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Not changed.</source>
         <translation>Nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Nothing to edit</source>
+        <translation>Nichts zu bearbeiten</translation>
     </message>
 </context>
 <context>

@@ -129,6 +129,13 @@ void FormRow::setLabelWidth(int width)
         m_label->setFixedWidth(width);
 }
 
+void FormRow::endAtEditor()
+{
+    const int width = m_label->maximumWidth() + scaled(labelGap, this)
+        + m_field->editor()->maximumWidth();
+    setMaximumWidth(std::min(width, QWIDGETSIZE_MAX));
+}
+
 void FormRow::hideLabel()
 {
     m_label->hide();

@@ -43,6 +43,8 @@ public:
     /// Returns the least width of everything but the label.
     int fieldHint() const;
     void setLabelWidth(int width);
+    /// Takes no more width than the label and the editor can use. Call it after setLabelWidth().
+    void endAtEditor();
     void hideLabel();
     /// Places `widget` under the field and takes ownership of it.
     void addBelow(QWidget *widget);

@@ -441,8 +441,11 @@ void FormTabs::arrange()
 
 void FormTabs::alignRows()
 {
-    for (FormRow *row : m_address)
+    for (FormRow *row : m_address) {
         row->setLabelWidth(isWide() ? row->labelHint() : widestLabelOf(m_address));
+        if (row->spec().kind == PropertyKind::HostName) // Its port is to follow without a gap.
+            row->endAtEditor();
+    }
 
     const int labels = labelWidth();
     for (FormRow *row : m_readingOrder)

@@ -421,6 +421,8 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption *option, 
             tokens[Token::Line]);
         return;
     case PE_FrameDefaultButton:
+    case PE_IndicatorTabTearLeft:
+    case PE_IndicatorTabTearRight:
     case PE_PanelToolBar:
     case PE_PanelMenuBar: return;
     case PE_FrameStatusBarItem:

@@ -95,6 +95,11 @@ protected:
     }
 };
 
+QString inOneLine(const QString &text)
+{
+    return text.split(u'\n', Qt::SkipEmptyParts).join(u" · ").simplified();
+}
+
 } // namespace
 
 struct MessageBar::Arrangement
@@ -454,7 +459,7 @@ void MessageBar::placeInLine()
         linksWidth += gap + link->sizeHint().width();
     const int left = scaled(iconColumn, this) - gap;
     const int wanted = QFontMetrics(semibold(font())).horizontalAdvance(m_lead + u' ')
-        + fontMetrics().horizontalAdvance(m_rest.simplified()) + 2;
+        + fontMetrics().horizontalAdvance(inOneLine(m_rest)) + 2;
     m_expand->setVisible(wanted > right - left - linksWidth || m_rest.contains(u'\n'));
     placeAtRight(m_expand, height());
 
@@ -492,7 +497,7 @@ void MessageBar::paintLine(QPainter &painter)
     };
     draw(m_lead, semibold(font()), m_kind == Kind::Info ? Token::Text : inkOf(m_kind));
     if (room.width() > 0)
-        draw(m_rest, font(), Token::Text);
+        draw(inOneLine(m_rest), font(), Token::Text);
 }
 
 void MessageBar::paintEvent(QPaintEvent *)

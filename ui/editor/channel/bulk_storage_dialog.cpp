@@ -51,7 +51,7 @@ BulkStorageDialog::BulkStorageDialog(ChannelService &service, const ChannelDocum
     auto *form = new QFormLayout(m_fields);
     form->setContentsMargins({});
     form->addRow(tr("Message storage"), m_mode);
-    form->addRow(tr("Prune metadata after (days)"), m_metadataDays);
+    form->addRow(tr("Prune whole messages after (days)"), m_metadataDays);
     form->addRow(tr("Prune content after (days)"), m_contentDays);
     m_progress->setRange(0, int(m_channels.size()));
     m_progress->hide();

@@ -123,6 +123,14 @@ public:
     }
 
 protected:
+    void paintEvent(QPaintEvent *event) override
+    {
+        QHeaderView::paintEvent(event);
+        // The style fills the area behind the last section like an ordinary header.
+        QPainter(viewport())
+            .fillRect(rect().adjusted(length(), 0, 0, 0), Tokens::of(palette())[Token::Base]);
+    }
+
     void paintSection(QPainter *painter, const QRect &rect, int section) const override
     {
         const Tokens &tokens = Tokens::of(palette());

@@ -174,6 +174,7 @@ TraceView::TraceView(QWidget *parent) : QTreeWidget(parent)
     headerItem()->setTextAlignment(Duration, Qt::AlignRight | Qt::AlignVCenter);
     setFrameShape(QFrame::NoFrame);
     setUniformRowHeights(true);
+    setTextElideMode(Qt::ElideMiddle); // The ID of a message follows the name of its channel.
     setRootIsDecorated(false);
     setItemsExpandable(false);
     setIndentation(scaled(12, this));
