@@ -74,6 +74,10 @@ Result<std::vector<QueueState>> readQueues(MessageReader &reader, const Undelive
         status.addNextSteps(queue, refusals);
         queues.push_back(queue);
     }
+
+    // After a start, a count that fails has no earlier figures to fall back on.
+    if (queues.empty() && !work.problem.isEmpty())
+        return Error{ErrorCode::Io, u"The queues cannot be counted. "_s + work.problem};
     return queues;
 }
 

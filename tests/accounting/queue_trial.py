@@ -224,8 +224,13 @@ class QueueTrial:
         until(lambda: len(self._failed()) >= failures, "the failures")
         self._wait_for_attempts(3 * self.scenario.refusals + self.scenario.threads)
         self._expect(Rule.HOLD, "the number of failures", len(self._failed()), failures)
-        queues = json.loads(self.workspace.run("queues"))["queues"]
+        queues = until(self._counted_queues, "the queues to be counted")["queues"]
         self._expect(Rule.HOLD, "held", [each.get("held") for each in queues], [True])
+
+    def _counted_queues(self):
+        """Returns nothing if the engine says that the database was too slow for a count."""
+        answer = json.loads(self.workspace.run("queues"))
+        return None if "problem" in answer["undelivered"] else answer
 
     def _expect(self, rule, what, actual, expected):
         if actual != expected:

@@ -392,9 +392,16 @@ Result<ExitCode> queues(const CommandLine &line, EngineAccess &engine)
 {
     ASSIGN_OR_RETURN(const EngineServices services,
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
-    ASSIGN_OR_RETURN(const auto states, awaitResult(services.monitor.queues()));
     ASSIGN_OR_RETURN(const UndeliveredWork work, awaitResult(services.monitor.undelivered()));
-    QJsonObject json = queuesJson(states, services.channels.snapshots());
+    const Result<std::vector<QueueState>> states = awaitResult(services.monitor.queues());
+    // An incomplete count still prints what is known, with the reason.
+    if (!work.problem.isEmpty())
+        printError(u"warning: the list may be incomplete. "_s + work.problem, LogLevel::Warning);
+    else if (!states)
+        return states.error();
+
+    QJsonObject json = queuesJson(states ? *states : std::vector<QueueState>(),
+                                  services.channels.snapshots());
     json.insert(u"undelivered"_s, undeliveredJson(work));
     Listing(line, printJson).print(json);
     return ExitCode::Done;
