@@ -9,8 +9,11 @@ millrace_add_module(millrace_diagnostics
         diagnostic.cpp
         diagnostic_levels.cpp
         diagnostic_table.cpp
+        input_warnings.cpp
         message_warnings.cpp
+        output_warnings.cpp
         portability_notes.cpp
         script_mistakes.cpp
         stored_warnings.cpp
+        text_warnings.cpp
 )

@@ -41,7 +41,8 @@ const std::vector<DiagnosticType> &diagnosticTable()
     static const std::vector<DiagnosticType> table = [] {
         using namespace diagnostic_rows;
         std::vector<DiagnosticType> rows;
-        for (const auto part : {messageWarnings, channelProblems, scriptMistakes, portabilityNotes})
+        for (const auto part : {textWarnings, inputWarnings, outputWarnings, messageWarnings,
+                                channelProblems, scriptMistakes, portabilityNotes})
             std::ranges::move(part(), std::back_inserter(rows));
         std::ranges::sort(rows, {}, codeOfRow);
         return rows;

@@ -27,6 +27,18 @@ enum class LevelChoice {
     Any, ///< For content that has not been sent yet.
 };
 
+/// What a warning with the level Fail makes fail. It never stops a source or a chain.
+enum class WarningReach {
+    /// The destination that has it. If the source has it, each destination that does not filter the
+    /// message.
+    Message,
+    /// Only a destination that has it. The damage is visible in the output, so each destination
+    /// looks for it in what it is about to send.
+    Output,
+    /// Nothing that is sent or answered. The failure is recorded when its connector has finished.
+    Itself,
+};
+
 /// How long a message keeps a warning while a queue prepares it again for each attempt. A warning
 /// with the origin Script lasts at least as long as the Transformation.
 enum class WarningLifetime {
@@ -56,6 +68,7 @@ struct DiagnosticType
     DiagnosticCategory category = DiagnosticCategory::Problem;
     DiagnosticLevel level = DiagnosticLevel::Warn; ///< The default.
     LevelChoice choice = LevelChoice::OffOrWarn; ///< See allows().
+    WarningReach reach = WarningReach::Message;
     bool failsWithWarningsAsErrors = false; ///< Only codes that version 1.3 stored have this.
     WarningLifetime lifetime = WarningLifetime::Attempt;
     /// Introduces the confidential arguments at the end of the text, such as "File".
@@ -78,6 +91,9 @@ const DiagnosticType *findDiagnosticType(QByteArrayView code);
 
 /// The parts of diagnosticTable(), each of which has a source file.
 namespace diagnostic_rows {
+std::vector<DiagnosticType> textWarnings();
+std::vector<DiagnosticType> inputWarnings();
+std::vector<DiagnosticType> outputWarnings();
 std::vector<DiagnosticType> messageWarnings();
 std::vector<DiagnosticType> channelProblems();
 std::vector<DiagnosticType> scriptMistakes();
